@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.sources;
 
-import com.google.common.primitives.Floats;
 import dev.garrison.core.Batch;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
@@ -58,8 +57,11 @@ public final class TrialRows {
 
   private static boolean isUsual(Dataset train, int row, Batch batch) {
     train.read(row, batch, 0);
-    return Floats.max(batch.inputs()) <= MAX_VALUE
-        && Floats.min(batch.inputs()) >= -MAX_VALUE
-        && (train.shape().isClassification() || Math.abs(batch.targets()[0]) <= MAX_VALUE);
+    for (float input : batch.inputs()) {
+      if (!(Math.abs(input) <= MAX_VALUE)) {
+        return false;
+      }
+    }
+    return train.shape().isClassification() || Math.abs(batch.targets()[0]) <= MAX_VALUE;
   }
 }
