@@ -6,6 +6,7 @@ import dev.garrison.experiments.internal.parquet.ArrowType;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
@@ -45,9 +46,10 @@ final class ArrowSchemaWriter {
     }
     int length = Long.BYTES * ((words.size() + 1) / 2);
     // A marker and the length precede the message
-    ByteBuffer bytes = littleEndian(Long.BYTES + length).putInt(-1).putInt(length);
+    byte[] note = new byte[Long.BYTES + length];
+    ByteBuffer bytes = littleEndian(note).putInt(-1).putInt(length);
     words.forEach(bytes::putInt);
-    return Base64.getEncoder().encodeToString(bytes.array());
+    return Base64.getEncoder().encodeToString(note);
   }
 
   private void column(int reference, String name, ArrowType type) {
@@ -69,13 +71,14 @@ final class ArrowSchemaWriter {
    */
   private int table(int reference, Map<Integer, Integer> fields) {
     int count = fields.isEmpty() ? 0 : Collections.max(fields.keySet()) + 1;
-    ByteBuffer offsets = littleEndian(Short.BYTES * (2 + count));
+    byte[] layout = new byte[Short.BYTES * (2 + count)];
+    ByteBuffer offsets = littleEndian(layout);
     offsets.putShort((short) offsets.capacity()).putShort((short) (Integer.BYTES * (1 + count)));
     for (int k = 0; k < count; k++) {
       offsets.putShort((short) (fields.containsKey(k) ? Integer.BYTES * (1 + k) : 0));
     }
     int start = words.size();
-    append(offsets.array());
+    append(layout);
     link(reference);
     words.add(Integer.BYTES * (words.size() - start));
     IntStream.range(0, count).forEach(k -> words.add(fields.getOrDefault(k, 0)));
@@ -100,7 +103,7 @@ final class ArrowSchemaWriter {
   /** Appends bytes, and one to four zeros, since a string must end with one. */
   private void append(byte[] bytes) {
     ByteBuffer padded =
-        littleEndian(Integer.BYTES * (bytes.length / Integer.BYTES + 1)).put(0, bytes);
+        littleEndian(Arrays.copyOf(bytes, Integer.BYTES * (bytes.length / Integer.BYTES + 1)));
     while (padded.hasRemaining()) {
       words.add(padded.getInt());
     }
@@ -111,7 +114,7 @@ final class ArrowSchemaWriter {
     words.set(reference, Integer.BYTES * (words.size() - reference));
   }
 
-  private static ByteBuffer littleEndian(int length) {
-    return ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
+  private static ByteBuffer littleEndian(byte[] bytes) {
+    return ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
   }
 }
