@@ -2,18 +2,21 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.CovarianceFilter;
 import dev.garrison.aggregators.algorithms.RowGeometry;
+import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 
 /**
  * The covariance-bound-agnostic filter: weighs rows down along the direction of greatest variance
  * until enough weight is gone, and takes the weighted mean that varied least.
  *
- * <p>Shapes: n rows of length d in, one out. Formula: c_i = 1 at first; while Σ c_i &gt; n − 2f: μ
- * = Σ c_i x_i / Σ c_i; λ, v = the greatest eigenvalue of Σ c_i (x_i − μ)(x_i − μ)ᵀ / Σ c_i and its
- * unit vector; τ_i = ((x_i − μ)·v)²; c_i ← c_i (1 − τ_i / max τ), the maximum over rows with c_i
- * &gt; 0. The output is the μ of least λ, of equal ones the first; with f = 0 the mean. λ and v
- * come from the n×n matrix of inner products and are exact. (ByzFL takes one power step from a
- * random vector.)
+ * <p>Shapes: n rows of length d in, one out. Formula: (1) Give each row the weight c_i = 1. (2)
+ * Take the mean μ = Σ c_i x_i / Σ c_i. (3) Find the greatest eigenvalue λ of the covariance Σ c_i
+ * (x_i − μ)(x_i − μ)ᵀ / Σ c_i, and its unit eigenvector v. (4) With τ_i = ((x_i − μ)·v)², multiply
+ * each c_i by 1 − τ_i / max τ, where the maximum is over the rows with c_i &gt; 0. (5) Go back to
+ * step 2 while Σ c_i &gt; n − 2f. (6) Output the μ of least λ, or the first of several; with f = 0,
+ * that is the mean. With over 64 rows, step 3 uses Lanczos iteration, and goes on until it has
+ * proved that no eigenvalue exceeds (1 + 1e-9)·λ. So an attacker who knows the starting vector
+ * cannot hide a direction. (ByzFL takes one power step from a random vector.)
  *
  * <p>Requirement: n ≥ 2f + 1. Ties do not matter. Rows with a non-finite entry are excluded and
  * each spends one of the f; rows so far apart that the distance overflows are measured in double;
@@ -22,8 +25,11 @@ import dev.garrison.core.Plugin;
  * <p>Guarantee: the output is within (1 + 3√(2n/(n − 2f)))·√(2f/(n − 2f))·ρ of the honest mean.
  *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: 3·d·n(n −
- * 1)/2 + 2·d·n operations, two readings of n·d floats; n³ operations for each of up to 2f rounds;
- * with overflow d·n(n + 1) more in double, once or a few times.
+ * 1)/2 + 2·d·n operations, two readings of n·d floats; with overflow d·n(n + 1) more in double,
+ * once or a few times. Each of up to 2f rounds takes a few dozen times n² operations, and n³/3 if
+ * many eigenvalues are near λ; hostile rows can raise that to about 8·n³. The full solver takes
+ * 60·n³. Over 64 rows with d ≤ n/2 need no distances: a round takes n·d² operations for the
+ * covariance, and the above with d in place of n.
  *
  * <p>Errors: {@link NotEnoughProposalsException} if too few finite rows came; {@link
  * IllegalArgumentException} if {@code out} does not fit or is a row.
@@ -41,21 +47,46 @@ import dev.garrison.core.Plugin;
 public final class Caf implements Aggregator, DistanceRule {
   private final MeasuredRows rows;
   private final RowGeometry geometry = new RowGeometry();
+  private final EigenSolver solver;
 
   /**
    * @param cohort n ≥ 2f + 1
    */
-  public Caf(Cohort cohort) {
+  public Caf(
+      Cohort cohort,
+      @Arg(name = "solver", value = "auto", earlier = "full", help = EigenSolver.HELP)
+          EigenSolver solver) {
     this.rows = new MeasuredRows(Caf.class, cohort);
+    this.solver = solver;
+  }
+
+  /**
+   * Uses {@link EigenSolver#AUTO}.
+   *
+   * @deprecated use the constructor that takes an {@link EigenSolver}
+   */
+  @Deprecated
+  public Caf(Cohort cohort) {
+    this(cohort, EigenSolver.AUTO);
   }
 
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
+    CovarianceFilter filter = measure(proposals);
+    rows.sum(filter.weights(rows.count() - 2 * rows.f()), out);
+  }
+
+  private CovarianceFilter measure(Proposals proposals) {
+    boolean full = solver.isFull(proposals.count());
+    // The covariance is computed in each round, so it pays only where it is much the smaller matrix
+    int d = proposals.dimension();
+    if (!full && d > 0 && d <= proposals.count() / 2 && proposals.assumed().isEmpty()) {
+      rows.selectFinite(proposals);
+      return CovarianceFilter.ofShortRows(rows.all());
+    }
     rows.measureInFloat(proposals);
-    float[][] finite = rows.all();
-    geometry.measure(finite, rows::squaredDistance);
-    double[] weights = new CovarianceFilter(geometry).weights(rows.count() - 2 * rows.f());
-    rows.sum(weights, out);
+    geometry.measure(rows.all(), rows::squaredDistance);
+    return full ? new CovarianceFilter(geometry) : CovarianceFilter.ofInnerProducts(geometry);
   }
 }

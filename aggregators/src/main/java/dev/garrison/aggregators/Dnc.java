@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
  * rows: {@code sample} coordinates drawn at random; rows centred at their mean; projections on the
  * top singular vector v; the ⌊c·f⌋ rows of greatest squared projection are dropped. The output is
  * the mean of the rows no round dropped, in the order of the workers. v comes from the n×n matrix
- * of inner products and is exact. When d is no more than {@code sample} one round says it all.
+ * of inner products, as in {@code caf}. When d is no more than {@code sample} one round says it
+ * all.
  *
  * <p>Byzantine rows that are alike stand out together or are near the others. Of two that are not,
  * the farther takes the direction, and across it the other does not stand out, however far it is:
@@ -36,7 +37,8 @@ import java.util.stream.IntStream;
  * sampled coordinates. Otherwise, the output stays near the honest rows, relative to their spread.
  *
  * <p>Inputs are not modified; parallel over rows and blocks of columns, one call at a time. Cost:
- * 3·n·d operations, two readings of n·d floats; per round 3·{@code sample}·n(n − 1)/2 and 60·n³.
+ * 3·n·d operations, two readings of n·d floats; per round 3·{@code sample}·n(n − 1)/2 and the
+ * eigenvector of one round of {@code caf}.
  *
  * <p>Errors: {@link NotEnoughProposalsException} if too few finite rows came or none survived;
  * {@link IllegalArgumentException} if {@code out} does not fit or is a row.
@@ -61,6 +63,7 @@ public final class Dnc implements Aggregator {
   private final int rounds;
   private final int sample;
   private final double c;
+  private final EigenSolver solver;
 
   /**
    * @param cohort n ≥ 2f + 1
@@ -70,7 +73,9 @@ public final class Dnc implements Aggregator {
       Seed seed,
       @Arg(name = "rounds", value = "5", min = 1, max = 5, help = "samples to survive") int rounds,
       @Arg(name = "sample", value = "10000", min = 1, help = "coordinates of a sample") int sample,
-      @Arg(name = "c", value = "1", min = 0, help = "proposals each round drops, in f") double c) {
+      @Arg(name = "c", value = "1", min = 0, help = "proposals each round drops, in f") double c,
+      @Arg(name = "solver", value = "auto", earlier = "full", help = EigenSolver.HELP)
+          EigenSolver solver) {
     this.rows = new FiniteRows(Dnc.class, cohort);
     if (!(c * cohort.f() < cohort.n())) {
       throw new IllegalArgumentException(
@@ -80,6 +85,17 @@ public final class Dnc implements Aggregator {
     this.rounds = rounds;
     this.sample = sample;
     this.c = c;
+    this.solver = solver;
+  }
+
+  /**
+   * Uses {@link EigenSolver#AUTO}.
+   *
+   * @deprecated use the constructor that takes an {@link EigenSolver}
+   */
+  @Deprecated
+  public Dnc(Cohort cohort, Seed seed, int rounds, int sample, double c) {
+    this(cohort, seed, rounds, sample, c, EigenSolver.AUTO);
   }
 
   @Override
@@ -117,6 +133,9 @@ public final class Dnc implements Aggregator {
     distances.computeInFloat(some);
     geometry.measure(some, distances::squared);
     int n = some.length;
+    if (!solver.isFull(n)) {
+      return geometry.squaredProjections();
+    }
     double[] equal = new double[n];
     Arrays.fill(equal, 1.0 / n);
     SymmetricEigen eigen = new SymmetricEigen(geometry.aboutMean(equal));

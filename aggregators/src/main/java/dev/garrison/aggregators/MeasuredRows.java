@@ -48,6 +48,13 @@ final class MeasuredRows {
     take(step, step::measureInFloat);
   }
 
+  /**
+   * Takes the finite rows of a step without measuring them, for a caller that needs no distance.
+   */
+  void selectFinite(Proposals step) {
+    rows.selectFinite(step);
+  }
+
   private void take(Proposals step, Consumer<PairwiseDistances> measuring) {
     assumed = step.assumed();
     if (assumed.isEmpty()) {

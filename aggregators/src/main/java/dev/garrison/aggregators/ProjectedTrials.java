@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
  *
  * <p>Formula: ⟨Σ w_i x_i, u⟩ = Σ w_i ⟨x_i, u⟩. So the rule runs on the n numbers ⟨x_i, u⟩, and is
  * given the distances of the whole rows. Those have the bits that it would measure, and therefore
- * so have its weights. Only the inner product rounds differently. One thread at a time.
+ * so have its weights. Only the inner product rounds differently, unless {@link Caf} has so many
+ * short rows that it measures no distances. One thread at a time.
  */
 @Internal
 public final class ProjectedTrials {

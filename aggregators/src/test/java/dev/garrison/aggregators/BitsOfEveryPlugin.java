@@ -62,7 +62,15 @@ final class BitsOfEveryPlugin {
     }
     hashes.put("nnm+trimmed-mean of many rows", ofManyRows());
     hashes.put("distances of many rows", ofManyDistances());
+    hashes.put("caf of many rows", cafOfManyRows(400));
+    hashes.put("caf of many short rows", cafOfManyRows(61));
     return hashes;
+  }
+
+  /** With so many rows, threads share the eigenproblem. */
+  private static String cafOfManyRows(int d) {
+    float[] out = new Caf(new Cohort(403, 30), EigenSolver.AUTO).aggregate(Rows.random(1, 403, d));
+    return Integer.toHexString(Arrays.hashCode(out));
   }
 
   /** Many rows are measured and mixed in other loops. */

@@ -1,21 +1,46 @@
 package dev.garrison.aggregators.algorithms;
 
+import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
+import java.util.function.Function;
 
-/**
- * Weighs rows down along the direction in which they vary most, in the space of weights: the
- * covariance's eigenproblem is that of an n×n matrix of inner products.
- */
+/** Weighs rows down along the direction in which they vary most. Not thread-safe. */
 public final class CovarianceFilter {
-  private final RowGeometry geometry;
+  private final Function<double[], PrincipalAxis> axisOfWeights;
   private final int n;
 
   /**
+   * Creates a filter that fully decomposes the n×n matrix of inner products in each round.
+   *
    * @param geometry of the rows, measured; only read
    */
   public CovarianceFilter(RowGeometry geometry) {
-    this.geometry = geometry;
-    this.n = geometry.count();
+    this(geometry.count(), weights -> PrincipalAxis.byDecomposition(geometry, weights));
+  }
+
+  private CovarianceFilter(int n, Function<double[], PrincipalAxis> axisOfWeights) {
+    this.n = n;
+    this.axisOfWeights = axisOfWeights;
+  }
+
+  /** Returns a filter that finds only the top eigenvector of that matrix. */
+  @Internal
+  public static CovarianceFilter ofInnerProducts(RowGeometry geometry) {
+    int n = geometry.count();
+    double[][] scratch = new double[n][n];
+    return new CovarianceFilter(
+        n, weights -> PrincipalAxis.byInnerProducts(geometry.matrix(), weights, scratch));
+  }
+
+  /** Returns a filter that finds the top eigenvector of the finite rows' d×d covariance matrix. */
+  @Internal
+  public static CovarianceFilter ofShortRows(float[][] rows) {
+    double[][] wide = new double[rows.length][rows[0].length];
+    for (int i = 0; i < rows.length; i++) {
+      float[] row = rows[i];
+      Arrays.setAll(wide[i], column -> row[column]);
+    }
+    return new CovarianceFilter(rows.length, weights -> PrincipalAxis.byCovariance(wide, weights));
   }
 
   /**
@@ -34,20 +59,15 @@ public final class CovarianceFilter {
       for (int i = 0; i < n; i++) {
         weights[i] = c[i] / total;
       }
-      double[][] centred = geometry.aboutMean(weights);
-      double[][] matrix = new double[n][n];
-      for (int i = 0; i < n; i++) {
-        for (int j = 0; j < n; j++) {
-          matrix[i][j] = Math.sqrt(weights[i] * weights[j]) * centred[i][j];
-        }
-      }
-      SymmetricEigen eigen = new SymmetricEigen(matrix);
-      int top = eigen.greatest();
-      if (eigen.value(top) < bestValue) {
-        bestValue = eigen.value(top);
+      PrincipalAxis axis = axisOfWeights.apply(weights);
+      if (axis.variance < bestValue) {
+        bestValue = axis.variance;
         best = weights;
       }
-      double[] tau = tau(weights, eigen.vector(top), centred);
+      double[] tau = new double[n];
+      for (int i = 0; i < n; i++) {
+        tau[i] = weights[i] > 0 ? axis.projections[i] * axis.projections[i] : 0;
+      }
       double greatest = 0;
       for (double t : tau) {
         greatest = Math.max(greatest, t);
@@ -62,20 +82,5 @@ public final class CovarianceFilter {
       }
     }
     return best;
-  }
-
-  /** Squares of the rows' projections on the top eigenvector, but for a common factor. */
-  private double[] tau(double[] weights, double[] vector, double[][] centred) {
-    double[] tau = new double[n];
-    for (int i = 0; i < n; i++) {
-      if (weights[i] > 0) {
-        double projection = 0;
-        for (int j = 0; j < n; j++) {
-          projection += Math.sqrt(weights[j]) * vector[j] * centred[i][j];
-        }
-        tau[i] = projection * projection;
-      }
-    }
-    return tau;
   }
 }

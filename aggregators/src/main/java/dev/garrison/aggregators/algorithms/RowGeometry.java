@@ -1,6 +1,7 @@
 package dev.garrison.aggregators.algorithms;
 
 import dev.garrison.aggregators.kernels.RowGram;
+import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 
 /**
@@ -135,6 +136,11 @@ public final class RowGeometry {
     return medoid;
   }
 
+  /** Returns G itself, which the caller must not modify. */
+  double[][] matrix() {
+    return g;
+  }
+
   /** G_ij. */
   public double gram(int i, int j) {
     return g[i][j];
@@ -182,6 +188,19 @@ public final class RowGeometry {
     return centred;
   }
 
+  /**
+   * Returns the rows' squared projections on their direction of greatest variance, about their mean
+   * and up to a common factor. Equal rows get equal values.
+   */
+  @Internal
+  public double[] squaredProjections() {
+    int n = g.length;
+    double[] equal = new double[n];
+    Arrays.fill(equal, 1.0 / n);
+    PrincipalAxis axis = PrincipalAxis.byInnerProducts(g, equal, new double[n][n]);
+    return Arrays.stream(axis.projections).map(x -> x * x).toArray();
+  }
+
   /** ‖Σ w_j (x_j − x_m)‖², for any weights. */
   double squaredLength(double[] weights) {
     return Math.max(0, products(weights, new double[g.length]));
@@ -204,25 +223,33 @@ public final class RowGeometry {
     int n = counts.length;
     long[] infinite = new long[n];
     double[] sums = new double[n];
+    double[] others = new double[n];
+    int best = 0;
     for (int i = 0; i < n; i++) {
-      double[] others = new double[n];
       for (int j = 0; j < n; j++) {
         others[j] = counts[j] * Math.sqrt(squared(distances, i, j));
         infinite[i] += Double.isFinite(others[j]) ? 0 : counts[j];
       }
+      // Skip the sorting of a row that is worse by more than any order's rounding
+      if (i > 0 && infinite[i] >= infinite[best] && finiteSum(others) > sums[best] * (1 + 1e-9)) {
+        continue;
+      }
       // From the nearest outwards, so that the order of the rows does not matter
       Arrays.sort(others);
-      for (double other : others) {
-        sums[i] += Double.isFinite(other) ? other : 0;
-      }
-    }
-    int best = 0;
-    for (int i = 1; i < n; i++) {
+      sums[i] = finiteSum(others);
       if (infinite[i] < infinite[best] || (infinite[i] == infinite[best] && sums[i] < sums[best])) {
         best = i;
       }
     }
     return best;
+  }
+
+  private static double finiteSum(double[] values) {
+    double sum = 0;
+    for (double value : values) {
+      sum += Double.isFinite(value) ? value : 0;
+    }
+    return sum;
   }
 
   private static double squared(Distances distances, int i, int j) {

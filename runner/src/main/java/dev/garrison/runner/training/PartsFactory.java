@@ -56,7 +56,7 @@ final class PartsFactory {
             ? Optional.of(Recommendation.of(registry, asked, this::read))
             : Optional.empty();
     RunConfig complete = recommended.map(one -> one.applyTo(asked)).orElse(asked);
-    RunConfig config = own ? complete : UpgradedRun.config(registry, complete);
+    RunConfig config = UpgradedRun.config(registry, complete);
     Transport transport = RunPlugins.transport(registry, config);
     if (watchesInput) {
       // Not before the transport is built, which may read its credentials from there
