@@ -52,6 +52,7 @@ final class RunSession {
   private final long firstStep;
   private final long last;
   private final TimingReport timing;
+  private final SlowDefenceNotice slowDefence = new SlowDefenceNotice();
   private final RunRecorder records;
   private final Optional<ProposalRecorder> proposals;
   private final Trainer trainer;
@@ -246,6 +247,9 @@ final class RunSession {
   private boolean note(StepReport report, Supplier<Map<String, Float>> details) {
     boolean over = stop.isAsked() || (last > 0 && report.step() >= last);
     timing.add(report);
+    slowDefence
+        .after(report.times(), last > 0 ? last - report.step() : Long.MAX_VALUE)
+        .ifPresent(notice -> LogManager.getLogger().info(notice));
     boolean mayBeLast = over || run.endsEarlyAt(report.step());
     records.step(report, details, mayBeLast);
     proposals.ifPresent(recorder -> recorder.step(report.step(), trainer));
