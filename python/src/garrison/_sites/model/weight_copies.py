@@ -4,19 +4,20 @@ Master weights, Lookahead's slow weights and MADGRAD's starting point are such c
 recognized by their values, since no list of optimizers would be complete.
 """
 
-import gc
 import logging
+import math
 import sys
 import weakref
 from collections import defaultdict
-from collections.abc import Generator, Iterator, Mapping
+from collections.abc import Generator, Mapping
 from contextlib import closing
-from typing import Any, NamedTuple
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
 
 from garrison._sites.model.description import own_tensors
+from garrison._sites.model.optimizer_tensors import Held, is_plain, optimizers, tensors_of
 from garrison._sites.round import Round
 
 LOG = logging.getLogger("garrison")
@@ -28,13 +29,9 @@ _LAG = 0.25
 _SHARE = 0.25
 # Fewer values could be that close by chance
 _EVIDENCE = 8
-# From an optimizer through its state and a weight's entry to a list of tensors, with one to spare
-_DEPTH = 5
-
-
-class _Held(NamedTuple):
-    key: str
-    tensor: Any
+# A single weight needs so many close values, or so many equal bytes
+_MIN_LAGGING_VALUES = 16
+_MIN_EQUAL_BYTES = 4
 
 
 class WeightCopies:
@@ -61,13 +58,14 @@ class WeightCopies:
                     self._look()
 
     def _look(self) -> None:
-        own = {name: one for name, one in own_tensors(self._module).items() if _is_plain(one)}
+        own = {name: one for name, one in own_tensors(self._module).items() if is_plain(one)}
         weights = {n: one for n, one in own.items() if one.requires_grad and n in self._first}
         places = {one.data_ptr() for one in own.values()}
         earlier, self._states = self._states, {}
-        for holder in (*_optimizers(), *self.callbacks):
-            found = list(_tensors_in(getattr(holder, "__dict__", {}), "", _DEPTH))
-            others = [one for one in found if one.tensor.data_ptr() not in places]
+        for holder in (*optimizers(), *self.callbacks):
+            others = [held for held in tensors_of(holder) if held.tensor.data_ptr() not in places]
+            if not hasattr(holder, "__weakref__"):
+                continue
             # One that is made anew in each round, or is idle, does no harm
             state = [_sample(one.tensor).tobytes() for one in others]
             self._states[id(holder)] = weakref.ref(holder), state
@@ -83,9 +81,11 @@ class WeightCopies:
                 )
                 return
 
-    def _copy(self, holder: Any, weights: Mapping[str, Any], others: list[_Held]) -> str:
+    def _copy(self, holder: Any, weights: Mapping[str, Any], others: list[Held]) -> str:
         """The key under which the holder has a copy, or nothing."""
         groups = getattr(holder, "param_groups", None)
+        if not (isinstance(groups, list | tuple) and all(map(_is_group, groups))):
+            groups = None
         trained = {id(one) for group in groups or () for one in group["params"]}
         by_size = defaultdict(list)
         for key, tensor in others:
@@ -108,38 +108,49 @@ class WeightCopies:
                     keys.add(key)
             for key in keys:
                 counts[key] += now.size
-        return min((key for key, count in counts.items() if count > _SHARE * total), default="")
+        found = min((key for key, count in counts.items() if count > _SHARE * total), default="")
+        # A callback may keep a few weights only to log them
+        if found or any(holder is callback for callback in self.callbacks):
+            return found
+        own = {name: w for name, w in weights.items() if groups is None or id(w) in trained}
+        return self._partial_copy(own, [held for held in others if id(held.tensor) not in trained])
+
+    def _partial_copy(self, weights: Mapping[str, Any], others: list[Held]) -> str:
+        """Returns the key of a copy of any single weight, which takes stronger evidence."""
+        held = [(key, tensor, _sample(tensor)) for key, tensor in others]
+        sizes = {weight.numel() for weight in weights.values()}
+        for name, weight in weights.items():
+            now, first = _sample(weight), _as_held(self._first[name], weight)
+            if np.array_equal(now, first) or not now.any():
+                continue
+            # Unlike the norm, the spread tells a normalization's weights from any state near 1
+            spread = np.linalg.norm(now - now.mean()) if now.size >= _MIN_LAGGING_VALUES else 0
+            has_random_start = np.unique(first).size >= _EVIDENCE
+            has_enough_bits = now.size * weight.element_size() >= _MIN_EQUAL_BYTES
+            for key, tensor, sample in held:
+                # A buffer that joins several weights begins with one of them
+                is_joined = tensor.ndim == 1 and tensor.numel() not in sizes
+                if tensor.numel() != weight.numel() and not (is_joined and sample.size >= now.size):
+                    continue
+                values = sample[: now.size]
+                if (
+                    (has_enough_bits and _rounds_to(values, now, weight))
+                    or (has_random_start and np.array_equal(values, first))
+                    or (has_random_start and np.linalg.norm(values - now) < _LAG * spread)
+                ):
+                    return key
+        return ""
 
 
-def _optimizers() -> list[Any]:
-    """All in this process, since a loop of the member's own does not hand them over."""
-    optim = sys.modules["torch"].optim
-    kinds = [optim.Optimizer]
-    for kind in kinds:
-        kinds += kind.__subclasses__()
-    # ASGD's average never returns to the model
-    wanted = {id(kind) for kind in kinds if not issubclass(kind, optim.ASGD)}
-    return [one for one in gc.get_referrers(*kinds) if id(type(one)) in wanted]
+def _is_group(group: Any) -> bool:
+    return isinstance(group, Mapping) and "params" in group
 
 
-def _tensors_in(value: Any, key: str, depth: int) -> Iterator[_Held]:
-    if _is_plain(value):
-        yield _Held(key, value)
-    elif depth and isinstance(value, dict):
-        for name, part in list(value.items()):
-            is_field = isinstance(name, str) and name.isidentifier()
-            yield from _tensors_in(part, name if is_field else key, depth - 1)
-    elif depth and isinstance(value, list | tuple):
-        for part in list(value):
-            yield from _tensors_in(part, key, depth - 1)
-
-
-def _is_plain(value: Any) -> bool:
-    torch = sys.modules["torch"]
-    if type(value) not in (torch.Tensor, torch.nn.Parameter):
-        return False
-    is_dense = value.layout == torch.strided and not (value.is_meta or value.is_nested)
-    return bool(is_dense and value.is_floating_point())
+def _rounds_to(values: NDArray[np.float64], now: NDArray[np.float64], weight: Any) -> bool:
+    """Returns whether the values equal the weight's in its precision."""
+    # The first value rules out nearly all tensors, and saves their conversion
+    is_near = math.isclose(values[0], now[0], rel_tol=0.01, abs_tol=1e-7)
+    return is_near and np.array_equal(_as_held(values, weight), now)
 
 
 def _sample(tensor: Any) -> NDArray[np.float64]:
