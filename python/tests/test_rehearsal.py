@@ -206,6 +206,32 @@ def test_a_crash_ends_the_rehearsal_and_the_same_command_names_the_liar(rehearse
     assert "an earlier train.py" in finish(rehearse(LOOP + "# edited", LIAR), 2)
 
 
+CONSTANT = """
+import numpy as np
+import garrison
+
+change = [1, 3, 100][garrison.site_number()]
+for round in garrison.Site({"w": np.zeros(4)}):
+    round.send({"w": round.tensors["w"] + change})
+"""
+
+
+def test_the_server_forges_the_liars_update_from_the_honest_ones(rehearse, tmp_path):
+    options = "--sites 3 --liars 1 --rounds 2 --aggregator average --attack empire,epsilon:5"
+    assert "not tested: attacks other than empire" in finish(rehearse(CONSTANT, options))
+    # In each round, the mean of 1, 3 and -5 times their mean is -2
+    assert load_file(tmp_path / "rehearsal/export/model.safetensors")["w"].tolist() == [-4] * 4
+
+
+@pytest.mark.long
+def test_a_rehearsal_under_drift_resumes_and_learns(rehearse):
+    options = f"{LIAR} --attack drift"
+    finish(rehearse(LOOP, options, AT_ROUND_3="1 / 0"), 1)
+    assert "other settings" in finish(rehearse(LOOP, f"{LIAR} --attack little"), 2)
+    said = finish(rehearse(LOOP, options))
+    assert "resuming after round" in said and float(result(said)["loss"]) < 1
+
+
 @pytest.mark.long
 @pytest.mark.parametrize("end", [signal.SIGINT, signal.SIGKILL])
 def test_a_signal_leaves_no_process_and_the_resumed_model_is_the_same(end, rehearse, tmp_path):

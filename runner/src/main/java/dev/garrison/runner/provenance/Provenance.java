@@ -23,6 +23,7 @@ import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.Processor;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.ValidationOptions;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -125,7 +126,8 @@ public final class Provenance {
       // Earlier releases would predict without the bias shift in its checkpoints
       raiseFormat(run, 5);
     }
-    if (config.experiment().args().containsKey("source")) {
+    if (config.experiment().args().containsKey("source")
+        || HostFlags.FORGE_UPDATES.isGiven(config.options())) {
       raiseFormat(run, 5);
     }
     Build build = Build.read();

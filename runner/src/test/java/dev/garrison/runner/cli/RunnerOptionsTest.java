@@ -44,6 +44,7 @@ class RunnerOptionsTest {
             --site-training batch-size:4 | --schema s.json --site-data digits
             --sites fed | --schema s.json
             --listen a:1 | --schema s.json --sites fed
+            --forge-updates | --experiment tensors --sites fed --lr 1 --step-timeout 9
             --min-sites 2 | --schema s.json --sites fed
             --deliver-to a | --schema s.json --sites fed
             --site-settings a=1 | --experiment tensors --sites fed --lr 1 --step-timeout 9
@@ -197,6 +198,7 @@ class RunnerOptionsTest {
             + HostFlags.REUSE_TPU.find(run.config().options())
             + HostFlags.MAX_UNUSED_SHARE.find(run.config().options())
             + HostFlags.SITE_METRICS.find(run.config().options())
+            + HostFlags.FORGE_UPDATES.find(run.config().options())
             + HostFlags.LISTEN.find(run.config().options())
             + HostFlags.DELIVER_TO.find(run.config().options())
             + HostFlags.SITE_SETTINGS.find(run.config().options())

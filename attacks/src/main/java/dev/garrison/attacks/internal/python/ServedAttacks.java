@@ -4,7 +4,6 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.ColludingAttack;
-import dev.garrison.attacks.KnownModel;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.core.Bindings;
@@ -14,7 +13,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -22,7 +20,7 @@ import java.util.stream.IntStream;
 
 /** Builds the attacks that need nothing but rows, and refuses the others with the reason. */
 final class ServedAttacks {
-  private static final String IN_A_RUN = "; run it with garrison.simulate";
+  private static final String IN_A_RUN = "run it with garrison.simulate";
 
   /** Has no files of its own to close. */
   private static final PluginRegistry BUNDLED =
@@ -42,13 +40,10 @@ final class ServedAttacks {
           name,
           context.cohort(),
           layers -> new PythonForger(name, run.derive("attack"), Optional.empty()));
-    } else if (needsModel(plugin)) {
-      throw new UserException(
-          spec.name() + ": needs the model's weights, not only rows" + IN_A_RUN);
-    } else if (NeighbourhoodAttack.class.isAssignableFrom(type)) {
-      throw new UserException(
-          spec.name() + ": needs a graph of peers" + IN_A_RUN + " and trainer=\"peer-to-peer\"");
-    } else if (ColludingAttack.class.isAssignableFrom(type)) {
+    }
+    String trainer =
+        NeighbourhoodAttack.class.isAssignableFrom(type) ? " and trainer=\"peer-to-peer\"" : "";
+    if (!RowAttacks.check(BUNDLED, spec, IN_A_RUN + trainer)) {
       Bindings seeded = Bindings.none().with(Seed.class, run.derive("attack"));
       return new ServedColluders(
           spec.name(),
@@ -56,14 +51,8 @@ final class ServedAttacks {
           layers ->
               (ColludingAttack)
                   BUNDLED.create(Attack.KIND, spec, seeded.with(ParameterRanges.class, layers)));
-    } else if (overrides(type, "poison")) {
-      throw new UserException(spec.name() + ": changes batches, not rows" + IN_A_RUN);
-    } else if (overrides(type, "protocolFault")) {
-      throw new UserException(spec.name() + ": sends broken messages, not rows" + IN_A_RUN);
     }
     Cohort cohort = context.cohort();
-    // With f = 0, nothing else would check the arguments
-    local(spec, run);
     return new ServedLocalAttack(
         IntStream.range(cohort.n() - cohort.f(), cohort.n())
             .mapToObj(id -> local(spec, run.derive("worker", id).derive("attack", 0)))
@@ -77,28 +66,14 @@ final class ServedAttacks {
     } catch (UserException e) {
       String offered =
           BUNDLED.list(Attack.KIND).stream()
-              .filter(plugin -> !needsModel(plugin))
+              .filter(plugin -> !RowAttacks.needsModel(plugin))
               .map(PluginDescription::name)
               .collect(Collectors.joining(", "));
       throw new UserException(e.getMessage().replaceFirst("(?<=available: ).*", offered), e);
     }
   }
 
-  private static boolean needsModel(PluginDescription plugin) {
-    return plugin.provided().contains(KnownModel.class);
-  }
-
   private static LocalAttack local(PluginSpec spec, Seed seed) {
-    LocalAttack attack =
-        (LocalAttack) BUNDLED.create(Attack.KIND, spec, Bindings.none().with(Seed.class, seed));
-    if (attack.corruptsParameters()) {
-      throw new UserException(spec + ": changes a worker's weights, not its row" + IN_A_RUN);
-    }
-    return attack;
-  }
-
-  private static boolean overrides(Class<?> type, String name) {
-    return Arrays.stream(type.getMethods())
-        .anyMatch(method -> method.getName().equals(name) && !method.isDefault());
+    return (LocalAttack) BUNDLED.create(Attack.KIND, spec, Bindings.none().with(Seed.class, seed));
   }
 }

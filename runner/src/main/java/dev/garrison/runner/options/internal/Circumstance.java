@@ -42,7 +42,9 @@ public enum Circumstance {
    * @param cluster whether they name a cluster of several nodes
    */
   public static void checkAll(OptionValues given, PluginSpec experiment, boolean cluster) {
-    OptionValues options = given;
+    // A server cannot make sites attack, but that of a rehearsal attacks in their place
+    OptionValues options =
+        HostFlags.FORGE_UPDATES.isGiven(given) ? given.without(Flags.names(Flags.ATTACK)) : given;
     // The experiment's own arguments may stand for these
     for (String name : List.of(Flags.SITE_DATA.name(), Flags.TEST_DATA.name())) {
       if (experiment.args().containsKey(name)) {

@@ -209,6 +209,16 @@ public final class HostFlags {
               Circumstance.TENSORS,
               "Python sites report what their evaluate returns; leave it out");
 
+  @Internal
+  public static final RunOption<Boolean> FORGE_UPDATES =
+      CLUSTER
+          .flag(
+              "forge-updates",
+              "with --sites on this machine: let --attack replace some sites' updates, as garrison site rehearse does")
+          .goesWith(SITES)
+          .refusedWith(
+              Circumstance.SCHEMA, "Java sites are rehearsed with --site-data; leave it out");
+
   public static final RunOption<String> CLIENT =
       CLUSTER
           .text("client", "HOST:PORT", "submit the run to a deployed cluster's parameter server")

@@ -39,6 +39,7 @@ import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
@@ -116,8 +117,12 @@ public final class WorkerPlan implements StepsPerEpoch {
     settings =
         new WorkerSettings(
             roles.workers(),
-            // In an ensemble, colluders keep their examples, or the others' shares would change
-            forging.isPresent() && config.placement() != Placement.ANEW && !config.isEnsemble()
+            // In an ensemble, colluders keep their examples, or the others' shares would change.
+            // Colluding sites take part in every round, since their scripts expect that.
+            forging.isPresent()
+                    && config.placement() != Placement.ANEW
+                    && !config.isEnsemble()
+                    && !HostFlags.FORGE_UPDATES.isGiven(config.options())
                 ? roles.byzantine()
                 : ImmutableSet.of(),
             attackIsLocal ? roles.byzantine() : roles.local(),

@@ -94,6 +94,10 @@ public final class SiteTransport implements Transport {
         address(
             HostFlags.LISTEN.required(
                 options, "say where the sites reach this process, like --listen 0.0.0.0:7443"));
+    if (HostFlags.FORGE_UPDATES.isGiven(options) && !address.getAddress().isLoopbackAddress()) {
+      throw HostFlags.FORGE_UPDATES.refusal(
+          "is only for a rehearsal on this machine; leave it out, or listen at 127.0.0.1");
+    }
     settings = HostFlags.SITE_SETTINGS.find(options).orElse(Map.of());
     least = HostFlags.MIN_SITES.find(options).orElse(1);
     if (config.population().workers() > SiteMethods.MAX_SEATS) {
@@ -129,6 +133,7 @@ public final class SiteTransport implements Transport {
       throw Flags.EXPERIMENT.refusal(
           "names examples, and sites bring their own; give --schema FILE instead");
     }
+    ForgedUpdates.check(run.registry(), config);
     SiteMethods.checked(run.registry(), Codec.KIND, config.codec());
     experiment
         .recipe()

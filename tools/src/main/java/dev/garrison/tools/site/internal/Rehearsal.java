@@ -109,6 +109,7 @@ final class Rehearsal {
     } else if (!folder.isComplete() || !finishSites()) {
       return interrupted();
     }
+    System.out.println("not tested: " + plan.attack().untested(plan.liars()));
     System.out.println("export: " + folder.export());
     return 0;
   }
@@ -125,7 +126,7 @@ final class Rehearsal {
             ? "rehearsing %d rounds in %s".formatted(plan.rounds(), plan.dir())
             : "resuming after round %d of %d in %s".formatted(done, plan.rounds(), plan.dir()));
     if (!liars.isEmpty()) {
-      say("lying with %s: %s".formatted(plan.attack(), String.join(", ", liars)));
+      say("lying with %s: %s".formatted(plan.attack().spec(), String.join(", ", liars)));
     }
     if (plan.liars() > plan.f()) {
       System.err.printf(

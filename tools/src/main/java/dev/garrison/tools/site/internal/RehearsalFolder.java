@@ -169,7 +169,7 @@ final class RehearsalFolder implements Closeable {
             .with("liars", plan.liars())
             .with("rounds", plan.rounds());
     if (plan.liars() > 0) {
-      all = all.with("local-attack", plan.attack());
+      all = all.with(plan.attack().isLocal() ? "local-attack" : "attack", plan.attack().spec());
     }
     OptionValues server = plan.server().without(PATIENCE);
     for (String option : server.given().stream().sorted().toList()) {

@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
 import dev.garrison.cluster.internal.federation.SiteMethods;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
@@ -13,11 +12,12 @@ import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.internal.Terminal;
-import dev.garrison.runner.training.Kinds;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.commons.cli.Options;
 
 /**
@@ -31,7 +31,7 @@ record RehearsalPlan(
     int sites,
     int f,
     int liars,
-    String attack,
+    RehearsedAttack attack,
     int rounds,
     Path dir,
     boolean overwrite,
@@ -39,7 +39,6 @@ record RehearsalPlan(
     ImmutableList<String> command) {
   private static final int SITES = 4;
   private static final int ROUNDS = 10;
-  private static final String ATTACK = "blind-inversion,factor:10";
   private static final String DIR = "rehearsal";
 
   private static final ImmutableSet<String> OWN =
@@ -56,6 +55,7 @@ record RehearsalPlan(
           "nb-workers",
           "nb-decl-byz-workers",
           "local-attack-args",
+          "forge-updates",
           "max-step",
           "max-epoch",
           "until-step",
@@ -73,6 +73,10 @@ record RehearsalPlan(
           "describe-assignment",
           "check-data");
 
+  /** The options that would choose other attackers than the liars. */
+  private static final ImmutableSet<String> PLACEMENT =
+      ImmutableSet.of("nb-real-byz-workers", "byzantine-ids", "byzantine-placement");
+
   private static final String HEADER =
       """
       Runs a Python script as the sites of a federation on this machine, with a real server.
@@ -89,7 +93,14 @@ record RehearsalPlan(
     all.one("sites", "N", "how many sites run the script, with the liars; default " + SITES);
     all.one("liars", "K", "how many of them lie; default 0");
     all.one("f", "F", "how many liars the defence withstands; default: K, and 1 from 3 sites on");
-    all.one("local-attack", "NAME", "how they lie; default " + ATTACK);
+    all.one(
+        "local-attack",
+        "NAME",
+        "how each lies by itself; default " + RehearsedAttack.DEFAULT.spec());
+    all.one(
+        "attack",
+        "NAME",
+        "instead, how they lie when they know all updates and the defence, like drift or optimal-empire");
     all.one("rounds", "R", "how often the server combines the updates; default " + ROUNDS);
     all.one("dir", "DIR", "the folder for the report, the export and the logs; default " + DIR);
     all.flag("overwrite", "start again, in place of the folder's rehearsal");
@@ -130,8 +141,16 @@ record RehearsalPlan(
       throw UserException.expected("sites", "at most " + SiteMethods.MAX_SEATS, sites);
     } else if (liars >= sites) {
       throw UserException.expected("liars", "fewer than the %d sites".formatted(sites), liars);
-    } else if (liars == 0 && given.has("local-attack")) {
-      throw UserException.option("local-attack", "no site lies; add --liars 1");
+    } else if (liars == 0 && (given.has("local-attack") || server.has("attack"))) {
+      throw UserException.option(
+          server.has("attack") ? "attack" : "local-attack", "no site lies; add --liars 1");
+    }
+    RehearsedAttack attack = RehearsedAttack.read(given.text("local-attack"), server);
+    if (server.has("attack")) {
+      for (String option : Sets.intersection(server.given(), PLACEMENT)) {
+        throw UserException.option(option, "the last --liars sites attack; leave it out");
+      }
+      server = server.without(Set.of("attack", "attack-args"));
     }
     int f = given.integer("f", Math.max(liars, sites < 3 ? 0 : 1), 0);
     if (f > (sites - 1) / 2 && !server.has("aggregator")) {
@@ -144,20 +163,12 @@ record RehearsalPlan(
         sites,
         f,
         liars,
-        given.has("local-attack") ? attack(given) : ATTACK,
+        attack,
         given.integer("rounds", ROUNDS, 1),
         OptionValues.path("dir", given.text("dir").orElse(DIR)),
         given.has("overwrite"),
         server.without(Set.of(ConfigFile.OPTION)),
         ImmutableList.copyOf(command));
-  }
-
-  private static String attack(Arguments given) {
-    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
-      SiteArguments.read(
-          given, "local-attack", "name one", text -> JoinAction.attack(registry, text));
-      return given.required("local-attack", "name one");
-    }
   }
 
   boolean lies(int site) {
@@ -175,6 +186,19 @@ record RehearsalPlan(
             .with("step-timeout", "none")
             .with("max-wait", "5m")
             .with("checkpoint-delta", 1);
+    if (!attack.isLocal()) {
+      // Seats follow the order of the invitations, so a site's number is its seat
+      usual =
+          usual
+              .with("forge-updates", List.of())
+              .with("attack", attack.spec())
+              .with("nb-real-byz-workers", liars)
+              .with(
+                  "byzantine-ids",
+                  IntStream.range(sites - liars, sites)
+                      .mapToObj(Integer::toString)
+                      .collect(Collectors.joining(",")));
+    }
     if (f == 0 && !server.has("aggregator")) {
       usual = usual.with("aggregator", "average");
     }

@@ -53,7 +53,9 @@ final class RehearsedSite {
     String ofLauncher = environment.getOrDefault("GARRISON_UNSET", "") + " GARRISON_UNSET";
     environment.keySet().removeAll(Splitter.on(' ').splitToList(ofLauncher));
     environment.put("GARRISON_REHEARSAL", dir.toAbsolutePath().toString());
-    environment.put("GARRISON_REHEARSAL_ATTACK", plan.lies(number) ? plan.attack() : "");
+    environment.put(
+        "GARRISON_REHEARSAL_ATTACK",
+        plan.lies(number) && plan.attack().isLocal() ? plan.attack().spec() : "");
     environment.put("GARRISON_REHEARSAL_JARS", System.getProperty("java.class.path"));
     environment.put("GARRISON_SITE_NUMBER", Integer.toString(number));
     environment.put("GARRISON_SITE_COUNT", Integer.toString(plan.sites()));

@@ -49,6 +49,14 @@ class RehearsalTest {
         "--rounds 0 -- true | --rounds",
         "--local-attack nan -- true | add --liars",
         "--liars 1 --local-attack little -- true | take a local attack",
+        "--attack drift -- true | add --liars",
+        "--liars 1 --local-attack backdoor -- true | has only the sites",
+        "--liars 1 --local-attack label-flip -- true | changes batches",
+        "--liars 1 --attack hidden-backdoor -- true | needs the model",
+        "--liars 1 --attack dissensus -- true | needs a graph",
+        "--liars 1 --attack drift --attack-args evaluations:0 -- true | evaluations",
+        "--liars 1 --attack drift --local-attack nan -- true | not both",
+        "--liars 1 --attack drift --byzantine-ids 0 -- true | the last --liars",
         "--epochs 3 -- true | does not take it",
         "--listen 127.0.0.1:1 -- true | does not take it",
         "--liers 1 -- true | did you mean --liars",
@@ -75,6 +83,14 @@ class RehearsalTest {
     assertEquals(List.of("1"), training("--aggregator median -- true").all("learning-rate"));
     assertEquals(List.of("2"), training("--aggregator caf --lr 2 -- true").all("learning-rate"));
     assertEquals(List.of("average"), training("--sites 2 -- true").all("aggregator"));
+  }
+
+  @Test
+  void theServerForgesOnlyWhatASiteCannot() {
+    assertEquals(
+        List.of("3,4"),
+        training("--sites 5 --liars 2 --attack drift -- true").all("byzantine-ids"));
+    assertFalse(training("--liars 1 --attack noise -- true").has("attack"));
   }
 
   @Test
