@@ -30,6 +30,8 @@ import java.util.stream.IntStream;
 final class Trials {
   private static final int FOLDS = 5;
   private static final int STEPS = 400;
+  private static final int MIN_TEXT_STEPS = 100;
+  private static final int TEXT_EPOCHS = 20;
   private static final int MOST_ROWS = 20_000;
 
   /** Folds are added until they hold so many rows, and so many of the rarest class. */
@@ -130,6 +132,10 @@ final class Trials {
             SEED,
             recipe.balanced() ? BatchOrder.BALANCED : BatchOrder.SHUFFLED)) {
       int steps = Math.min(STEPS, recipe.steps());
+      if (!recipe.isNet() && rows.shape().features() > Contests.MAX_WIDTH) {
+        // Only text is this wide. Its steps are slow, and a few rows need fewer of them
+        steps = Math.min(steps, Math.max(MIN_TEXT_STEPS, rows.size() / batch.size() * TEXT_EPOCHS));
+      }
       for (int step = 1; step <= steps; step++) {
         batches.fill(step, batch);
         try (Parameters now = Parameters.copyOf(weights)) {
