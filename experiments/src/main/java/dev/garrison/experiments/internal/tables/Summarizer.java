@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.math.Stats;
 import dev.garrison.experiments.internal.sparse.TextHashing;
+import dev.garrison.experiments.internal.sparse.Tokenizer;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
@@ -18,6 +19,9 @@ import java.util.stream.Stream;
 
 /** Makes the summary of a table's rows. */
 final class Summarizer {
+  /** More rare phrases are probably free text, which does not belong in a log. */
+  private static final int MAX_LISTED_PHRASES = 10;
+
   private Summarizer() {}
 
   static TableSummary of(
@@ -90,7 +94,12 @@ final class Summarizer {
     if (!rare.isEmpty()) {
       notes.info(
           "%s: the summary leaves out what fewer than %d rows have: %s"
-              .formatted(field, minCount, Notes.some(rare)));
+              .formatted(
+                  field,
+                  minCount,
+                  rare.size() > MAX_LISTED_PHRASES && rare.stream().anyMatch(Tokenizer::isProse)
+                      ? Notes.count(rare.size(), "text")
+                      : Notes.some(rare)));
     }
     rare.forEach(counts::remove);
     return new ColumnSummary(
