@@ -64,6 +64,8 @@ class ShortFormTextTest {
     Outcome first = train("run");
     assertTrue(first.out().contains("the words of the column review as inputs"), first.out());
     assertTrue(first.out().contains("no inputs from the words of the column remark"), first.out());
+    assertTrue(first.out().contains("text:review+remark uses them"), first.out());
+    assertFalse(first.err().contains("category:"), first.err());
     assertFalse(first.err().contains("warn"), first.err());
     assertEquals(1, first.result("top1-X-acc"));
     assertEquals(80, train("run").result("step"));

@@ -36,6 +36,7 @@ final class Field {
   private Optional<DatePart> part = Optional.empty();
   private Optional<Mistake> mistake = Optional.empty();
   private int buckets;
+  private long emptyTexts;
   private Optional<SparseCell> lastText = Optional.empty();
   private boolean anyWord;
   private boolean marksGaps;
@@ -156,6 +157,7 @@ final class Field {
       return missing.test(cell(row)) ? 0 : Double.NaN;
     } else if (kind == Kind.TEXT) {
       lastText = Optional.of(TextHashing.encode(vocabulary.key(cell(row)), buckets));
+      emptyTexts += lastText().indices().length == 0 ? 1 : 0;
       return lastText().digest();
     } else if (parser.isPresent()) {
       double value = parser.get().parse(row);
@@ -240,6 +242,11 @@ final class Field {
   }
 
   void tellUnknown(Notes notes) {
+    if (emptyTexts > 0) {
+      notes.add(
+          TableNote.ofColumn(
+              Harm.NONE, name, "%s has no word in %s", this, Notes.count(emptyTexts, "row")));
+    }
     if (!firstRespelt.isEmpty()) {
       notes.add(
           TableNote.ofColumn(

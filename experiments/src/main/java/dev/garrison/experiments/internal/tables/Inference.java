@@ -524,6 +524,14 @@ final class Inference {
               Measures.commonUnit(cells).isPresent()
                   ? ListArgument.of("number", name).within("say %s")
                   : "write them all in one unit and list other words in missing-values"));
+    } else if (options.text().isPresent() && surveys.get(k).holdsProse()) {
+      notes.findings().leaveOut(name, "free text");
+      notes.add(
+          TableNote.ofColumn(
+              Harm.NONE,
+              name,
+              "column %s holds free text, and is left out, since the argument text does not list it",
+              name));
     } else if (isProse(k)) {
       notes.findings().leaveOut(name, "free text");
       notes.add(

@@ -1,5 +1,6 @@
 package dev.garrison.runner.recommendation.task;
 
+import com.google.common.collect.Iterables;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Escape;
@@ -7,11 +8,14 @@ import dev.garrison.experiments.internal.ReaderArgument;
 import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.experiments.schema.Column;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Lets cross-validation decide which columns of prose become inputs. */
 final class TextChoice {
@@ -67,21 +71,48 @@ final class TextChoice {
   private static List<String> eliminate(
       DataSummary all, Contests contests, Consumer<String> notes) {
     List<Column> removed = new ArrayList<>();
-    List<String> useful = new ArrayList<>();
+    Map<String, String> rejected = new LinkedHashMap<>();
     Trial best = contests.of(all).winner();
     for (Column column : all.textColumns()) {
-      removed.add(column);
-      Optional<Trial> without = all.withoutText(removed).map(rest -> contests.of(rest).winner());
-      boolean helps = without.isEmpty() || contests.clearlyBeats(best, without.get());
-      notes.accept(reason(column, helps, best, without));
-      if (helps) {
-        removed.remove(column);
-        useful.add(column.name());
-      } else {
-        best = without.orElseThrow();
+      Optional<Trial> without = without(all, removed, column, contests);
+      if (without.isPresent() && !contests.clearlyBeats(best, without.get())) {
+        rejected.put(column.name(), scores(best, without.get()));
+        removed.add(column);
+        best = without.get();
       }
     }
+    List<String> useful = new ArrayList<>();
+    for (Column column : all.textColumns()) {
+      if (!removed.contains(column)) {
+        useful.add(column.name());
+        Optional<Trial> without = without(all, removed, column, contests);
+        notes.accept(
+            without.isEmpty()
+                ? onlyInput(column.name())
+                : "the words of the column %s as inputs: %s; %s undoes this choice"
+                    .formatted(
+                        Escape.excerpt(column.name()),
+                        scores(best, without.get()),
+                        ReaderArgument.of("drop", column.name())));
+      }
+    }
+    rejected.forEach(
+        (name, scores) ->
+            notes.accept(
+                "no inputs from the words of the column %s, since they do not clearly help: %s; %s uses them"
+                    .formatted(
+                        Escape.excerpt(name),
+                        scores,
+                        ReaderArgument.of(
+                            TEXT, String.join("+", Iterables.concat(useful, List.of(name)))))));
     return useful;
+  }
+
+  /** Returns the best trial without the removed columns and one more; empty if no input is left. */
+  private static Optional<Trial> without(
+      DataSummary all, List<Column> removed, Column column, Contests contests) {
+    return all.withoutText(Stream.concat(removed.stream(), Stream.of(column)).toList())
+        .map(rest -> contests.of(rest).winner());
   }
 
   private static String onlyInput(String column) {
@@ -89,22 +120,12 @@ final class TextChoice {
         .formatted(Escape.excerpt(column));
   }
 
-  private static String reason(Column column, boolean helps, Trial with, Optional<Trial> without) {
-    String name = Escape.excerpt(column.name());
-    if (without.isEmpty()) {
-      return onlyInput(column.name());
-    }
-    String scores =
-        String.format(
-            Locale.ROOT,
-            "the %s is %.3f with them and %.3f without",
-            with.metric(),
-            with.score(),
-            without.get().score());
-    return helps
-        ? "the words of the column %s as inputs: %s; %s undoes this choice"
-            .formatted(name, scores, ReaderArgument.of("drop", column.name()))
-        : "no inputs from the words of the column %s, since they do not clearly help: %s; %s uses them"
-            .formatted(name, scores, ReaderArgument.of(TEXT, column.name()));
+  private static String scores(Trial with, Trial without) {
+    return String.format(
+        Locale.ROOT,
+        "the %s is %.3f with them and %.3f without",
+        with.metric(),
+        with.score(),
+        without.score());
   }
 }
