@@ -53,6 +53,14 @@ public final class AddressBook {
       }
 
       @Override
+      public Optional<String> host() {
+        return find(node.slot())
+            .or(() -> Optional.of(node.address()))
+            .filter(address -> address.getPort() != 0)
+            .flatMap(address -> new NodeAddress(node.slot(), address).host());
+      }
+
+      @Override
       public String toString() {
         return latest.address().getPort() == 0 ? node.slot().toString() : latest.toString();
       }

@@ -32,6 +32,11 @@ public final class Dialler implements Route {
   }
 
   @Override
+  public Optional<String> host() {
+    return address.host();
+  }
+
+  @Override
   public String toString() {
     return address.toString();
   }

@@ -2,6 +2,9 @@ package dev.garrison.cluster.dial;
 
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.core.NodeAddresses;
+import dev.garrison.core.internal.Internal;
+import java.util.Optional;
 
 /**
  * Where a node listens.
@@ -14,5 +17,13 @@ public record NodeAddress(TaskId slot, HostAndPort address) {
   @Override
   public String toString() {
     return slot + " at " + address;
+  }
+
+  /**
+   * Returns the name of its machine. Nodes on loopback stand for separate machines, and have none.
+   */
+  @Internal
+  public Optional<String> host() {
+    return Optional.of(address.getHost()).filter(name -> NodeAddresses.loopback(address).isEmpty());
   }
 }

@@ -1,6 +1,8 @@
 package dev.garrison.cluster.dial;
 
+import dev.garrison.core.internal.Internal;
 import io.grpc.ManagedChannel;
+import java.util.Optional;
 
 /** The way to one node. Its {@code toString} names the node for people. Any thread. */
 public interface Route {
@@ -10,4 +12,10 @@ public interface Route {
    * @throws RuntimeException if there is no way at the moment
    */
   ManagedChannel channel();
+
+  /** Returns the name of the node's machine, if that is known. */
+  @Internal
+  default Optional<String> host() {
+    return Optional.empty();
+  }
 }

@@ -15,6 +15,7 @@ import io.grpc.ManagedChannel;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
@@ -125,6 +126,11 @@ public final class MpiWorld implements AutoCloseable {
     }
 
     @Override
+    public Optional<String> host() {
+      return link.host();
+    }
+
+    @Override
     public String toString() {
       return "rank " + rank;
     }
@@ -150,6 +156,10 @@ public final class MpiWorld implements AutoCloseable {
           mpi.rank().rank() == 0 ? IntStream.range(1, mpi.rank().size()) : IntStream.of(0);
       others.forEach(
           other -> links.put(other, new RankLink(other, () -> LockSupport.unpark(thread))));
+      if (links.containsKey(0)) {
+        // The first ping tells the server which ranks share a machine
+        links.get(0).say(Envelope.Kind.PING, 0, ThisHost.name());
+      }
       rank.complete(mpi.rank());
       pollUntil(
           mpi, () -> closing || (links.containsKey(0) && links.get(0).isOver(LEASE_SECONDS)), true);

@@ -57,6 +57,7 @@ final class RankLink {
   private volatile Optional<String> gone = Optional.empty();
   private volatile int silent;
   private boolean arrived;
+  private volatile Optional<String> host = Optional.empty();
   private boolean left;
 
   /**
@@ -137,6 +138,11 @@ final class RankLink {
     return length;
   }
 
+  /** Returns the machine that the other rank has named, once its first ping has arrived. */
+  Optional<String> host() {
+    return host;
+  }
+
   /** Called once a second. */
   void tick() {
     silent = arrived ? 0 : silent + 1;
@@ -202,7 +208,11 @@ final class RankLink {
   private boolean deliver(Envelope message) throws IOException {
     Envelope.Kind kind = message.kind();
     switch (kind) {
-      case PING -> {}
+      case PING -> {
+        if (host.isEmpty()) {
+          host = Optional.of(message.text()).filter(name -> !name.isEmpty());
+        }
+      }
       case OPEN -> {
         if (rank != 0) {
           throw new IOException("poses as the parameter server");

@@ -67,8 +67,10 @@ final class Clusters {
       TransportRun run,
       ImmutableList<Route> nodes,
       Optional<Duration> longest,
-      DataOffer data) {
+      DataOffer data,
+      RunNotes notes) {
     ClusterConfig cluster = of(config);
+    CrowdedHosts.check(config, nodes.stream().map(Route::host).toList(), notes);
     return new RemotePool(
         nodes,
         run.setup(),

@@ -118,7 +118,8 @@ public final class Grpc implements Transport {
         run,
         cluster().workers().stream().map(this::route).collect(ImmutableList.toImmutableList()),
         Optional.empty(),
-        data);
+        data,
+        notes);
   }
 
   private Route route(NodeAddress node) {

@@ -80,6 +80,11 @@ public final class Mpi implements Transport {
   @Override
   public WorkerPool open(TransportRun run) {
     return Clusters.pool(
-        config, run, world.routes(), Optional.of(LONGEST_WAIT), Clusters.offer(config, run, notes));
+        config,
+        run,
+        world.routes(),
+        Optional.of(LONGEST_WAIT),
+        Clusters.offer(config, run, notes),
+        notes);
   }
 }

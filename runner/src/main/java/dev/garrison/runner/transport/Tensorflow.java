@@ -1,14 +1,17 @@
 package dev.garrison.runner.transport;
 
 import dev.garrison.cluster.WorkerPool;
+import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.tensorflow.OpenServers;
 import dev.garrison.cluster.tensorflow.TensorFlowPool;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.JvmModel;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.options.Supports;
 import dev.garrison.runner.options.internal.HostFlags;
 import java.time.Duration;
@@ -29,6 +32,7 @@ public final class Tensorflow implements Transport {
   private final RunConfig config;
   private final ClusterConfig cluster;
   private final Duration timeout;
+  private RunNotes notes = new RunNotes();
 
   /**
    * @param seconds after which TensorFlow gives a gradient up
@@ -50,6 +54,12 @@ public final class Tensorflow implements Transport {
     LOG.warn(OpenServers.WARNING);
   }
 
+  @Internal
+  @Override
+  public void reportTo(RunNotes ofRun) {
+    notes = ofRun;
+  }
+
   @Override
   public WorkerPool open(TransportRun run) {
     if (run.experiment().model() instanceof JvmModel) {
@@ -58,6 +68,7 @@ public final class Tensorflow implements Transport {
           "tensorflow",
           "its servers cannot compute jvm-logistic; take logistic");
     }
+    CrowdedHosts.check(config, cluster.workers().stream().map(NodeAddress::host).toList(), notes);
     return new TensorFlowPool(
         cluster.workers(),
         run.registry(),
