@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  */
 final class ChosenOptions {
   private static final String SMALL_CNN = "cnn,conv1:16,conv2:32,dense1:64";
-  private static final Set<String> LINEAR = Set.of("logistic", "jvm-logistic", "linear-regression");
+  static final Set<String> LINEAR = Set.of("logistic", "jvm-logistic", "linear-regression");
 
   private final PluginRegistry registry;
   private final OptionValues given;
