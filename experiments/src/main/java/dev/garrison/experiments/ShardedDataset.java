@@ -47,6 +47,9 @@ public interface ShardedDataset extends Dataset {
   /** A line with a remedy for each group of files that are left out, or far off the schema. */
   List<String> misfits();
 
+  /** Returns the warnings of the program that wrote the shards. */
+  List<String> warnings();
+
   /** The names of the largest of some shards. */
   String names(int[] shards);
 

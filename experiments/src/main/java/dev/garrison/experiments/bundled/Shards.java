@@ -20,6 +20,7 @@ import dev.garrison.experiments.datasets.CacheFolder;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.SendsFiles;
 import dev.garrison.experiments.internal.shards.Manifest;
+import dev.garrison.experiments.internal.shards.ShardNotes;
 import dev.garrison.experiments.internal.shards.ShardedExamples;
 import dev.garrison.experiments.internal.validation.ServerValidation;
 import dev.garrison.experiments.internal.validation.TestOverlap;
@@ -80,6 +81,10 @@ public final class Shards implements Experiment, ServerValidation, SendsFiles {
               help =
                   "whether the f largest workers' counts of rows are capped for epochs and weights, if they dwarf the others")
           boolean capCounts,
+      @Arg(
+              name = ShardNotes.ARGUMENT,
+              help = "the warnings and sources that Spark's estimators have found; unset: none")
+          Optional<Path> notesFile,
       PluginRegistry registry) {
     balanced = List.of(BALANCED, BALANCED.set("of", IID.name())).contains(options.partition());
     if (!balanced && !options.partition().equals(IID)) {
@@ -101,7 +106,8 @@ public final class Shards implements Experiment, ServerValidation, SendsFiles {
             dataDir.or(() -> variable("GARRISON_SHARD_DIR")),
             variable("GARRISON_SHARD_CACHE")
                 .orElseGet(() -> CacheFolder.ofThisMachine().resolve("shards")),
-            capCounts);
+            capCounts,
+            () -> notesFile.map(ShardNotes::read).orElse(ShardNotes.NONE));
     test =
         Suppliers.memoize(
             () ->

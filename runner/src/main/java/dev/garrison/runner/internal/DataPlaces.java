@@ -6,7 +6,14 @@ import java.util.regex.Pattern;
 /** The arguments that say where data are. Stored work knows its data by their fingerprint. */
 public final class DataPlaces {
   private static final ImmutableSet<String> NAMES =
-      ImmutableSet.of("data-dir", "file", "test-file", "validation-file", "schema", "saved-model");
+      ImmutableSet.of(
+          "data-dir",
+          "file",
+          "test-file",
+          "validation-file",
+          "notes-file",
+          "schema",
+          "saved-model");
 
   /** A value ends at a comma, a closing parenthesis, or the next {@code name:} of a list. */
   private static final Pattern ARGUMENT =

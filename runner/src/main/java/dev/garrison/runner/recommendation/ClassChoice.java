@@ -14,6 +14,7 @@ import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.StandardArguments;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.sources.SourceAudit;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.experiments.partitions.Iid;
 import dev.garrison.runner.config.WorkerRoles;
@@ -49,7 +50,7 @@ final class ClassChoice {
       run.notes.add(noteOnPythonSites(run));
       return;
     }
-    if (experiment.train().rowSources().isPresent()
+    if (SourceAudit.appliesTo(experiment.train())
         && experiment.train().shape().classes() < MIN_CLASSES_BY_SOURCE) {
       // Balancing within each worker would erase what the sources' base rates say about the inputs
       return;

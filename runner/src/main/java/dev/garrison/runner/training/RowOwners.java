@@ -5,6 +5,8 @@ import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.internal.sources.PackedSources;
+import dev.garrison.experiments.internal.sources.SourceFinding;
 import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.sources.SourceHint;
@@ -12,11 +14,13 @@ import dev.garrison.runner.suspects.SimulatedWorkers;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Says whose rows the workers have, or that they are nobody's in particular. */
 final class RowOwners {
@@ -31,7 +35,13 @@ final class RowOwners {
       trainer
           .assignments()
           .byWorker()
-          .forEach((worker, own) -> names.put(worker, shards.names(own.shard())));
+          .forEach(
+              (worker, own) ->
+                  names.put(
+                      worker,
+                      PackedSources.of(train)
+                          .map(packed -> largest(packed, own.shard()))
+                          .orElseGet(() -> shards.names(own.shard()))));
     }
     train
         .rowSources()
@@ -45,21 +55,28 @@ final class RowOwners {
     return names;
   }
 
+  private static String largest(PackedSources packed, int[] shards) {
+    List<SourceFinding> own = packed.in(shards).mapToObj(packed.findings()::get).toList();
+    return largest(
+        own.stream().map(SourceFinding::name).toList(),
+        own.stream().mapToLong(SourceFinding::rows).toArray());
+  }
+
   private static String largest(RowSources sources) {
-    long[] sizes = sources.sizes();
+    return largest(sources.names(), sources.sizes());
+  }
+
+  private static String largest(List<String> names, long[] sizes) {
+    long count = LongStream.of(sizes).filter(size -> size > 0).count();
     return IntStream.range(0, sizes.length)
         .filter(source -> sizes[source] > 0)
         .boxed()
         .sorted(Comparator.comparingLong(source -> -sizes[source]))
         .limit(MAX_NAMES)
-        .map(source -> Escape.excerpt(sources.names().get(source)))
+        .map(source -> Escape.excerpt(names.get(source)))
         .collect(
             Collectors.joining(
-                ", ",
-                "",
-                sources.count() > MAX_NAMES
-                    ? " and " + (sources.count() - MAX_NAMES) + " more"
-                    : ""));
+                ", ", "", count > MAX_NAMES ? " and " + (count - MAX_NAMES) + " more" : ""));
   }
 
   /**

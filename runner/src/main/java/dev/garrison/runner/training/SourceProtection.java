@@ -4,8 +4,10 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.garrison.cluster.Assignments;
-import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.sources.PackedSources;
 import dev.garrison.experiments.internal.sources.SourceAudit;
+import dev.garrison.experiments.internal.sources.SourceFinding;
 import dev.garrison.experiments.internal.sources.SourcePacking;
 import dev.garrison.experiments.internal.tables.SourceScaling;
 import dev.garrison.runner.config.RunConfig;
@@ -20,7 +22,7 @@ import java.util.stream.IntStream;
 /** Works out what a run really tolerates, from where its sources' rows are. Immutable. */
 final class SourceProtection {
   private final TrainerParts parts;
-  private final RowSources sources;
+  private final List<String> names;
   private final SourceAudit audit;
   private final SetMultimap<Integer, Integer> workers = LinkedHashMultimap.create();
   private final int f;
@@ -28,26 +30,33 @@ final class SourceProtection {
   /** Refuses a run whose privacy or certificate the sources would void. */
   SourceProtection(TrainerParts parts, Assignments assignments) {
     this.parts = parts;
-    sources = parts.experiment().train().rowSources().orElseThrow();
+    Dataset train = parts.experiment().train();
     Flags.PRIVACY.refuseIfGiven(
         parts.config().options(),
         "no budget covers the findings about sources; leave --source out");
     f = parts.config().population().declared();
-    audit = SourceAudit.of(parts.experiment().train());
+    audit = SourceAudit.of(train);
+    names = audit.findings().stream().map(SourceFinding::name).toList();
     assignments
         .byWorker()
         .forEach(
             (worker, own) ->
-                IntStream.of(own.shard())
-                    .forEach(row -> workers.put(sources.sourceOf(row), worker)));
+                sourcesIn(train, own.shard()).forEach(source -> workers.put(source, worker)));
     if (parts.config().isEnsemble()) {
       checkCertificate();
     }
   }
 
+  /** Returns the sources of a worker's rows, or of its shards. */
+  private static IntStream sourcesIn(Dataset train, int[] assigned) {
+    return PackedSources.of(train)
+        .map(packed -> packed.in(assigned))
+        .orElseGet(() -> IntStream.of(assigned).map(train.rowSources().orElseThrow()::sourceOf));
+  }
+
   private void checkCertificate() {
-    int count = Math.min(sources.names().size(), parts.config().population().workers());
-    int[] byName = SourcePacking.byName(sources.names(), count);
+    int count = Math.min(names.size(), parts.config().population().workers());
+    int[] byName = SourcePacking.byName(names, count);
     if (workers.entries().stream().anyMatch(entry -> byName[entry.getKey()] != entry.getValue())) {
       throw Flags.PARTITION.refusal(
           "a certificate counts sources only under by-source,hashed:true; leave it out");
@@ -113,7 +122,7 @@ final class SourceProtection {
           "; the %s suspects share a worker, and count as one".formatted(audit.suspects().size());
     }
     return text
-        + (parts.config().isEnsemble() && SourcePacking.dependsOnList(sources.names(), count)
+        + (parts.config().isEnsemble() && SourcePacking.dependsOnList(names, count)
             ? "; its certificates hold for this list of sources"
             : "");
   }

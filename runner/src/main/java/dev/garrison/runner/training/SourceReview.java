@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import com.google.common.collect.Streams;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sources.SourceAudit;
 import dev.garrison.experiments.internal.sources.SourceFinding;
 import dev.garrison.runner.internal.scores.Metric;
@@ -41,15 +42,16 @@ final class SourceReview {
 
   /** Returns empty if the rows have no sources. */
   static Optional<SourceReview> of(TrainerParts parts, Trainer trainer) {
-    return parts.experiment().train().rowSources().map(sources -> new SourceReview(parts, trainer));
+    return Optional.of(parts.experiment().train())
+        .filter(SourceAudit::appliesTo)
+        .map(train -> new SourceReview(parts, trainer));
   }
 
   /** Returns the test rows without those of suspected sources, if there are rows of both kinds. */
   static Optional<Dataset> unsuspectedTest(Experiment experiment) {
-    return experiment
-        .train()
-        .rowSources()
-        .map(sources -> SourceAudit.of(experiment.train()).unsuspected(experiment.test()))
+    return Optional.of(experiment.train())
+        .filter(SourceAudit::appliesTo)
+        .map(train -> SourceAudit.of(train).unsuspected(experiment.test()))
         .filter(rows -> rows.length > 0 && rows.length < experiment.test().size())
         .map(rows -> experiment.test().subset(rows));
   }
@@ -62,6 +64,10 @@ final class SourceReview {
   /** Trains the control for a final model with these scores. */
   void compare(Scorecard card) {
     Experiment experiment = parts.experiment();
+    if (experiment.train() instanceof ShardedDataset) {
+      // The control needs all rows in this process
+      return;
+    }
     pooled =
         PooledControl.scores(
             parts,

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -124,7 +125,7 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
   }
 
   @Override
-  public Dataset test(Path path) {
+  public Dataset test(Path path, Optional<String> sourceColumn) {
     return StreamedRecords.test(path, firstLabel(), schema);
   }
 }

@@ -13,6 +13,7 @@ import dev.garrison.experiments.schema.TableInputs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -42,6 +43,6 @@ interface ShardFormat {
   /** The files that {@link #test} reads. */
   List<Path> testFiles(Path path) throws IOException;
 
-  /** Reads the test examples. */
-  Dataset test(Path path);
+  /** Reads the test examples, with their sources if they are a table that has this column. */
+  Dataset test(Path path, Optional<String> sourceColumn);
 }

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.shards;
 
 import com.google.common.base.Ascii;
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
@@ -15,6 +16,7 @@ import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.internal.sources.PackedSources;
 import dev.garrison.experiments.internal.votes.ClaimedCounts;
 import dev.garrison.experiments.internal.votes.Vote;
 import dev.garrison.experiments.schema.Label;
@@ -32,17 +34,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** A manifest's examples. No shard is touched until a worker asks for it. Immutable, any thread. */
 @Internal
-public final class ShardedExamples implements ShardedDataset {
+public final class ShardedExamples implements ShardedDataset, PackedSources.Holder {
   private static final int COUNTED_CLASSES = 1000;
 
   private final Manifest manifest;
   private final ShardStore store;
   private final boolean capsCounts;
+  private final Supplier<ShardNotes> notes;
 
   /**
    * Takes this host's folders.
@@ -51,12 +55,20 @@ public final class ShardedExamples implements ShardedDataset {
    * @param cache for their decoded copies
    */
   public ShardedExamples(Manifest manifest, Optional<Path> dataDir, Path cache) {
-    this(manifest, dataDir, cache, true);
+    this(manifest, dataDir, cache, true, () -> ShardNotes.NONE);
   }
 
-  /** The same, with a choice of whether it {@link #capsCounts}. */
+  /**
+   * The same, with a choice of whether it {@link #capsCounts}, and with notes that only a server
+   * reads.
+   */
   public ShardedExamples(
-      Manifest manifest, Optional<Path> dataDir, Path cache, boolean capsCounts) {
+      Manifest manifest,
+      Optional<Path> dataDir,
+      Path cache,
+      boolean capsCounts,
+      Supplier<ShardNotes> notes) {
+    this.notes = Suppliers.memoize(notes::get);
     this.capsCounts = capsCounts;
     this.manifest = manifest;
     store = new ShardStore(manifest, dataDir, cache);
@@ -74,7 +86,7 @@ public final class ShardedExamples implements ShardedDataset {
 
   private Dataset outsideShards(String role, Path path) {
     ShardFormat format = manifest.format();
-    Dataset test = format.test(path);
+    Dataset test = format.test(path, packedSources().map(PackedSources::column));
     Set<String> shards = manifest.shards().stream().map(Shard::sha256).collect(Collectors.toSet());
     try {
       for (Path file : format.testFiles(path)) {
@@ -88,6 +100,16 @@ public final class ShardedExamples implements ShardedDataset {
       throw new UncheckedIOException(e);
     }
     return test;
+  }
+
+  @Override
+  public Optional<PackedSources> packedSources() {
+    return Optional.ofNullable(notes.get().sources());
+  }
+
+  @Override
+  public List<String> warnings() {
+    return notes.get().warnings();
   }
 
   @Override

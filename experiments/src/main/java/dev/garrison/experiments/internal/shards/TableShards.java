@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -84,7 +85,7 @@ record TableShards(StreamedTable table) implements ShardFormat {
   }
 
   @Override
-  public Dataset test(Path path) {
-    return table.load(path);
+  public Dataset test(Path path, Optional<String> sourceColumn) {
+    return table.load(path, sourceColumn);
   }
 }

@@ -29,11 +29,23 @@ public final class SourceAudit {
 
   /** The packing, the short form and the report all ask about the same rows. */
   private static final LoadingCache<Dataset, SourceAudit> CACHE =
-      CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(SourceAudit::new));
+      CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(SourceAudit::compute));
 
   private final List<SourceFinding> findings;
 
-  private SourceAudit(Dataset data) {
+  private SourceAudit(List<SourceFinding> findings) {
+    this.findings = List.copyOf(findings);
+  }
+
+  private static SourceAudit compute(Dataset train) {
+    return new SourceAudit(
+        PackedSources.of(train)
+            .map(PackedSources::findings)
+            .orElseGet(() -> measure(train).findings()));
+  }
+
+  /** Returns the statistics of the sources of some rows, once it is settled whom to trust. */
+  public static SourcePanel measure(Dataset data) {
     RowSources sources = data.rowSources().orElseThrow();
     int[][] rows = sources.rows();
     NumericColumns numbers = new NumericColumns(data, rows);
@@ -51,8 +63,7 @@ public final class SourceAudit {
                     Stream.of(rows)
                         .mapToDouble(own -> own.length)
                         .filter(size -> size >= AgreementCheck.MIN_ROWS)));
-    List<SourceFinding> latest = List.of();
-    for (int round = 0; round < MAX_ROUNDS; round++) {
+    for (int round = 1; ; round++) {
       IntPredicate trusted = source -> !distrusted.get(source);
       List<LabelStatistics> labels = model.predict(trusted, maxWeight);
       List<SourceStatistics> statistics =
@@ -65,7 +76,9 @@ public final class SourceAudit {
                           labels.get(source),
                           numbers.of(source)))
               .toList();
-      latest = new SourceJudge(statistics, trusted, numbers.names(), classes).findings();
+      SourcePanel panel =
+          new SourcePanel(statistics, (BitSet) distrusted.clone(), numbers.names(), classes);
+      List<SourceFinding> latest = panel.findings();
       double typical = Spread.median(latest.stream().mapToDouble(SourceFinding::agreement));
       boolean changed = false;
       for (int source = 0; source < rows.length; source++) {
@@ -78,16 +91,20 @@ public final class SourceAudit {
         changed |= distrusted.get(source) != misleads;
         distrusted.set(source, misleads);
       }
-      if (!changed) {
-        break;
+      if (!changed || round == MAX_ROUNDS) {
+        return panel;
       }
     }
-    findings = List.copyOf(latest);
+  }
+
+  /** Returns whether training rows have sources, be they in memory or in shards. */
+  public static boolean appliesTo(Dataset train) {
+    return train.rowSources().isPresent() || PackedSources.of(train).isPresent();
   }
 
   /** Returns the audit of training rows that have sources. A subset gets that of the whole. */
   public static SourceAudit of(Dataset train) {
-    return CACHE.getUnchecked(train.rowSources().orElseThrow().origin().orElse(train));
+    return CACHE.getUnchecked(train.rowSources().flatMap(RowSources::origin).orElse(train));
   }
 
   /**

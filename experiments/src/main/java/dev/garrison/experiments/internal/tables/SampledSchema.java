@@ -1,7 +1,9 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.votes.Vote;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -52,6 +54,7 @@ public final class SampledSchema {
         typed,
         (file, fields, rows) -> {
           SchemaFit fit = new SchemaFit(file, fields, request, rows.values(), rows.values(), true);
+          rows.sources().ifPresent(fit::bySource);
           Schema schema = fit.schema();
           return fit.annotations().withConstantWords(Set.of()).toJson(schema);
         });
@@ -109,7 +112,7 @@ public final class SampledSchema {
       Inference inference = new Inference(surveyed, settled, options, Set.of());
       Fields fields = inference.fieldsOfShards();
       file.checkConversions(fields);
-      Rows rows = readable(file, fields, request);
+      Rows rows = readable(file, fields, request, SourceColumn.of(file, options, row -> false));
       Placeholders.check(fields, rows.values(), notes);
       new TableReview(options, fields, Optional.of(inference), notes).ofColumns(rows);
       Outliers.check(fields, rows, notes);
@@ -143,7 +146,9 @@ public final class SampledSchema {
   }
 
   /** A few mistakes are left to the pass over the shards, which can name their files. */
-  private static Rows readable(TableFile file, Fields fields, TableRequest request) {
+  private static Rows readable(
+      TableFile file, Fields fields, TableRequest request, Optional<SourceColumn> source) {
+    List<String> sources = new ArrayList<>();
     RawRows reader = new RawRows(file, fields, request.missing(), Optional.empty());
     List<double[]> values = new ArrayList<>();
     int mistakes = 0;
@@ -154,6 +159,9 @@ public final class SampledSchema {
         if (read.isPresent()) {
           values.add(read.get());
           lines.add(row.line());
+          if (source.isPresent()) {
+            sources.add(row.cell(source.get().position()));
+          }
         }
       } catch (Mistake e) {
         mistakes++;
@@ -165,6 +173,12 @@ public final class SampledSchema {
     } else if (values.isEmpty()) {
       throw RawRows.none(file.notes());
     }
-    return new Rows(values, lines.build(), ImmutableLongArray.of());
+    return new Rows(
+        values,
+        lines.build(),
+        ImmutableLongArray.of(),
+        ImmutableDoubleArray.of(),
+        source.map(column -> RowSources.of(sources)),
+        List.of());
   }
 }

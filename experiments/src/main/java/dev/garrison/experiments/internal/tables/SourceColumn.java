@@ -59,6 +59,15 @@ public final class SourceColumn {
         .map(position -> new SourceColumn(file, position, excluded, true, strayLabel));
   }
 
+  /**
+   * Finds a column by its name in a file that may lack it, and that needs no minimum of sources.
+   */
+  static Optional<SourceColumn> ifPresent(TableFile file, String name) {
+    return file.names()
+        .find(name)
+        .map(k -> new SourceColumn(file, k, Set.of(), false, row -> false));
+  }
+
   /** Finds the same column in a test file, which may lack it or leave its cells empty. */
   Optional<SourceColumn> in(TableFile test) {
     return (file.names().hasHeader()

@@ -126,10 +126,22 @@ public final class StreamedTable {
 
   /** Reads a whole table into memory. */
   public Dataset load(Path path) {
+    return load(path, Optional.empty());
+  }
+
+  /** Reads a whole table into memory, with its rows' sources if it has their column. */
+  public Dataset load(Path path, Optional<String> sourceColumn) {
     Notes notes = new Notes(path);
     try (TableFile file = Matching.open(path, format, schema, Mapping.NONE, notes)) {
       Fields fields = fields(file);
-      Rows rows = RawRows.read(file, fields, inputs.missing(), Optional.empty());
+      Rows rows =
+          RawRows.read(
+              file,
+              fields,
+              inputs.missing(),
+              Optional.empty(),
+              sourceColumn.flatMap(name -> SourceColumn.ifPresent(file, name)),
+              row -> {});
       fields.compareUnits(annotations);
       ColumnMisfits misfits = new ColumnMisfits();
       misfits.add(schema, fields, rows, notes);

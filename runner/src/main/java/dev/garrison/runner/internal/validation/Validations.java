@@ -5,10 +5,13 @@ import dev.garrison.cluster.internal.federation.SiteLoss;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.sources.SourceAudit;
+import dev.garrison.experiments.internal.sources.SourcePacking;
+import dev.garrison.experiments.internal.validation.ServerValidation;
 import dev.garrison.experiments.internal.validation.ValidationSet;
-import dev.garrison.experiments.partitions.BySource;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.ValidationOptions;
 import dev.garrison.runner.trainers.Trainer;
@@ -17,6 +20,7 @@ import dev.garrison.runner.trainers.internal.ClassBalance;
 import dev.garrison.runner.transport.internal.SiteTransport;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Finds where a run validates. */
@@ -37,9 +41,12 @@ public final class Validations {
               parts.notes()));
     }
     if (ValidationOptions.choosing(options).isPresent()
-        && parts.experiment().partition().holdsOut()
-        && parts.experiment().train().rowSources().isPresent()) {
-      Optional<Dataset> held = trainer.assignments().unused(parts.experiment().train());
+        && SourceAudit.appliesTo(parts.experiment().train())) {
+      Optional<Dataset> held =
+          parts.experiment().partition().holdsOut()
+              ? trainer.assignments().unused(parts.experiment().train())
+              : ServerValidation.of(parts.experiment())
+                  .filter(rows -> rows.rowSources().isPresent());
       if (held.isPresent()) {
         return Optional.of(bySource(parts, held.get()));
       }
@@ -58,10 +65,12 @@ public final class Validations {
   private static Validation bySource(TrainerParts parts, Dataset held) {
     int groups =
         Math.min(parts.config().population().workers(), held.rowSources().orElseThrow().count());
-    List<Dataset> sets =
-        Stream.of(new BySource(false).assign(held, groups, parts.config().numerics().seed()))
-            .map(held::subset)
-            .toList();
+    RowSources sources = held.rowSources().orElseThrow();
+    Set<String> suspects = Set.copyOf(SourceAudit.of(parts.experiment().train()).suspects());
+    int[] packing =
+        SourcePacking.bySize(
+            sources.sizes(), source -> suspects.contains(sources.names().get(source)), groups);
+    List<Dataset> sets = Stream.of(sources.rowsByGroup(packing, groups)).map(held::subset).toList();
     return new MedianChange(
         losses(parts, sets),
         parts.config().population().declared(),

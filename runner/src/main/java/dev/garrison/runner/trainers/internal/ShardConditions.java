@@ -8,6 +8,7 @@ import dev.garrison.cluster.Assignments;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.internal.sources.PackedSources;
 import dev.garrison.runner.options.internal.Circumstance;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -51,9 +52,14 @@ public final class ShardConditions {
     if (!(parts.experiment().train() instanceof ShardedDataset data)) {
       return List.of();
     }
+    if (PackedSources.of(data).isPresent()) {
+      // Such shards differ by design, and the findings about their sources say more
+      return data.warnings();
+    }
     Map<Integer, int[]> shards =
         Maps.transformValues(assignments.get().byWorker(), Assignment::shard);
-    List<String> warnings = new ArrayList<>(Lists.transform(data.misfits(), "shards: "::concat));
+    List<String> warnings = new ArrayList<>(data.warnings());
+    warnings.addAll(Lists.transform(data.misfits(), "shards: "::concat));
     if (!RunRules.properties(parts.registry(), parts.config()).keepsOutliers()) {
       data.skew(shards)
           .ifPresent(
