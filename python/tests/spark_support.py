@@ -5,6 +5,8 @@ from contextlib import suppress
 from pathlib import Path
 
 from conftest import HOME
+from pyspark import SparkContext
+from pyspark.sql import SparkSession
 
 os.environ["SPARK_LOCAL_IP"] = "127.0.0.1"
 os.environ.setdefault("GARRISON_HOME", str(HOME))
@@ -34,3 +36,20 @@ def processes_below(root, word):
 def programs_below(root):
     """Those that are Garrison's."""
     return processes_below(root, "-Dgarrison.home=")
+
+
+def local_session(folder):
+    """Yields a session as a notebook has it, and then ends its JVM."""
+    session = (
+        SparkSession.builder.master("local[2]")
+        .config(map={**QUICK_JVM, "spark.sql.warehouse.dir": str(folder)})
+        .getOrCreate()
+    )
+    yield session
+    gateway = session.sparkContext._gateway
+    session.stop()
+    gateway.close()
+    gateway.proc.stdin.close()
+    gateway.proc.wait()
+    # Otherwise the next module's session would call the JVM that has ended
+    SparkContext._gateway = SparkContext._jvm = None

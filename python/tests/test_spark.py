@@ -10,7 +10,6 @@ import sys
 
 import pytest
 from conftest import HOME
-from pyspark import SparkContext
 from pyspark.ml import Pipeline, PipelineModel
 from pyspark.ml.evaluation import (
     BinaryClassificationEvaluator,
@@ -20,8 +19,8 @@ from pyspark.ml.evaluation import (
 from pyspark.ml.feature import SQLTransformer, StringIndexer, VectorAssembler
 from pyspark.ml.linalg import Vectors
 from pyspark.ml.tuning import TrainValidationSplit
-from pyspark.sql import DataFrame, SparkSession
-from spark_support import QUICK_JVM, programs_below
+from pyspark.sql import DataFrame
+from spark_support import QUICK_JVM, local_session, programs_below
 
 from garrison import GarrisonError
 from garrison._bridge import installation
@@ -38,20 +37,7 @@ INPUTS = ["x", "y.z", "note", "day", "seen", "even", "region"]
 
 @pytest.fixture(scope="module")
 def spark(tmp_path_factory):
-    folder = tmp_path_factory.mktemp("spark")
-    session = (
-        SparkSession.builder.master("local[2]")
-        .config(map={**QUICK_JVM, "spark.sql.warehouse.dir": str(folder)})
-        .getOrCreate()
-    )
-    yield session
-    gateway = session.sparkContext._gateway
-    session.stop()
-    gateway.close()
-    gateway.proc.stdin.close()
-    gateway.proc.wait()
-    # Otherwise the next module's session would call the JVM that has ended
-    SparkContext._gateway = SparkContext._jvm = None
+    yield from local_session(tmp_path_factory.mktemp("spark"))
 
 
 @pytest.fixture(scope="module")
@@ -131,6 +117,68 @@ def test_rows_keep_their_cells_and_their_order(pipeline, new):
     assert model.getPredictionCol() == "prediction"
 
 
+def test_transform_keeps_the_plan_of_its_input(spark, pipeline, new, tmp_path):
+    new.where("member < 3030").write.partitionBy("region").parquet(str(tmp_path / "t"))
+    table = spark.read.parquet(str(tmp_path / "t"))
+    scored = pipeline.stages[-1].transform(table).where("region = 'EU'")
+    assert len(scored.select(table["x"], "prediction").collect()) == 10
+    plan = scored._jdf.queryExecution().executedPlan().toString()
+    assert re.search(r"PartitionFilters: \[[^]]*= EU", plan)
+    assert plan.count("garrison(") == 1
+
+
+def test_thresholds_move_the_prediction_and_are_saved(pipeline, new, tmp_path):
+    model = pipeline.stages[-1].copy().setThresholds([0.9, 0.1])
+    rows = model.transform(new).head(200)
+    assert any(0.1 < row.probability[1] < 0.5 for row in rows)
+    for row in rows:
+        assert (row.predictedLabel == "yes") == row.prediction == (row.probability[1] > 0.1)
+    model.save(str(tmp_path / "m"))
+    assert GarrisonModel.load(str(tmp_path / "m")).getThresholds() == [0.9, 0.1]
+    with pytest.raises(GarrisonError, match="has 2 classes, got 3 thresholds"):
+        model.setThresholds([1, 1, 1]).transform(new)
+
+
+def test_the_options_of_a_grid_add_to_those_of_the_estimator():
+    net = GarrisonClassifier(model="mlp", max_step=9, lr=1)
+    cell = {net.options: {"until_step": 5, "lr": None}}
+    for copy in net.copy(cell), Pipeline(stages=[net]).copy(cell).getStages()[0]:
+        assert copy.getOrDefault("options") == {"model": "mlp", "until_step": 5, "lr": None}
+    assert net.getOrDefault("options") == {"model": "mlp", "max_step": 9, "lr": 1}
+
+
+def test_a_model_says_what_f_does_not_cover(pipeline):
+    model = pipeline.stages[-1]
+    for text in " ".join(model.warnings), model.report:
+        assert "covers no bad source" in text
+        assert "covers no faulty executor" in text
+    assert model.sources.count() == 0
+
+
+def test_a_branch_that_reports_cents_is_named_and_outvoted(spark):
+    """The inputs are an array, and a column that is named like the label's position."""
+    sales = spark.sql(
+        """SELECT branch, array(a, b) AS x, c AS `4`,
+          100 + 20 * a - 10 * b + 5 * randn(900) AS euros
+        FROM (SELECT id % 7 AS branch, randn(1) a, randn(100) b, randn(200) c
+          FROM range(0, 4200, 1, 2))"""
+    )
+    train = sales.selectExpr("*", "euros * if(branch = 3, 100, 1) AS `net sum`").drop("euros")
+    model = GarrisonRegressor(labelCol="net sum", sourceCol="branch", max_step=200).fit(train)
+    # The noise is 5
+    assert (
+        RegressionEvaluator(labelCol="euros").evaluate(model.transform(sales.drop("branch"))) < 5.5
+    )
+    assert model.suspects == ["3"]
+    ranking = model.sources.collect()
+    assert (ranking[0].source, ranking[0].finding) == ("3", "other-unit")
+    assert sorted(row.worker for row in ranking) == list(range(7))
+    finding, tolerance = model.warnings
+    assert finding.startswith('source "3"')
+    assert tolerance.startswith("f=2 covers at most 2 bad sources")
+    assert "looks like another unit" in model.report
+
+
 def test_a_table_that_does_not_fit_the_model_is_refused_by_name(pipeline, new):
     model = pipeline.stages[-1]
     with pytest.raises(GarrisonError, match='the table has no column "x"'):
@@ -180,6 +228,10 @@ def test_a_damaged_or_later_model_is_refused(saved, tmp_path):
         ({"numWorker": 3}, "numWorker: neither an option"),
         ({"checkpoint_dir": "hdfs://127.0.0.1:1/models"}, '"hdfs:…" is a URL'),
         ({"testFile": "s3a://bucket/test.csv"}, "testFile: is a URL"),
+        ({"sourceCol": "churn"}, "sourceCol: is the label"),
+        ({"sourceCol": "x", "featuresCols": ["x"]}, "cannot be an input"),
+        ({"source": "region"}, "set sourceCol instead"),
+        ({"thresholds": [0, 0]}, "thresholds: expected positive numbers"),
         ({"numNodes": 3}, "3 nodes need as many task slots, and Spark has 2"),
     ],
 )
@@ -300,7 +352,7 @@ def test_the_guide_gives_a_model_that_beats_a_constant_answer(spark, tmp_path):
     names = {}
     exec(source.replace('"renewals"', repr(str(tmp_path / "renewals"))), names)
     assert names["model"].outcome.verdict == "passed"
-    assert names["model"].outcome.step == 1000
+    assert names["model"].outcome.step == 1400
     assert (tmp_path / "renewals/spark.json").exists()
 
 

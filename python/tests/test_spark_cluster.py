@@ -22,7 +22,7 @@ from pyspark.sql import SparkSession
 from spark_support import QUICK_JVM, processes_below, programs_below
 
 from garrison import GarrisonError
-from garrison.spark import GarrisonClassifier
+from garrison.spark import GarrisonClassifier, GarrisonRegressor
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(1800)]
 
@@ -148,7 +148,8 @@ def test_both_calls_outlast_an_executor_and_a_liar(cluster, spark, train, tmp_pa
 
         scored = model.transform(train).selectExpr("count(*)", "avg(int(prediction = churn))")
         answer = thread.submit(scored.head)
-        kill_executor_of(cluster[1], "PredictorMain")
+        until(lambda: spark.sparkContext.statusTracker().getActiveJobsIds() or answer.done())
+        os.kill(min(processes_below(cluster[1], "CoarseGrainedExecutorBackend")), signal.SIGKILL)
         assert answer.result()[0] == ROWS
 
     new = table(spark, 50_000, 5000)
@@ -165,10 +166,33 @@ def test_both_calls_outlast_an_executor_and_a_liar(cluster, spark, train, tmp_pa
         endless = model.transform(table(spark, 10**11, 0)).where("prediction > 1")
         answer = thread.submit(endless.count)
         until(spark.sparkContext.statusTracker().getActiveJobsIds)
-        until(lambda: programs_below(cluster[1]))
         spark.sparkContext.cancelAllJobs()
         assert "cancelled" in str(answer.exception())
     until(lambda: not programs_below(os.getpid()))
+
+
+def test_a_bad_branch_is_named_and_outvoted_despite_a_lost_executor(cluster, spark, tmp_path):
+    euros = "100 + 20 * a - 10 * b + 5 * e AS euros"
+    sales = table(spark, ROWS, 0).selectExpr("a", "b", "c", euros, "int(7 * rand(7000)) AS branch")
+    reported = sales.selectExpr("*", "euros * if(branch = 3, 100, 1) AS label").drop("euros")
+    reported.write.parquet(str(tmp_path / "sales"))
+    run = tmp_path / "run"
+    estimator = GarrisonRegressor(sourceCol="branch", numWorkers=7, f=1, checkpoint_dir=run)
+    with ThreadPoolExecutor(1) as thread:
+        fit = thread.submit(estimator.fit, spark.read.parquet(str(tmp_path / "sales")))
+        until(lambda: steps(run) > 50 or fit.done())
+        assert not fit.done(), fit.result()
+        kill_executor_of(cluster[1], "TaskMain")
+        model = fit.result()
+    scored = model.transform(table(spark, 5000, 5000).selectExpr("*", euros))
+    (rmse,) = scored.selectExpr("sqrt(avg(pow(prediction - euros, 2)))").head()
+    print(rmse, model.outcome.step, model.warnings)
+    # The noise is 5
+    assert rmse < 5.5
+    assert model.suspects == ["3"]
+    warnings = " ".join(model.warnings)
+    assert "covers at most 1 bad source; it covers no faulty executor" in warnings
+    assert "does not cover a fault of that host" in warnings
 
 
 @pytest.mark.parametrize("way", ["jobs", "keyboard"])

@@ -12,7 +12,7 @@ from pyspark.ml.util import DefaultParamsReadable, DefaultParamsWritable
 from garrison._errors import GarrisonError
 from garrison.spark import _jvm
 from garrison.spark._model import GarrisonModel
-from garrison.spark._params import ClassOutputs, Outputs, param, to_options, words
+from garrison.spark._params import ClassOutputs, Outputs, merged, param, to_options, words
 
 if TYPE_CHECKING:
     from pyspark.sql import DataFrame
@@ -30,6 +30,7 @@ class _Estimator(
     _JAVA: str
 
     featuresCols = param("featuresCols", "the columns of inputs", TypeConverters.toListString)
+    sourceCol = param("sourceCol", "the column of the rows' sources", TypeConverters.toString)
     numWorkers = param("numWorkers", "the number of workers", TypeConverters.toInt)
     f = param("f", "the number of Byzantine workers to tolerate", TypeConverters.toInt)
     numNodes = param(
@@ -59,6 +60,13 @@ class _Estimator(
         self._set(**given)
         return self
 
+    def copy(self, extra: dict[Any, Any] | None = None) -> Self:
+        """Copies the estimator. `options` in `extra`, such as a grid's, add to its own."""
+        copied: Self = super().copy(extra)
+        if extra and self.options in extra:
+            copied._set(options=merged(self.getOrDefault("options"), extra[self.options]))
+        return copied
+
     @classmethod
     def load(cls, path: str) -> Self:
         """Loads a saved estimator. A fitted model needs `GarrisonModel.load`."""
@@ -76,6 +84,9 @@ class _Estimator(
 
     def setFeaturesCols(self, value: Sequence[str]) -> Self:
         return self.setParams(featuresCols=value)
+
+    def setSourceCol(self, value: str) -> Self:
+        return self.setParams(sourceCol=value)
 
     def setSeed(self, value: int) -> Self:
         return self.setParams(seed=value)
@@ -105,12 +116,15 @@ class GarrisonClassifier(_Estimator, ClassOutputs):
         featuresCol: The one column of inputs, usually of vectors.
         featuresCols: The columns of inputs. Without either argument, they are the vectors in
             `features`, or else all columns but the label.
+        sourceCol: The column that says who supplied each row. Each source then stays with one
+            worker, so that `f` covers bad sources, and they decide the next two defaults.
         numWorkers: The number of workers, each with a shard of the rows; default 7.
         f: The number of Byzantine workers to tolerate; default 1.
         numNodes: The number of tasks that run the workers; default one per executor.
         seed: The seed of every random choice; default 0.
-        others: `testFile`, `badFiles`, the names of the model's columns, and any option of
-            `garrison train`, like `max_step=500`. The parameter `options` has these as a dict.
+        others: `testFile`, `badFiles`, `thresholds`, the names of the model's columns, and any
+            option of `garrison train`, like `max_step=500`. The parameter `options` has these as
+            a dict.
     """
 
     _JAVA = "GarrisonClassifier"
@@ -121,6 +135,7 @@ class GarrisonClassifier(_Estimator, ClassOutputs):
         labelCol: str | None = None,
         featuresCol: str | None = None,
         featuresCols: Sequence[str] | None = None,
+        sourceCol: str | None = None,
         numWorkers: int | None = None,
         f: int | None = None,
         numNodes: int | None = None,
@@ -129,7 +144,7 @@ class GarrisonClassifier(_Estimator, ClassOutputs):
     ) -> None:
         inputs = {"labelCol": labelCol, "featuresCol": featuresCol, "featuresCols": featuresCols}
         run = {"numWorkers": numWorkers, "f": f, "numNodes": numNodes, "seed": seed}
-        super().__init__({**inputs, **run, **others})
+        super().__init__({**inputs, "sourceCol": sourceCol, **run, **others})
 
 
 class GarrisonRegressor(_Estimator):
@@ -143,6 +158,7 @@ class GarrisonRegressor(_Estimator):
         labelCol: str | None = None,
         featuresCol: str | None = None,
         featuresCols: Sequence[str] | None = None,
+        sourceCol: str | None = None,
         numWorkers: int | None = None,
         f: int | None = None,
         numNodes: int | None = None,
@@ -151,4 +167,4 @@ class GarrisonRegressor(_Estimator):
     ) -> None:
         inputs = {"labelCol": labelCol, "featuresCol": featuresCol, "featuresCols": featuresCols}
         run = {"numWorkers": numWorkers, "f": f, "numNodes": numNodes, "seed": seed}
-        super().__init__({**inputs, **run, **others})
+        super().__init__({**inputs, "sourceCol": sourceCol, **run, **others})

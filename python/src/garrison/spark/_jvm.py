@@ -85,12 +85,14 @@ def _application_loader(loader: Any) -> Any:
     return found
 
 
-def strings(session: Any, texts: list[str]) -> Any:
-    """As a Java array."""
+def _array(session: Any, values: list[Any], numbers: bool) -> Any:
+    """Returns a Java array of doubles or of strings."""
     gateway = session.sparkContext._gateway
-    array = gateway.new_array(gateway.jvm.java.lang.String, len(texts))
-    for position, text in enumerate(texts):
-        array[position] = text
+    array = gateway.new_array(
+        gateway.jvm.double if numbers else gateway.jvm.java.lang.String, len(values)
+    )
+    for position, value in enumerate(values):
+        array[position] = value
     return array
 
 
@@ -99,7 +101,7 @@ def copy_params(session: Any, stage: Any, java: Any, **replaced: Any) -> None:
     given = {p.name: stage.getOrDefault(p) for p in stage.params if stage.isSet(p)} | replaced
     for name, value in given.items():
         setter = getattr(java, "set" + name[0].upper() + name[1:])
-        setter(strings(session, value) if isinstance(value, list) else value)
+        setter(_array(session, value, name == "thresholds") if isinstance(value, list) else value)
 
 
 @contextmanager

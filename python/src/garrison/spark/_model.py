@@ -14,7 +14,7 @@ from pyspark.ml.util import (
     MLWritable,
     MLWriter,
 )
-from pyspark.sql import DataFrame
+from pyspark.sql import DataFrame, SparkSession
 
 from garrison._simulations.outcome import Outcome, read_outcome
 from garrison.spark import _jvm
@@ -40,8 +40,14 @@ class GarrisonModel(Model, ClassOutputs, MLReadable, MLWritable):
 
     @property
     def suspects(self) -> list[str]:
-        """The workers that the run has a finding about."""
+        """With `sourceCol` the sources that look faulty, or else the workers with a finding."""
         return list(self._java.suspects())
+
+    @property
+    def sources(self) -> DataFrame:
+        """The ranking of the sources, the most suspicious first; empty without `sourceCol`."""
+        session = SparkSession.active()
+        return DataFrame(self._java.sources(session._jsparkSession), session)
 
     @property
     def warnings(self) -> list[str]:
@@ -69,7 +75,12 @@ class GarrisonModel(Model, ClassOutputs, MLReadable, MLWritable):
         with _jvm.refusals():
             # Python's copies of this model share the Java object
             java = self._java.copy(session.sparkContext._jvm.org.apache.spark.ml.param.ParamMap())
-            names = {known.name: self.getOrDefault(known) for known in self.params}
+            names = {
+                known.name: self.getOrDefault(known)
+                for known in self.params
+                if self.isDefined(known)
+            }
+            names.setdefault("thresholds", [])
             _jvm.copy_params(session, self, java, **names)
             return DataFrame(java.transform(dataset._jdf), session)
 

@@ -1,15 +1,23 @@
 # mypy: allow-subclassing-any
 """The parameters that Spark ML has no mixin for, and a run's options as a command line."""
 
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, Self
 
 from pyspark.ml.param import Param, Params, TypeConverters
-from pyspark.ml.param.shared import HasPredictionCol, HasProbabilityCol, HasRawPredictionCol
+from pyspark.ml.param.shared import (
+    HasPredictionCol,
+    HasProbabilityCol,
+    HasRawPredictionCol,
+    HasThresholds,
+)
 
 from garrison._errors import GarrisonError
 
 _WITH_COMMAS = "byzantine_ids", "local_attack_ids", "trusted_workers"
+_SYNONYMS = {"lr": "learning_rate"} | dict.fromkeys(
+    ("max_steps", "until_step", "max_epoch", "epochs"), "max_step"
+)
 
 
 def param(name: str, text: str, converter: Any) -> Any:
@@ -35,6 +43,18 @@ def words(options: Mapping[str, Any]) -> list[str]:
     return line
 
 
+def merged(own: Mapping[str, Any], cell: Mapping[str, Any]) -> dict[str, Any]:
+    """Returns an estimator's options that a grid's cell does not replace, and then the cell's."""
+
+    def setting(name: str) -> str:
+        plain = name.lstrip("-").replace("-", "_")
+        return _SYNONYMS.get(plain, plain)
+
+    # The arguments of a plugin go with it
+    replaced = {setting(name) + ending for name in cell for ending in ("", "_args")}
+    return {**{name: own[name] for name in own if setting(name) not in replaced}, **cell}
+
+
 def to_options(value: Any) -> dict[str, Any]:
     """As JSON can hold them, for a saved estimator."""
     if not isinstance(value, Mapping):
@@ -57,7 +77,7 @@ class Outputs(HasPredictionCol):
         return self
 
 
-class ClassOutputs(Outputs, HasProbabilityCol, HasRawPredictionCol):
+class ClassOutputs(Outputs, HasProbabilityCol, HasRawPredictionCol, HasThresholds):
     predictedLabelCol = param(
         "predictedLabelCol",
         "the column of the predicted class, if the labels are no numbers",
@@ -67,6 +87,10 @@ class ClassOutputs(Outputs, HasProbabilityCol, HasRawPredictionCol):
     def __init__(self) -> None:
         super().__init__()
         self._setDefault(predictedLabelCol="predictedLabel")
+
+    def setThresholds(self, value: Sequence[float]) -> Self:
+        self._set(thresholds=value)
+        return self
 
     def setProbabilityCol(self, value: str) -> Self:
         self._set(probabilityCol=value)

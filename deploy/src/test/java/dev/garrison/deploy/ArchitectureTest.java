@@ -9,9 +9,7 @@ import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.deploy.node.NodeMain;
 import dev.garrison.deploy.node.PeerMain;
 import dev.garrison.deploy.node.TensorFlowMain;
-import dev.garrison.deploy.task.ManifestMain;
-import dev.garrison.deploy.task.OptionsMain;
-import dev.garrison.deploy.task.PredictorMain;
+import dev.garrison.deploy.spark.WeightsMain;
 import dev.garrison.deploy.task.TaskMain;
 import dev.garrison.testing.Architecture;
 import org.junit.jupiter.api.Tag;
@@ -59,8 +57,6 @@ class ArchitectureTest {
         PeerMain.class,
         TensorFlowMain.class,
         TaskMain.class,
-        ManifestMain.class,
-        OptionsMain.class,
-        PredictorMain.class);
+        WeightsMain.class);
   }
 }

@@ -1,38 +1,123 @@
 package dev.garrison.spark;
 
 import com.fasterxml.jackson.core.io.NumberOutput;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.sql.Date;
 import java.sql.Timestamp;
+import java.util.Arrays;
 import java.util.List;
+import org.apache.spark.ml.linalg.SparseVector;
 import org.apache.spark.ml.linalg.Vector;
 import org.apache.spark.sql.Row;
+import org.apache.spark.sql.types.DataType;
+import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.NumericType;
+import org.apache.spark.sql.types.StructField;
 
-/** Spells the values of an estimator's table, alike in every time zone and version of Java. */
+/**
+ * Encodes the values of an estimator's row with their types, alike in every time zone and version
+ * of Java. Garrison's {@code BinaryCells} describes the bytes, and decodes them. Not thread-safe.
+ */
 final class Cells {
-  /** Java reads longer numbers by slow arithmetic, and a model sees only floats. */
-  private static final int DIGITS = 15;
+  private static final byte NULL = 0;
+  private static final byte DOUBLE = 1;
+  private static final byte LONG = 2;
+  private static final byte STRING = 3;
+  private static final byte DENSE = 4;
+  private static final byte SPARSE = 5;
 
-  private Cells() {}
+  private ByteBuffer bytes = ByteBuffer.allocate(256);
 
-  /** The cells of a row of these features and a label, with one for each element of a vector. */
-  static String text(Row row, List<Feature> features) {
-    StringBuilder text = new StringBuilder(256);
-    for (int k = 0; k < features.size(); k++) {
-      if (features.get(k).isVector()) {
-        for (double element : features.get(k).whole((Vector) row.get(k)).toArray()) {
-          text.append(number(element)).append(ShardRow.BETWEEN);
-        }
-      } else {
-        text.append(text(row.get(k))).append(ShardRow.BETWEEN);
-      }
-    }
-    return text.append(text(row.get(features.size()))).toString();
+  /** Encodes the names and types of a table's columns. */
+  static byte[] header(List<StructField> fields) {
+    Cells cells = new Cells();
+    fields.forEach(field -> cells.add(field.name()).add(columnType(field.dataType())));
+    return cells.toBytes();
   }
 
-  /** Of a plain value; empty if it is missing. */
+  private static String columnType(DataType type) {
+    if (type instanceof NumericType) {
+      return "NUMBER";
+    } else if (type.equals(DataTypes.NullType)) {
+      return "UNKNOWN";
+    }
+    return type.typeName().matches("date|timestamp.*") ? "DATE" : "TEXT";
+  }
+
+  /** Decodes the first cell, which is a string. */
+  static String firstString(ByteBuffer cells) {
+    int start = cells.position() + 1;
+    return StandardCharsets.UTF_8
+        .decode(cells.slice(start + Integer.BYTES, cells.getInt(start)))
+        .toString();
+  }
+
+  /** Appends the inputs, which are the first values of a row. */
+  Cells addInputs(Row row, List<Feature> features) {
+    for (int k = 0; k < features.size(); k++) {
+      if (features.get(k).isVector()) {
+        addVector(features.get(k).vectorIn(row, k));
+      } else {
+        add(row.get(k));
+      }
+    }
+    return this;
+  }
+
+  /** Appends a scalar, or null. */
+  Cells add(Object value) {
+    if (value == null) {
+      begin(NULL, 0);
+    } else if (value instanceof Long number) {
+      begin(LONG, Long.BYTES).putLong(number);
+    } else if (value instanceof Number number) {
+      // A float counts by its shortest digits, as in Parquet
+      boolean isFloat = value instanceof Float single && Float.isFinite(single);
+      begin(DOUBLE, Double.BYTES)
+          .putLong(
+              Double.doubleToLongBits(
+                  isFloat ? Double.parseDouble(text(value)) : number.doubleValue()));
+    } else {
+      byte[] text = text(value).getBytes(StandardCharsets.UTF_8);
+      begin(STRING, Integer.BYTES + text.length).putInt(text.length).put(text);
+    }
+    return this;
+  }
+
+  private void addVector(Vector vector) {
+    if (vector instanceof SparseVector sparse) {
+      int count = sparse.indices().length;
+      begin(SPARSE, 2 * Integer.BYTES + count * (Integer.BYTES + Double.BYTES))
+          .putInt(sparse.size())
+          .putInt(count);
+      for (int k = 0; k < count; k++) {
+        bytes.putInt(sparse.indices()[k]).putLong(Double.doubleToLongBits(sparse.values()[k]));
+      }
+    } else {
+      begin(DENSE, Integer.BYTES + vector.size() * Double.BYTES).putInt(vector.size());
+      for (double element : vector.toArray()) {
+        bytes.putLong(Double.doubleToLongBits(element));
+      }
+    }
+  }
+
+  /** Writes a tag, and makes room for so many bytes after it. */
+  private ByteBuffer begin(byte tag, int length) {
+    if (bytes.remaining() <= length) {
+      bytes = ByteBuffer.allocate(2 * bytes.capacity() + length).put(bytes.flip());
+    }
+    return bytes.put(tag);
+  }
+
+  byte[] toBytes() {
+    return Arrays.copyOf(bytes.array(), bytes.position());
+  }
+
+  /** Formats a scalar as text. Returns an empty string for null or NaN. */
   static String text(Object value) {
     if (value instanceof Double number) {
-      return number(number);
+      return number.isNaN() ? "" : NumberOutput.toString(number.doubleValue(), true);
     } else if (value instanceof Float number) {
       return number.isNaN() ? "" : NumberOutput.toString(number.floatValue(), true);
     } else if (value instanceof Date date) {
@@ -40,21 +125,6 @@ final class Cells {
     } else if (value instanceof Timestamp time) {
       return time.toInstant().toString();
     }
-    return value == null ? "" : value.toString().replace(ShardRow.BETWEEN, " ");
-  }
-
-  private static String number(double value) {
-    if (!Double.isFinite(value)) {
-      return Double.isNaN(value) ? "" : Double.toString(value);
-    }
-    String text = NumberOutput.toString(value, true);
-    int first = 0;
-    while (first < text.length() && text.charAt(first) < '1') {
-      first++;
-    }
-    int cut = first + DIGITS + (text.indexOf('.') > first ? 1 : 0);
-    int exponent = text.indexOf('E');
-    int end = exponent < 0 ? text.length() : exponent;
-    return cut < end ? text.substring(0, cut) + text.substring(end) : text;
+    return value == null ? "" : value.toString().replace('\0', ' ');
   }
 }

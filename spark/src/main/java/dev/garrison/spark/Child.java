@@ -4,14 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.InterruptedIOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.apache.spark.SparkConf;
@@ -24,11 +20,10 @@ import org.apache.spark.TaskContext;
  */
 final class Child implements AutoCloseable {
   private static final int GLANCE_MILLIS = 500;
-  private static final int MOST_NOTES = 100;
 
   private final Process process;
   private final Thread reader;
-  private final Queue<String> notes = new ArrayBlockingQueue<>(MOST_NOTES);
+
   private volatile String outcome = "";
 
   /**
@@ -38,11 +33,7 @@ final class Child implements AutoCloseable {
    */
   Child(List<String> command, Map<String, String> variables, Consumer<String> lines)
       throws IOException {
-    this(new ProcessBuilder(command).redirectErrorStream(true), variables, lines);
-  }
-
-  private Child(ProcessBuilder builder, Map<String, String> variables, Consumer<String> lines)
-      throws IOException {
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     // A node has no use for Spark's secret
     builder.environment().remove("_SPARK_AUTH_SECRET");
     builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
@@ -58,8 +49,7 @@ final class Child implements AutoCloseable {
                       .merge("JAVA_TOOL_OPTIONS", option, (users, ours) -> ours + " " + users));
     }
     process = builder.start();
-    BufferedReader output =
-        builder.redirectErrorStream() ? process.inputReader(UTF_8) : process.errorReader(UTF_8);
+    BufferedReader output = process.inputReader(UTF_8);
     reader = new Thread(() -> forward(output, lines), "output of " + process.pid());
     reader.setDaemon(true);
     reader.start();
@@ -84,19 +74,8 @@ final class Child implements AutoCloseable {
     return child;
   }
 
-  /** Starts a program whose {@link #answers} are what it writes to {@code /dev/fd/3}. */
-  static Child answering(List<String> command, Consumer<String> lines) throws IOException {
-    ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", "exec \"$@\" 3>&1 1>&2", "sh");
-    builder.command().addAll(command);
-    return new Child(builder, Map.of(), lines);
-  }
-
-  OutputStream input() {
-    return process.getOutputStream();
-  }
-
-  InputStream answers() {
-    return process.getInputStream();
+  long pid() {
+    return process.pid();
   }
 
   /** Ends a program that has nothing to save. It still has to be closed. */
@@ -115,8 +94,6 @@ final class Child implements AutoCloseable {
                   || line.startsWith("error: ")
                   || line.startsWith("stopped: ")) {
                 outcome = line;
-              } else if (line.startsWith("info: ") || line.startsWith("warn: ")) {
-                notes.offer(line);
               }
             });
   }
@@ -134,11 +111,6 @@ final class Child implements AutoCloseable {
   /** Its line with the result or the error, once it is closed. */
   String outcome() {
     return outcome;
-  }
-
-  /** The first lines that it logged. */
-  List<String> notes() {
-    return List.copyOf(notes);
   }
 
   /** Asks the program to end, and waits for that. */

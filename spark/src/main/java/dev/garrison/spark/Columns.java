@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.spark.sql.Row;
 import org.apache.spark.sql.types.StructField;
 
 /**
@@ -15,10 +15,10 @@ import org.apache.spark.sql.types.StructField;
  *
  * @param strings the positions of those that hold strings
  * @param label its position
- * @param features an estimator's inputs, whose rows {@link Cells} spells. A submitted job has none,
- *     and keeps its own spelling, since its stored runs know their shards by their hashes
+ * @param hasSource whether the first column names each row's source
  */
-record Columns(List<String> names, List<Integer> strings, int label, List<Feature> features)
+record Columns(
+    List<String> names, List<Integer> strings, int label, boolean hasSource, RowFormat format)
     implements Serializable {
   private static final int MOST_CATEGORIES = 1000;
 
@@ -30,11 +30,11 @@ record Columns(List<String> names, List<Integer> strings, int label, List<Featur
       "boolean|byte|short|integer|long|float|double|decimal.*|date|timestamp.*|void";
 
   /** Refuses those that are no plain cells. */
-  static Columns of(StructField[] fields, String label, List<Feature> features) {
+  static Columns of(StructField[] fields, String label, boolean hasSource, RowFormat format) {
     List<String> names = Stream.of(fields).map(StructField::name).toList();
     List<Integer> strings = new ArrayList<>();
-    for (int k = 0; k < fields.length; k++) {
-      checkPlain(fields[k], features.isEmpty() ? "spark.garrison.sql" : "featuresCols");
+    for (int k = hasSource ? 1 : 0; k < fields.length; k++) {
+      checkPlain(fields[k], format instanceof CsvRows ? "spark.garrison.sql" : "featuresCols");
       if (fields[k].dataType().typeName().matches(STRING)) {
         strings.add(k);
       }
@@ -50,7 +50,7 @@ record Columns(List<String> names, List<Integer> strings, int label, List<Featur
                         new Refusal(
                             "spark.garrison.label: the table has no column \"%s\"; name one of %s"
                                 .formatted(label, String.join(", ", names))));
-    return new Columns(names, strings, position, features);
+    return new Columns(names, strings, position, hasSource, format);
   }
 
   /** Refuses a column that has no plain cells, and names the setting that can leave it out. */
@@ -63,25 +63,36 @@ record Columns(List<String> names, List<Integer> strings, int label, List<Featur
     }
   }
 
-  /** The cells of one of Spark's rows, as a {@link ShardRow} has them. */
-  String text(Row row) {
-    return features.isEmpty() ? ShardRow.text(row) : Cells.text(row, features);
+  /** Returns the values in a {@link ShardRow}. */
+  List<?> cells(byte[] row) {
+    return format.decode(ShardRow.cells(row));
   }
 
-  /** A column as Garrison's arguments name it. */
+  /** Returns a column as Garrison's arguments name it. They prefer a name to an equal position. */
   String argument(int position) {
-    return names.get(position).matches("\\w+") ? names.get(position) : Integer.toString(position);
+    if (names.get(position).matches("\\w+")) {
+      return names.get(position);
+    }
+    Set<String> numbers =
+        names.stream()
+            .map(name -> name.replaceAll("[^\\p{Alnum}]", ""))
+            .collect(Collectors.toSet());
+    String padded = Integer.toString(position);
+    while (numbers.contains(padded)) {
+      padded = "0" + padded;
+    }
+    return padded;
   }
 
   /** Remembers each column's different cells, as far as a schema needs them. One thread. */
   final class Seen {
-    private final List<Set<String>> cells =
-        Stream.<Set<String>>generate(HashSet::new).limit(names.size()).toList();
+    private final List<Set<Object>> cells =
+        Stream.<Set<Object>>generate(HashSet::new).limit(names.size()).toList();
     private final Set<Integer> words = Set.copyOf(strings);
     private long rows;
 
     /** Returns whether the row has a new cell. */
-    boolean add(List<String> row) {
+    boolean add(List<?> row) {
       rows++;
       boolean novel = false;
       for (int k = 0; k < row.size(); k++) {

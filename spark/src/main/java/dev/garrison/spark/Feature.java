@@ -14,8 +14,11 @@ import org.apache.spark.ml.linalg.Vector;
 import org.apache.spark.ml.linalg.Vectors;
 import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
+import org.apache.spark.sql.Row;
 import org.apache.spark.sql.functions;
+import org.apache.spark.sql.types.ArrayType;
 import org.apache.spark.sql.types.DataTypes;
+import org.apache.spark.sql.types.NumericType;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 
@@ -29,8 +32,8 @@ record Feature(String column, List<String> elements) implements Serializable {
   private static final int MOST_ELEMENTS = 100_000;
 
   /** These columns of a table. A vector's elements keep their names if no other cell has them. */
-  static List<Feature> of(Dataset<?> table, List<StructField> fields, String label) {
-    Set<String> taken = new HashSet<>(List.of(label));
+  static List<Feature> of(Dataset<?> table, List<StructField> fields, List<String> otherColumns) {
+    Set<String> taken = new HashSet<>(otherColumns);
     fields.forEach(field -> taken.add(field.name()));
     List<Feature> all = new ArrayList<>();
     for (StructField field : fields) {
@@ -42,7 +45,10 @@ record Feature(String column, List<String> elements) implements Serializable {
   }
 
   private static List<String> elements(Dataset<?> table, StructField field, Set<String> taken) {
-    AttributeGroup group = AttributeGroup.fromStructField(field);
+    AttributeGroup group =
+        field.dataType() instanceof ArrayType
+            ? new AttributeGroup(field.name())
+            : AttributeGroup.fromStructField(field);
     int size = group.size() >= 0 ? group.size() : firstSize(table, field.name());
     if (size < 1 || size > MOST_ELEMENTS) {
       throw new Refusal(
@@ -77,15 +83,27 @@ record Feature(String column, List<String> elements) implements Serializable {
         .select(quoted(name))
         .javaRDD()
         .filter(row -> !row.isNullAt(0))
-        .map(row -> row.<Vector>getAs(0).size())
+        .map(row -> asVector(row, 0).size())
         .take(1)
         .stream()
         .findFirst()
         .orElse(0);
   }
 
+  /** Returns whether a column holds vectors, or arrays of numbers. */
   static boolean isVector(StructField field) {
-    return field.dataType().equals(SQLDataTypes.VectorType());
+    return field.dataType().equals(SQLDataTypes.VectorType())
+        || (field.dataType() instanceof ArrayType array
+            && array.elementType() instanceof NumericType);
+  }
+
+  private static Vector asVector(Row row, int position) {
+    return row.get(position) instanceof Vector vector
+        ? vector
+        : Vectors.dense(
+            row.<Number>getList(position).stream()
+                .mapToDouble(element -> element == null ? Double.NaN : element.doubleValue())
+                .toArray());
   }
 
   /**
@@ -135,7 +153,8 @@ record Feature(String column, List<String> elements) implements Serializable {
   }
 
   /** The vector if it has the right size; for null, one whose elements are all missing. */
-  Vector whole(Vector vector) {
+  Vector vectorIn(Row row, int position) {
+    Vector vector = row.isNullAt(position) ? null : asVector(row, position);
     if (vector == null) {
       double[] missing = new double[elements.size()];
       Arrays.fill(missing, Double.NaN);

@@ -7,36 +7,30 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkContext;
-import org.apache.spark.api.java.JavaSparkContext;
+import org.apache.spark.ml.param.IntParam;
 import org.apache.spark.sql.Column;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
+import org.apache.spark.sql.types.DataTypes;
 import org.apache.spark.sql.types.NumericType;
 import org.apache.spark.sql.types.StructField;
 
 /** One call of an estimator's {@code fit}: a {@link Job} in the user's application. One thread. */
 final class Fit {
-  private static final int FEWEST_STEPS = 1000;
-  private static final int MOST_STEPS = 3000;
-  private static final int ROWS_PER_STEP = 50;
-  private static final int BATCH_SIZE = 128;
-  private static final double VALIDATION_SHARE = 0.1;
+
   private static final String WARNING = "warn: ";
-  private static final Pattern OWN_FILE = Pattern.compile("(sample|worker-\\d+)\\.csv: (.*)");
+  private static final Pattern OWN_FILE = Pattern.compile("(sample|worker-\\d+)\\.rows: (.*)");
   private static final String FOLDER = "checkpoint-dir";
   private static final String SPECULATION = "spark.speculation.task.duration.threshold";
-
-  /** Two runs that each got some of their nodes' slots would wait for each other. */
-  private static final Semaphore TRAINING = new Semaphore(1, true);
 
   private final GarrisonEstimator<?> estimator;
   private final Dataset<?> table;
@@ -57,40 +51,75 @@ final class Fit {
     StructField label = estimator.labelIn(table.schema());
     Installation programs = Installation.of(spark);
     try (ShardFolder scratch = ShardFolder.create(programs)) {
-      ObjectNode options = options(scratch);
-      double validation = takeValidationShare(options);
+      ObjectNode options = options(programs);
       boolean resumable = options.has(FOLDER);
       if (!resumable) {
         options.put(FOLDER, scratch.path().resolve("run").toString());
       }
-      checkWorkers(options);
-      checkNodes();
-      List<Feature> features = Feature.of(table, inputs(label, programs), label.name());
+      Optional<StructField> source = estimator.sourceIn(table.schema());
+      Optional<SourceRanking.Request> bySource =
+          source.map(
+              column ->
+                  new SourceRanking.Request(given(estimator.numWorkers()), given(estimator.f())));
+      if (bySource.map(request -> request.workers().isPresent()).orElse(true)) {
+        checkWorkers(options);
+        checkNodes(estimator.getNumWorkers());
+      }
+      allowResumeFromText(programs, options);
+      double validation =
+          programs.library().validationShare(options.toString(), estimator.isClassifier());
+      List<Feature> features =
+          Feature.of(
+              table,
+              inputs(label, programs),
+              Stream.concat(Stream.of(label), source.stream()).map(StructField::name).toList());
       Sharding sharding =
           new Sharding(
-              settings(label), programs, validation, resumable, line -> say(programs, line));
-      try (SparkTable data = sharding.prepare(select(features, label), columns(features, label))) {
+              settings(label),
+              programs,
+              validation,
+              resumable,
+              bySource,
+              line -> say(programs, line));
+      try (SparkTable data =
+          sharding.prepare(
+              select(features, label, source), columns(programs, features, label, source))) {
         boolean numeric = label.dataType() instanceof NumericType;
         JsonNode schema = Json.parse(data.schema());
         // Refuses labels that are no classes before the run, rather than after it
-        Classes.of(schema, numeric);
-        options.put("experiment", data.dataset());
-        if (Stream.of("max-step", "max-epoch", "until-step").noneMatch(options::has)) {
-          options.put("until-step", steps(options, data.rows()));
-        }
-        if (!options.has("batch-size") && !hasArgument(options, "batch-size")) {
-          // Half a shard at most, since some rows are held out and shards differ in size
-          options.put(
-              "batch-size", Math.min(BATCH_SIZE, data.rows() / estimator.getNumWorkers() / 2));
-        }
-        train(programs, data, options);
+        Thresholds.check(estimator, Classes.of(schema, numeric));
+        checkNodes(data.workers().numPartitions());
+        new Training(estimator, spark, programs, data).run(options);
         List<String> unused = Json.strings(schema.path("ignored"));
-        return FittedRun.of(
-            folder(options),
-            features.stream().filter(one -> !unused.contains(one.column())).toList(),
-            numeric,
-            warnings);
+        FittedRun run =
+            FittedRun.of(
+                folder(options),
+                features.stream().filter(one -> !unused.contains(one.column())).toList(),
+                numeric,
+                warnings);
+        Findings.of(run).verdicts().forEach(line -> programs.forward(WARNING + line));
+        return run;
       }
+    }
+  }
+
+  private Optional<Integer> given(IntParam parameter) {
+    return Optional.of(parameter)
+        .filter(estimator::isSet)
+        .map(set -> (Integer) estimator.getOrDefault(set));
+  }
+
+  /** Lets a run of 0.5.0 go on, although its shards were text, and so had other hashes. */
+  private void allowResumeFromText(Installation programs, ObjectNode options) {
+    Map<String, String> stored =
+        programs.library().resumedArguments(options.toString(), estimator.isClassifier());
+    if (stored.getOrDefault("file", "").matches(".*/shards-\\d+/manifest\\.json")
+        && !stored.containsKey(Training.NOTES_FILE)) {
+      options.put("resume-with-changes", true);
+      say(
+          programs,
+          WARNING
+              + "the run in this folder began under 0.5.0, and goes on with its rows dealt anew, so a changed table goes unnoticed, and held-out rows may have been trained on; for a sound score, name a new folder");
     }
   }
 
@@ -110,15 +139,6 @@ final class Fit {
       throw new Refusal("the table has only the label and its source; add a column of inputs");
     }
     return fields;
-  }
-
-  /** A net can stay on a plateau for long, and only a large table lets it learn more after that. */
-  private long steps(ObjectNode options, long rows) {
-    boolean linear =
-        estimator.isClassifier() && !options.has("model") && !hasArgument(options, "model");
-    return linear
-        ? FEWEST_STEPS
-        : Math.max(FEWEST_STEPS, Math.min(MOST_STEPS, rows / ROWS_PER_STEP));
   }
 
   private static Path folder(ObjectNode options) {
@@ -149,45 +169,29 @@ final class Fit {
   }
 
   /** The user's options under their full names, and the defaults. */
-  private ObjectNode options(ShardFolder scratch) throws IOException {
+  private ObjectNode options(Installation programs) throws IOException {
     List<String> words = List.of(estimator.getOptions());
-    String given =
-        words.isEmpty()
-            ? "{}"
-            : scratch.options(words).orRefuse(line -> say(scratch.programs(), line));
+    String given = words.isEmpty() ? "{}" : programs.library().checkOptions(words);
     ObjectNode options = (ObjectNode) Json.parse(given);
     refuse(options, "experiment", "the table is the data; leave the option out");
     refuse(options, "nb-workers", "set numWorkers instead");
     refuse(options, "nb-decl-byz-workers", "set f instead");
+    refuse(options, "source", "set sourceCol instead");
     refuse(options, "seed", "set the estimator's seed instead");
     if (options.path(FOLDER).asText().equals("-")) {
       throw new Refusal(
           "--checkpoint-dir: the model is the run's folder; name one, or leave it out");
     }
-    options.put("nb-workers", estimator.getNumWorkers());
-    options.put("nb-decl-byz-workers", estimator.getF());
+
     options.put("seed", estimator.getSeed());
 
     return options;
-  }
-
-  private static boolean hasArgument(ObjectNode options, String name) {
-    return options.path("experiment-args").toString().matches(".*[\",]" + name + ":.*");
   }
 
   private static void refuse(ObjectNode options, String name, String remedy) {
     if (options.has(name)) {
       throw new Refusal("--" + name + ": " + remedy);
     }
-  }
-
-  /** Workers that stream their rows cannot hold any out, so that is done beforehand. */
-  private static double takeValidationShare(ObjectNode options) {
-    boolean needed =
-        (options.has("keep-best") || options.has("early-stopping"))
-            && !hasArgument(options, "validation-file");
-    JsonNode given = options.remove("validation-share");
-    return given != null ? given.asDouble() : needed ? VALIDATION_SHARE : 0;
   }
 
   /** The run would say so only after the table has been read, and in the command line's terms. */
@@ -200,12 +204,11 @@ final class Fit {
     }
   }
 
-  private void checkNodes() throws InterruptedException {
+  private void checkNodes(int workers) throws InterruptedException {
     int nodes = estimator.getNumNodes();
-    if (nodes > estimator.getNumWorkers()) {
+    if (nodes > workers) {
       throw new Refusal(
-          "numNodes: expected at most numWorkers, %d, got %d"
-              .formatted(estimator.getNumWorkers(), nodes));
+          "numNodes: expected at most numWorkers, %d, got %d".formatted(workers, nodes));
     }
     Optional<String> shortage = Slots.shortage(spark, nodes);
     if (shortage.isPresent()) {
@@ -220,54 +223,39 @@ final class Fit {
         estimator.isClassifier() ? "classification" : "regression",
         Optional.of(estimator.getTestFile()).filter(file -> !file.isEmpty()),
         estimator.getNumWorkers(),
-        estimator.getBadFiles());
+        // The sources are judged in place of the files, unless the user asks for both
+        estimator.getSourceCol().isEmpty() || estimator.isSet(estimator.badFiles())
+            ? estimator.getBadFiles()
+            : "ignore");
   }
 
-  private Dataset<Row> select(List<Feature> features, StructField label) {
+  private Dataset<Row> select(
+      List<Feature> features, StructField label, Optional<StructField> source) {
     return table.select(
         Stream.concat(
-                features.stream().map(one -> Feature.quoted(one.column())),
-                Stream.of(Feature.quoted(label.name())))
+                features.stream().map(Feature::column),
+                Stream.concat(Stream.of(label), source.stream()).map(StructField::name))
+            .map(Feature::quoted)
             .toArray(Column[]::new));
   }
 
-  private Columns columns(List<Feature> features, StructField label) {
+  private Columns columns(
+      Installation programs,
+      List<Feature> features,
+      StructField label,
+      Optional<StructField> source) {
+    List<StructField> fields = new ArrayList<>();
+    source.ifPresent(
+        column ->
+            fields.add(DataTypes.createStructField(column.name(), DataTypes.StringType, false)));
+    features.forEach(
+        feature -> feature.cells(table.schema().apply(feature.column())).forEach(fields::add));
+    fields.add(label);
     return Columns.of(
-        Stream.concat(
-                features.stream().flatMap(one -> one.cells(table.schema().apply(one.column()))),
-                Stream.of(label))
-            .toArray(StructField[]::new),
+        fields.toArray(StructField[]::new),
         label.name(),
-        features);
-  }
-
-  private void train(Installation programs, SparkTable data, ObjectNode options)
-      throws IOException, InterruptedException, ExecutionException {
-    TRAINING.acquire();
-    Child server;
-    try {
-      int nodes =
-          estimator.getNumNodes() > 0
-              ? estimator.getNumNodes()
-              : Math.min(estimator.getNumWorkers(), Slots.executors(spark));
-      server =
-          new Job(
-                  JavaSparkContext.fromSparkContext(spark),
-                  programs,
-                  nodes,
-                  List.of("--config", options.toString()),
-                  started -> {})
-              .run(data);
-    } finally {
-      TRAINING.release();
-    }
-    if (server.status() == 2) {
-      throw new Refusal(server.outcome().replaceFirst("^error: ", ""));
-    } else if (server.status() != 0) {
-      throw new Refusal(
-          "the run ended with status %d (%s); see the driver's log, and give --checkpoint-dir to keep the run's report"
-              .formatted(server.status(), server.outcome()));
-    }
+        source.isPresent(),
+        new BinaryRows(programs, fields, features, estimator.isClassifier()));
   }
 
   /** The shards are alike, so what holds for each of them is said once. */

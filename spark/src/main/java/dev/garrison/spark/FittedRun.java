@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.hadoop.conf.Configuration;
@@ -25,16 +24,11 @@ import org.apache.hadoop.fs.FileSystem;
 /**
  * The folder of a run that has ended, in memory, with what Spark needs to know of it. Immutable.
  *
- * @param id differs between any two that were made or loaded
  * @param files the contents of the folder's files, by name
  * @param warnings about the table
  */
 record FittedRun(
-    String id,
-    Map<String, byte[]> files,
-    List<Feature> features,
-    Classes classes,
-    List<String> warnings)
+    Map<String, byte[]> files, List<Feature> features, Classes classes, List<String> warnings)
     implements Serializable {
   /** Written last, so that a folder with it is whole. */
   private static final String INDEX = "spark.json";
@@ -53,7 +47,7 @@ record FittedRun(
         // The user's folder may hold other things
         if (name.matches(
             NEEDED
-                + "|report\\.html|eval|(outcome|scores|classes|attack)\\.json|(metrics|workers|proposal-stats)\\.csv")) {
+                + "|report\\.html|eval|(outcome|scores|classes|attack)\\.json|(metrics|workers|proposal-stats|source-findings)\\.csv")) {
           files.put(name, Files.readAllBytes(file));
         }
       }
@@ -72,8 +66,7 @@ record FittedRun(
       }
     }
     Classes classes = Classes.of(Json.MAPPER.readTree(files.get("schema.json")), numeric);
-    return new FittedRun(
-        UUID.randomUUID().toString(), files, features, classes, List.copyOf(warnings));
+    return new FittedRun(files, features, classes, List.copyOf(warnings));
   }
 
   String text(String name) {
@@ -81,13 +74,6 @@ record FittedRun(
       throw new Refusal("the run has no " + name + "; see its warnings");
     }
     return new String(files.get(name), UTF_8);
-  }
-
-  /** Only what an executor needs to predict. */
-  FittedRun forExecutors() {
-    Map<String, byte[]> needed = new TreeMap<>(files);
-    needed.keySet().removeIf(name -> !name.matches(NEEDED));
-    return new FittedRun(id, needed, features, classes, List.of());
   }
 
   void writeTo(Path folder) throws IOException {

@@ -1,5 +1,6 @@
 package dev.garrison.spark;
 
+import org.apache.spark.ml.param.DoubleArrayParam;
 import org.apache.spark.ml.param.Param;
 import org.apache.spark.ml.param.ParamMap;
 import org.apache.spark.ml.util.DefaultParamsReader;
@@ -40,7 +41,7 @@ public final class GarrisonClassifier extends GarrisonEstimator<GarrisonClassifi
 
   @Override
   public GarrisonClassifier copy(ParamMap extra) {
-    return defaultCopy(extra);
+    return copyWithOptions(extra);
   }
 
   /** The column of the classes' probabilities to add. An empty name leaves it out. */
@@ -94,6 +95,22 @@ public final class GarrisonClassifier extends GarrisonEstimator<GarrisonClassifi
   /** Sets {@link #predictedLabelCol}. */
   public final GarrisonClassifier setPredictedLabelCol(String value) {
     set(predictedLabelCol(), value);
+    return this;
+  }
+
+  /** A threshold for each class. The class with the largest probability over its threshold wins. */
+  public final DoubleArrayParam thresholds() {
+    return Thresholds.param(this);
+  }
+
+  /** Returns {@link #thresholds}, or none. */
+  public final double[] getThresholds() {
+    return Thresholds.of(this);
+  }
+
+  /** Sets {@link #thresholds}. */
+  public final GarrisonClassifier setThresholds(double... value) {
+    set(thresholds(), value.clone());
     return this;
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.util.List;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
@@ -36,6 +37,16 @@ public abstract class GarrisonEstimator<E extends GarrisonEstimator<E>> extends 
   GarrisonEstimator(String uid, boolean classifier) {
     super(uid);
     this.classifier = classifier;
+  }
+
+  /**
+   * Copies the estimator. Options among the extra parameters add to its own, as a grid needs it.
+   */
+  final E copyWithOptions(ParamMap extra) {
+    E copy = defaultCopy(extra);
+    return extra.contains(options())
+        ? copy.setOptions(GridOptions.merge(getOptions(), copy.getOptions()))
+        : copy;
   }
 
   boolean isClassifier() {
@@ -95,6 +106,7 @@ public abstract class GarrisonEstimator<E extends GarrisonEstimator<E>> extends 
   public final StructType transformSchema(StructType table) {
     boolean numeric = labelIn(table).dataType() instanceof NumericType;
     featuresIn(table);
+    Thresholds.of(this);
     // The classes are not known yet
     Classes classes = new Classes(List.of(), List.of(), numeric);
     return Output.appended(table, Output.named(this, classifier, numeric), classes);
@@ -115,7 +127,21 @@ public abstract class GarrisonEstimator<E extends GarrisonEstimator<E>> extends 
     return label;
   }
 
+  /** Returns the column of the sources, if one is named. */
+  Optional<StructField> sourceIn(StructType table) {
+    if (getSourceCol().isEmpty()) {
+      return Optional.empty();
+    }
+    StructField source = Feature.find(table, getSourceCol(), "sourceCol");
+    Columns.checkPlain(source, "sourceCol");
+    if (source.equals(labelIn(table))) {
+      throw new Refusal("sourceCol: is the label; name the column that says who supplied each row");
+    }
+    return Optional.of(source);
+  }
+
   List<StructField> featuresIn(StructType table) {
+    Optional<StructField> source = sourceIn(table);
     StructField label = labelIn(table);
     List<String> names = List.of(getFeaturesCols());
     boolean one = isSet(featuresCol());
@@ -131,6 +157,7 @@ public abstract class GarrisonEstimator<E extends GarrisonEstimator<E>> extends 
       names =
           Stream.of(table.fieldNames())
               .filter(name -> !name.equals(label.name()) && !name.matches(SPLIT))
+              .filter(name -> source.isEmpty() || !name.equals(source.get().name()))
               .toList();
     }
     List<StructField> fields =
@@ -141,6 +168,11 @@ public abstract class GarrisonEstimator<E extends GarrisonEstimator<E>> extends 
     if (fields.isEmpty() || fields.contains(label)) {
       throw new Refusal(
           "featuresCols: expected at least one column, and not the label, got " + names);
+    }
+    if (source.filter(fields::contains).isPresent()) {
+      throw new Refusal(
+          "sourceCol: %s names the sources, so it cannot be an input; take it out of featuresCols"
+              .formatted(getSourceCol()));
     }
     return fields;
   }

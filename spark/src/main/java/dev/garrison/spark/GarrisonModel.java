@@ -9,6 +9,7 @@ import org.apache.spark.SparkContext;
 import org.apache.spark.api.java.JavaSparkContext;
 import org.apache.spark.broadcast.Broadcast;
 import org.apache.spark.ml.Model;
+import org.apache.spark.ml.param.DoubleArrayParam;
 import org.apache.spark.ml.param.Param;
 import org.apache.spark.ml.param.ParamMap;
 import org.apache.spark.ml.util.DefaultParamsReader;
@@ -17,8 +18,8 @@ import org.apache.spark.ml.util.MLReader;
 import org.apache.spark.ml.util.MLWritable;
 import org.apache.spark.ml.util.MLWriter;
 import org.apache.spark.sql.Dataset;
-import org.apache.spark.sql.Encoders;
 import org.apache.spark.sql.Row;
+import org.apache.spark.sql.SparkSession;
 import org.apache.spark.sql.types.StructType;
 import scala.Option;
 
@@ -33,7 +34,15 @@ public final class GarrisonModel extends Model<GarrisonModel> implements MLWrita
   private final String uid;
   private final FittedRun run;
 
+  /** Copies of a model share it, so that the checkpoint is read once. */
+  private final ModelBytes bytes;
+
   GarrisonModel(String uid, FittedRun run) {
+    this(uid, run, new ModelBytes(run));
+  }
+
+  private GarrisonModel(String uid, FittedRun run, ModelBytes bytes) {
+    this.bytes = bytes;
     this.uid = uid;
     this.run = run;
     setDefault(predictionCol(), "prediction");
@@ -91,15 +100,12 @@ public final class GarrisonModel extends Model<GarrisonModel> implements MLWrita
     Query.refuseConnect(table);
     StructType scored = transformSchema(table.schema());
     SparkContext spark = table.sparkSession().sparkContext();
-    Broadcast<FittedRun> sent =
-        JavaSparkContext.fromSparkContext(spark).broadcast(run.forExecutors());
-    List<Output> added = List.copyOf(outputs().keySet());
     try {
-      return table
-          .toDF()
-          .mapPartitions(
-              new Scoring(Installation.of(spark), sent, table.schema(), added),
-              Encoders.row(scored));
+      Installation programs = Installation.of(spark);
+      bytes.readWeights(programs, run);
+      Broadcast<ModelBytes> sent = JavaSparkContext.fromSparkContext(spark).broadcast(bytes);
+      return new Scoring(programs, sent, run, table.schema(), outputs().keySet(), getThresholds())
+          .appendTo(table, scored);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -108,6 +114,7 @@ public final class GarrisonModel extends Model<GarrisonModel> implements MLWrita
   @Override
   public StructType transformSchema(StructType table) {
     Scoring.inputs(run, table);
+    Thresholds.check(this, run.classes());
     return Output.appended(table, outputs(), run.classes());
   }
 
@@ -130,24 +137,25 @@ public final class GarrisonModel extends Model<GarrisonModel> implements MLWrita
     return run.text("outcome.json");
   }
 
-  /** The workers that the run has a finding about. */
+  /**
+   * The sources that look faulty, or without sources the workers that the run has a finding about.
+   */
   public String[] suspects() {
-    return fromOutcome("suspects").toArray(String[]::new);
+    return Findings.of(run).suspects().toArray(String[]::new);
+  }
+
+  /** Ranks the sources, the most suspicious first. It has no rows without a {@code sourceCol}. */
+  public Dataset<Row> sources(SparkSession spark) {
+    return Findings.of(run).sources(spark);
   }
 
   /** The warnings about the table, and then those about the run. */
   public String[] warnings() {
-    return Stream.concat(run.warnings().stream(), fromOutcome("warnings").stream())
+    Findings findings = Findings.of(run);
+    return Stream.of(run.warnings(), findings.verdicts(), findings.strings("warnings"))
+        .flatMap(List::stream)
         .distinct()
         .toArray(String[]::new);
-  }
-
-  private List<String> fromOutcome(String key) {
-    try {
-      return Json.strings(Json.parse(outcome()).path(key));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   @Override
@@ -157,7 +165,7 @@ public final class GarrisonModel extends Model<GarrisonModel> implements MLWrita
 
   @Override
   public GarrisonModel copy(ParamMap extra) {
-    return copyValues(new GarrisonModel(uid, run), extra).setParent(parent());
+    return copyValues(new GarrisonModel(uid, run, bytes), extra).setParent(parent());
   }
 
   /** The column of predictions to add. An empty name leaves it out. */
@@ -227,6 +235,22 @@ public final class GarrisonModel extends Model<GarrisonModel> implements MLWrita
   /** Sets {@link #predictedLabelCol}. */
   public final GarrisonModel setPredictedLabelCol(String value) {
     set(predictedLabelCol(), value);
+    return this;
+  }
+
+  /** A threshold for each class. The class with the largest probability over its threshold wins. */
+  public final DoubleArrayParam thresholds() {
+    return Thresholds.param(this);
+  }
+
+  /** Returns {@link #thresholds}, or none. */
+  public final double[] getThresholds() {
+    return Thresholds.of(this);
+  }
+
+  /** Sets {@link #thresholds}. */
+  public final GarrisonModel setThresholds(double... value) {
+    set(thresholds(), value.clone());
     return this;
   }
 }

@@ -75,12 +75,12 @@ public abstract class GarrisonParams<E extends GarrisonParams<E>> extends Estima
     return self();
   }
 
-  /** The columns of inputs, which may be numbers, strings, booleans, dates and vectors. */
+  /** The columns of inputs, which may be numbers, strings, booleans, dates, vectors and arrays. */
   public final StringArrayParam featuresCols() {
     return new StringArrayParam(
         this,
         "featuresCols",
-        "the columns of inputs, which may be numbers, strings, booleans, dates and vectors");
+        "the columns of inputs, which may be numbers, strings, booleans, dates, vectors and arrays");
   }
 
   /** Returns {@link #featuresCols}. */
@@ -91,6 +91,25 @@ public abstract class GarrisonParams<E extends GarrisonParams<E>> extends Estima
   /** Sets {@link #featuresCols}. */
   public final E setFeaturesCols(String... value) {
     set(featuresCols(), value.clone());
+    return self();
+  }
+
+  /**
+   * The column that says who supplied each row. Each source then stays with one worker, and unless
+   * they are set, the sources decide {@link #numWorkers} and {@link #f}.
+   */
+  public final Param<String> sourceCol() {
+    return new Param<>(uid(), "sourceCol", "the column that says who supplied each row");
+  }
+
+  /** Returns {@link #sourceCol}, or an empty name. */
+  public final String getSourceCol() {
+    return isSet(sourceCol()) ? getOrDefault(sourceCol()) : "";
+  }
+
+  /** Sets {@link #sourceCol}. */
+  public final E setSourceCol(String value) {
+    set(sourceCol(), value);
     return self();
   }
 

@@ -36,6 +36,6 @@ public final class GarrisonRegressor extends GarrisonEstimator<GarrisonRegressor
 
   @Override
   public GarrisonRegressor copy(ParamMap extra) {
-    return defaultCopy(extra);
+    return copyWithOptions(extra);
   }
 }

@@ -1,5 +1,7 @@
 package dev.garrison.spark;
 
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
@@ -7,6 +9,7 @@ import java.util.Objects;
 import java.util.Spliterators;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.apache.spark.Partitioner;
 import org.apache.spark.api.java.JavaPairRDD;
 import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.storage.StorageLevel;
@@ -22,17 +25,19 @@ import scala.reflect.ClassTag$;
  * @param firsts every row under the hash of a first copy, so equal rows repeat here
  * @param copies the second and later copies
  */
-record HashedRows(JavaRDD<String> firsts, JavaRDD<String> copies) {
-  /** Spark takes Kryo for an RDD that it knows to hold strings, and else Java's slow streams. */
-  private static final ClassTag<String> STRING = ClassTag$.MODULE$.apply(String.class);
+record HashedRows(JavaRDD<byte[]> firsts, JavaRDD<byte[]> copies) {
+  /** Spark takes Kryo for an RDD that it knows to hold bytes, and else Java's slow streams. */
+  private static final ClassTag<byte[]> BYTES = ClassTag$.MODULE$.apply(byte[].class);
 
-  static HashedRows of(JavaRDD<String> texts, int workers, StorageLevel level) {
-    JavaRDD<String> firsts = sorted(texts.map(text -> ShardRow.of(text, 0)), workers);
-    JavaRDD<String> copies = sorted(firsts.mapPartitions(HashedRows::furtherCopies), workers);
+  static HashedRows of(JavaRDD<byte[]> encoded, int workers, StorageLevel level) {
+    Partitioner byWorker = new ShardRow.ByWorker(workers);
+    JavaRDD<byte[]> firsts =
+        sorted(encoded.map(cells -> ShardRow.of(ByteBuffer.wrap(cells), 0)), byWorker);
+    JavaRDD<byte[]> copies = sorted(firsts.mapPartitions(HashedRows::furtherCopies), byWorker);
     return new HashedRows(firsts.persist(level), copies.persist(level));
   }
 
-  JavaRDD<String> all() {
+  JavaRDD<byte[]> all() {
     return firsts.zipPartitions(copies, Merge::new);
   }
 
@@ -42,42 +47,43 @@ record HashedRows(JavaRDD<String> firsts, JavaRDD<String> copies) {
     }
   }
 
-  static JavaRDD<String> sorted(JavaRDD<String> rows, int partitions) {
-    return JavaPairRDD.fromRDD(rows.mapToPair(row -> new Tuple2<>(row, "")).rdd(), STRING, STRING)
-        .repartitionAndSortWithinPartitions(new ShardRow.ByWorker(partitions))
+  static JavaRDD<byte[]> sorted(JavaRDD<byte[]> rows, Partitioner partitions) {
+    return JavaPairRDD.fromRDD(
+            rows.mapToPair(row -> new Tuple2<>(row, new byte[0])).rdd(), BYTES, BYTES)
+        .repartitionAndSortWithinPartitions(partitions, ShardRow.ORDER)
         .keys();
   }
 
-  static Iterator<String> furtherCopies(Iterator<String> sorted) {
+  static Iterator<byte[]> furtherCopies(Iterator<byte[]> sorted) {
     Repeats repeats = new Repeats();
     return stream(sorted).map(repeats::copyOf).filter(Objects::nonNull).iterator();
   }
 
-  private static Stream<String> stream(Iterator<String> rows) {
+  private static Stream<byte[]> stream(Iterator<byte[]> rows) {
     return StreamSupport.stream(Spliterators.spliteratorUnknownSize(rows, 0), false);
   }
 
   /** Numbers the equal rows that follow each other. */
   private static final class Repeats {
-    private String previous;
+    private byte[] previous;
     private long copy;
 
     /** Null for the first of them. */
-    String copyOf(String row) {
-      copy = row.equals(previous) ? copy + 1 : 0;
+    byte[] copyOf(byte[] row) {
+      copy = Arrays.equals(row, previous) ? copy + 1 : 0;
       previous = row;
-      return copy == 0 ? null : ShardRow.of(ShardRow.withoutHash(row), copy);
+      return copy == 0 ? null : ShardRow.of(ShardRow.cells(row), copy);
     }
   }
 
   /** Two sorted sequences as one, with each of the first one's rows once. */
-  static final class Merge implements Iterator<String> {
-    private final Iterator<String> firsts;
-    private final Iterator<String> copies;
-    private String first;
-    private String copy;
+  static final class Merge implements Iterator<byte[]> {
+    private final Iterator<byte[]> firsts;
+    private final Iterator<byte[]> copies;
+    private byte[] first;
+    private byte[] copy;
 
-    Merge(Iterator<String> firsts, Iterator<String> copies) {
+    Merge(Iterator<byte[]> firsts, Iterator<byte[]> copies) {
       this.firsts = firsts;
       this.copies = copies;
       first = take(firsts);
@@ -90,23 +96,23 @@ record HashedRows(JavaRDD<String> firsts, JavaRDD<String> copies) {
     }
 
     @Override
-    public String next() {
+    public byte[] next() {
       if (!hasNext()) {
         throw new NoSuchElementException();
       }
-      boolean isCopy = first == null || (copy != null && copy.compareTo(first) < 0);
-      String row = isCopy ? copy : first;
+      boolean isCopy = first == null || (copy != null && ShardRow.ORDER.compare(copy, first) < 0);
+      byte[] row = isCopy ? copy : first;
       if (isCopy) {
         copy = take(copies);
       } else {
-        while (row.equals(first)) {
+        while (Arrays.equals(row, first)) {
           first = take(firsts);
         }
       }
       return row;
     }
 
-    private static String take(Iterator<String> rows) {
+    private static byte[] take(Iterator<byte[]> rows) {
       return rows.hasNext() ? rows.next() : null;
     }
   }

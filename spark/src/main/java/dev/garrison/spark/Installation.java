@@ -73,13 +73,7 @@ record Installation(String own, String archive, boolean embedded) implements Ser
     }
     // Spark serves the file to later executors, and deletes it when it stops
     Path file = Folders.create("archive-").resolve(NAME + "-" + UUID.randomUUID() + ".tar.gz");
-    Child export =
-        Child.run(
-            here.command("dev.garrison.deploy.Main", "--export", "archive", "--to", "" + file),
-            here::forward);
-    if (export.status() != 0) {
-      throw new IOException("Garrison cannot be packed for the executors: " + export.outcome());
-    }
+    here.library().export(here.home(), LibraryLoader.jars(here), file);
     String name = NAME + "-programs";
     spark.addArchive(file.toUri() + "#" + name);
     return new Installation(here.own, name, true);
@@ -119,6 +113,11 @@ record Installation(String own, String archive, boolean embedded) implements Ser
         .toAbsolutePath();
   }
 
+  /** Returns the part of them that runs in this process. */
+  Library library() {
+    return LibraryLoader.of(this);
+  }
+
   /** The command for a main class of the module deploy. */
   List<String> command(String main, String... words) {
     List<String> command =
@@ -136,7 +135,7 @@ record Installation(String own, String archive, boolean embedded) implements Ser
       // The user has given neither a CSV file nor these paths
       LOG.warn(
           line.substring(line.indexOf(' ') + 1)
-              .replaceFirst("^csv: .*?/shards-\\d+/(test|validation)\\.csv: ", "the $1 rows: ")
+              .replaceFirst("^csv: .*?/shards-\\d+/(test|validation)\\.rows: ", "the $1 rows: ")
               .replaceFirst("^csv: (?=a partition: )", ""));
     } else {
       LOG.info(line);

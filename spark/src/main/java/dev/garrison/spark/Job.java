@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import org.apache.spark.Partitioner;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
 import org.apache.spark.api.java.JavaFutureAction;
@@ -71,7 +72,7 @@ record Job(
       int nodes,
       List<String> words) {
     Columns columns = table.columns();
-    int workers = table.shards().getNumPartitions();
+    Partitioner workers = table.workers();
     // The ticket goes as data, since every executor can fetch a task's code
     return spark
         .parallelize(List.of(ticket), 1)

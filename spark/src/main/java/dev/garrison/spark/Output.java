@@ -1,5 +1,6 @@
 package dev.garrison.spark;
 
+import java.io.Serializable;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
@@ -80,31 +81,40 @@ enum Output {
   }
 
   /** The model's outputs for one row after another. One thread. */
-  static final class Answer {
+  static final class Answer implements Serializable {
+    private static final long serialVersionUID = 1L;
     private final Classes classes;
     private final int[] positions;
     private final double[] predictions;
-    private final double[] outputs;
+    private final double[] thresholds;
+    private double[] outputs;
 
-    Answer(Classes classes) {
+    /** Takes a threshold for each of the classes, or none. */
+    Answer(Classes classes, double[] thresholds) {
+      this.thresholds = thresholds;
       this.classes = classes;
       positions = classes.positions().stream().mapToInt(position -> position).toArray();
       predictions = classes.predictions();
-      outputs = new double[Math.max(1, positions.length)];
     }
 
-    /** For the caller to fill. */
-    double[] outputs() {
-      return outputs;
+    void set(double[] ofRow) {
+      outputs = ofRow;
     }
 
-    /** The position of the most probable class. The first output wins a tie, as in predict. */
+    /** The position of the predicted class. The first output wins a tie, as in predict. */
     private int best() {
       int best = 0;
       for (int k = 1; k < outputs.length; k++) {
-        best = outputs[k] > outputs[best] ? k : best;
+        best = weighted(k) > weighted(best) ? k : best;
       }
       return positions[best];
+    }
+
+    /** Returns an output over its threshold. As in Spark, 0 over 0 never wins. */
+    private double weighted(int k) {
+      return thresholds.length == 0 || outputs[k] == 0
+          ? outputs[k]
+          : outputs[k] / thresholds[positions[k]];
     }
 
     private double[] probabilities() {

@@ -1,33 +1,55 @@
 package dev.garrison.spark;
 
-import java.io.IOException;
-import java.util.ArrayDeque;
-import java.util.Collections;
-import java.util.Iterator;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.NoSuchElementException;
-import java.util.Queue;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.apache.spark.TaskContext;
-import org.apache.spark.api.java.function.MapPartitionsFunction;
 import org.apache.spark.broadcast.Broadcast;
-import org.apache.spark.ml.linalg.Vector;
+import org.apache.spark.ml.util.Identifiable$;
+import org.apache.spark.sql.Column;
+import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 import org.apache.spark.sql.RowFactory;
-import org.apache.spark.sql.types.DataType;
-import org.apache.spark.sql.types.NumericType;
+import org.apache.spark.sql.api.java.UDF1;
+import org.apache.spark.sql.functions;
 import org.apache.spark.sql.types.StructField;
 import org.apache.spark.sql.types.StructType;
 import org.apache.spark.util.TaskCompletionListener;
 
 /**
- * Adds a model's answers to the rows of a partition, of which it holds a few thousand at most.
- *
- * @param table the columns of those rows
- * @param added the further ones, in order
+ * The function from a struct of a model's inputs to a struct of its outputs. Since it is an
+ * ordinary expression, Spark keeps the table's columns, and pushes filters below it. Thread-safe.
  */
-record Scoring(
-    Installation programs, Broadcast<FittedRun> run, StructType table, List<Output> added)
-    implements MapPartitionsFunction<Row, Row> {
+final class Scoring implements UDF1<Row, Row> {
+  private static final long serialVersionUID = 1L;
+
+  private final Installation programs;
+  private final Broadcast<ModelBytes> model;
+  private final ArrayList<Feature> features;
+  private final byte[] header;
+  private final Output[] added;
+  private final Output.Answer answer;
+
+  /** Each task has its own copy of this object, and so its own reader. */
+  private transient Function<byte[], double[]> reader;
+
+  Scoring(
+      Installation programs,
+      Broadcast<ModelBytes> model,
+      FittedRun run,
+      StructType table,
+      Set<Output> added,
+      double[] thresholds) {
+    this.programs = programs;
+    this.model = model;
+    features = new ArrayList<>(run.features());
+    header = Cells.header(inputs(run, table));
+    this.added = added.toArray(Output[]::new);
+    answer = new Output.Answer(run.classes(), thresholds);
+  }
 
   /** The columns that the model reads; refuses a table that lacks one, or has another type. */
   static List<StructField> inputs(FittedRun run, StructType table) {
@@ -41,119 +63,62 @@ record Scoring(
     return Feature.find(table, feature.column(), "the model's input");
   }
 
-  private static String kind(DataType type) {
-    return type instanceof NumericType
-        ? "NUMBER"
-        : type.typeName().matches("date|timestamp.*") ? "DATE" : "TEXT";
+  /** Returns the table with the outputs, which are the last columns of this schema. */
+  Dataset<Row> appendTo(Dataset<?> table, StructType scored) {
+    StructField[] outputs =
+        Arrays.copyOfRange(scored.fields(), scored.length() - added.length, scored.length());
+    Column inputs =
+        functions.struct(
+            features.stream()
+                .map(feature -> Feature.quoted(field(feature, table.schema()).name()))
+                .toArray(Column[]::new));
+    String temporary = Identifiable$.MODULE$.randomUID("garrison");
+    Column all = functions.col("*");
+    return table
+        .select(
+            all,
+            functions
+                .udf(this, new StructType(outputs))
+                .asNonNullable()
+                .withName("garrison")
+                .apply(inputs)
+                .as(temporary))
+        .select(
+            Stream.concat(
+                    Stream.of(all),
+                    Stream.of(outputs)
+                        .map(
+                            output ->
+                                functions
+                                    .col(temporary)
+                                    .getField(output.name())
+                                    .as(output.name(), output.metadata())))
+                .toArray(Column[]::new))
+        .drop(temporary);
   }
 
   @Override
-  public Iterator<Row> call(Iterator<Row> rows) throws IOException {
-    return rows.hasNext() ? new Scored(rows) : Collections.emptyIterator();
+  public synchronized Row call(Row inputs) {
+    try {
+      if (reader == null) {
+        reader = model.value().open(programs, header);
+        // Spark scores a table of literal rows on the driver, outside any task
+        if (TaskContext.get() != null) {
+          TaskContext.get().addTaskCompletionListener((TaskCompletionListener) task -> end());
+        }
+      }
+      answer.set(reader.apply(new Cells().addInputs(inputs, features).toBytes()));
+    } catch (RuntimeException e) {
+      throw LibraryLoader.translate(e);
+    }
+    Object[] values = new Object[added.length];
+    Arrays.setAll(values, k -> added[k].of(answer));
+    return RowFactory.create(values);
   }
 
-  /** Under a Python function, one thread iterates and another ends the task. */
-  private final class Scored implements Iterator<Row>, TaskCompletionListener {
-    private final Iterator<Row> rows;
-    private final List<Feature> features;
-    private final int[] positions;
-    private final Queue<Row> pending = new ArrayDeque<>();
-    private final Output.Answer answer;
-    private final Predictor predictor;
-    private boolean sent;
-    private boolean sound;
-
-    Scored(Iterator<Row> rows) throws IOException {
-      this.rows = rows;
-      FittedRun model = run.value();
-      features = model.features();
-      positions =
-          features.stream().mapToInt(one -> table.fieldIndex(field(one, table).name())).toArray();
-      answer = new Output.Answer(model.classes());
-      List<StructField> inputs = inputs(model, table);
-      predictor = Predictors.take(programs, model);
-      TaskContext.get().addTaskCompletionListener(this);
-      predictor.begin(
-          inputs.stream().map(StructField::name).toList(),
-          inputs.stream().map(input -> kind(input.dataType())).toList());
-      sound = true;
-    }
-
-    @Override
-    public synchronized boolean hasNext() {
-      return !sent || !pending.isEmpty();
-    }
-
-    @Override
-    public synchronized Row next() {
-      if (!hasNext()) {
-        throw new NoSuchElementException();
-      }
-      sound = false;
-      if (!sent && pending.size() <= Predictor.FEWEST_PENDING) {
-        send();
-      }
-      predictor.read(answer.outputs());
-      sound = true;
-      Row row = pending.remove();
-      int width = row.size();
-      Object[] values = new Object[width + added.size()];
-      for (int k = 0; k < values.length; k++) {
-        values[k] = k < width ? row.get(k) : added.get(k - width).of(answer);
-      }
-      return RowFactory.create(values);
-    }
-
-    private void send() {
-      while (pending.size() < Predictor.MOST_PENDING && rows.hasNext()) {
-        Row row = rows.next();
-        for (int k = 0; k < positions.length; k++) {
-          Feature feature = features.get(k);
-          if (feature.isVector()) {
-            for (double element : feature.whole((Vector) row.get(positions[k])).toArray()) {
-              predictor.number(element);
-            }
-          } else {
-            predictor.cell(row.get(positions[k]));
-          }
-        }
-        pending.add(row);
-      }
-      sent = !rows.hasNext();
-      if (sent) {
-        predictor.end();
-      } else {
-        predictor.flush();
-      }
-    }
-
-    @Override
-    public synchronized void onTaskCompletion(TaskContext task) {
-      if (sound && !task.isInterrupted() && drains()) {
-        Predictors.giveBack(predictor);
-        return;
-      }
-      Predictors.end(predictor);
-      if (task.isInterrupted()) {
-        Predictors.endAll();
-      }
-    }
-
-    /** Takes the answers that a query such as {@code show} has not asked for. */
-    private boolean drains() {
-      try {
-        if (!sent) {
-          sent = true;
-          predictor.end();
-        }
-        for (; !pending.isEmpty(); pending.remove()) {
-          predictor.read(answer.outputs());
-        }
-        return true;
-      } catch (RuntimeException e) {
-        programs.forward("info: a row that the query did not need has no answer: " + e);
-        return false;
-      }
-    }
+  /** Logs the warnings about the task's rows. */
+  private synchronized void end() {
+    double[] unused = reader.apply(new byte[0]);
+    reader = null;
   }
 }

@@ -1,8 +1,9 @@
 package dev.garrison.spark;
 
+import java.io.BufferedOutputStream;
+import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.Serializable;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -11,30 +12,31 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Spliterators;
-import java.util.TreeMap;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.apache.spark.Partitioner;
 
 /** A private folder for one task's rows, which is deleted when it is closed. */
 record ShardFolder(Path path, Installation programs) implements AutoCloseable {
-  private static final String NOTATION =
-      ",header:true,separator:comma,decimal:point,encoding:utf-8";
+  private static final int MAX_NOTES = 100;
 
   /**
-   * A file's text, or why it could not be made. A task returns this, since Spark would repeat one
-   * that throws.
+   * A result, or why it could not be made. A task returns this, since Spark would repeat one that
+   * throws.
+   *
+   * @param value null if there is an error
    */
-  record Made(String text, List<String> notes, String error) implements Serializable {
+  record Made<T>(T value, List<String> notes, String error) implements Serializable {
     /** On the driver. */
-    String orRefuse(Consumer<String> say) {
+    T orRefuse(Consumer<String> say) {
       notes.forEach(say);
       if (!error.isEmpty()) {
         throw new Refusal(error);
       }
-      return text;
+      return value;
     }
   }
 
@@ -42,37 +44,48 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
     return new ShardFolder(Folders.create("shards-"), programs);
   }
 
-  /** Writes each row to the CSV file that it names. The rows of one file follow each other. */
-  void write(Columns columns, Iterator<String> rows, UnaryOperator<String> file)
+  /** Returns the file of this name, with the extension of the table's format. */
+  Path file(Columns columns, String name) {
+    return path.resolve(name + columns.format().extension());
+  }
+
+  /** Writes each row to the file that it names. The rows of one file follow each other. */
+  void write(Columns columns, Iterator<byte[]> rows, Function<byte[], String> file)
       throws IOException {
-    String row = rows.hasNext() ? rows.next() : null;
+    byte[] row = rows.hasNext() ? rows.next() : null;
     while (row != null) {
       String name = file.apply(row);
-      try (Writer out =
-          Files.newBufferedWriter(path.resolve(name), StandardOpenOption.CREATE_NEW)) {
-        out.write(ShardRow.line(columns.names()));
+      try (DataOutputStream out =
+          new DataOutputStream(
+              new BufferedOutputStream(
+                  Files.newOutputStream(file(columns, name), StandardOpenOption.CREATE_NEW),
+                  1 << 16))) {
+        columns.format().writeHeader(out);
         do {
-          out.write(ShardRow.line(row));
+          columns.format().writeRow(ShardRow.cells(row), out);
           row = rows.hasNext() ? rows.next() : null;
         } while (row != null && file.apply(row).equals(name));
+        columns.format().writeEnd(out);
       }
     }
   }
 
-  void writeShards(Columns columns, Iterator<String> rows, int workers) throws IOException {
-    write(columns, rows, row -> "worker-" + ShardRow.worker(row, workers) + ".csv");
+  void writeShards(Columns columns, Iterator<byte[]> rows, Partitioner workers) throws IOException {
+    write(columns, rows, row -> "worker-" + workers.getPartition(row));
   }
 
   /** Learns the schema from a sample, whose strings are categories unless they are identifiers. */
-  Made schema(Columns columns, Iterator<String> sample, String task) throws IOException {
+  Made<String> schema(Columns columns, Iterator<byte[]> sample, String task) throws IOException {
     Columns.Seen seen = columns.new Seen();
     write(
         columns,
         StreamSupport.stream(Spliterators.spliteratorUnknownSize(sample, 0), false)
-            .peek(row -> seen.add(ShardRow.cells(row)))
+            .peek(row -> seen.add(columns.cells(row)))
             .iterator(),
-        row -> "sample.csv");
-    Made schema = make("schema", List.of(table(columns, seen, task, true)));
+        row -> "sample");
+    String source = columns.hasSource() ? ",source:" + columns.argument(0) : "";
+    Made<String> schema =
+        make(library -> library.schema(table(columns, seen, task, true) + source));
     Stream<String> dropped =
         columns.strings().stream()
             .filter(seen::identifies)
@@ -80,44 +93,39 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
                 k ->
                     "warn: column %s looks like an identifier or free text, and is left out"
                         .formatted(columns.names().get(k)));
-    return new Made(
-        schema.text(), Stream.concat(dropped, schema.notes().stream()).toList(), schema.error());
+    return new Made<>(
+        schema.value(), Stream.concat(dropped, schema.notes().stream()).toList(), schema.error());
   }
 
   /** A line for each file here that disagrees with the others: its name, a blank, and how. */
-  Made dissent(Columns columns, Columns.Seen seen, String task) throws IOException {
+  Made<String> dissent(Columns columns, Columns.Seen seen, String task) {
     // One file of junk can make a column look like an identifier, so the vote has to see it
-    return make("dissent", List.of(table(columns, seen, task, false)));
+    return make(library -> library.dissent(table(columns, seen, task, false)));
   }
 
-  /** The manifests of the shards here, as a JSON array. */
-  Made parts(String schema) throws IOException {
-    List<Path> shards;
-    try (Stream<Path> files = Files.list(path)) {
-      shards = files.sorted().toList();
+  /** Writes one worker's shard, and returns its manifest. */
+  Made<String> part(Columns columns, Iterator<byte[]> rows, int worker, String schema)
+      throws IOException {
+    if (!rows.hasNext()) {
+      return new Made<>(
+          null, List.of(), "Spark's table: a worker gets no row; add rows, or take fewer workers");
     }
+    String name = "worker-" + worker;
+    write(columns, rows, row -> name);
     Path given = Files.writeString(path.resolve("given.json"), schema);
     return make(
-        "parts", shards.stream().map(shard -> table(shard) + ",schema:(" + given + ")").toList());
+        library ->
+            library.manifest(table(columns, file(columns, name)) + ",schema:(" + given + ")"));
   }
 
-  /** Joins the parts in the order of their workers, and returns the manifest's file. */
-  Path merge(List<Made> parts, int workers, Consumer<String> say) throws IOException {
-    Map<Integer, String> byWorker = new TreeMap<>();
-    for (Made some : parts) {
-      for (String part : Json.strings(Json.parse(some.orRefuse(say)))) {
-        String name = Json.parse(part).path("shards").path(0).path("name").asText();
-        byWorker.put(Integer.valueOf(name.replaceAll("\\D", "")), part);
-      }
+  /** Joins the workers' parts in their order, and returns the manifest's file. */
+  Path merge(List<Made<String>> parts, Consumer<String> say) throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (Made<String> part : parts) {
+      files.add(Files.writeString(path.resolve(files.size() + ".json"), part.orRefuse(say)));
     }
-    if (byWorker.size() < workers) {
-      throw new Refusal("Spark's table: a worker gets no row; add rows, or take fewer workers");
-    }
-    List<String> files = new ArrayList<>();
-    for (String part : byWorker.values()) {
-      files.add(Files.writeString(path.resolve(files.size() + ".json"), part).toString());
-    }
-    return Files.writeString(path.resolve("manifest.json"), make("merge", files).orRefuse(say));
+    return Files.writeString(
+        path.resolve("manifest.json"), make(library -> library.merge(files)).orRefuse(say));
   }
 
   private String table(Columns columns, Columns.Seen seen, String task, boolean dropsIdentifiers) {
@@ -127,50 +135,36 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
                 + task
                 + ",label:"
                 + columns.argument(columns.label()));
-    columns.strings().stream()
-        .filter(k -> dropsIdentifiers || !seen.identifies(k))
+    Stream.concat(
+            Stream.of(0).filter(k -> columns.hasSource()),
+            columns.strings().stream().filter(k -> dropsIdentifiers || !seen.identifies(k)))
         .collect(
             Collectors.groupingBy(
-                k -> seen.identifies(k) ? "drop" : "category",
+                k -> (k == 0 && columns.hasSource()) || seen.identifies(k) ? "drop" : "category",
                 Collectors.mapping(columns::argument, Collectors.joining("+"))))
         .forEach((kind, list) -> arguments.append(',').append(kind).append(':').append(list));
-    return table(path) + arguments;
+    return table(columns, path) + arguments;
   }
 
-  private static String table(Path place) {
-    return "csv,file:(" + place + ")" + NOTATION;
+  private static String table(Columns columns, Path place) {
+    return "csv,file:(" + place + ")" + columns.format().notation();
   }
 
-  /** The options of a run as JSON, under their full names. */
-  Made options(List<String> words) throws IOException {
-    return make("OptionsMain", "options", words);
-  }
-
-  private Made make(String what, List<String> operands) throws IOException {
-    return make("ManifestMain", what, operands);
-  }
-
-  private Made make(String main, String what, List<String> operands) throws IOException {
-    Path file = path.resolve(what + ".json");
-    List<String> command =
-        programs.command("dev.garrison.deploy.task." + main, what, file.toString());
-    command.addAll(operands);
-    // The driver logs the notes
-    Child child = Child.run(command, programs.embedded() ? line -> {} : programs::forward);
-    List<String> notes = child.notes().stream().map(this::anonymous).toList();
-    return switch (child.status()) {
-      case 0 -> new Made(Files.readString(file), notes, "");
-      case 2 ->
-          new Made(
-              "",
-              notes,
-              anonymous(child.outcome())
-                  .replaceFirst("^(error: )?", what.equals("options") ? "" : "Spark's table: "));
-      default ->
-          throw new IOException(
-              "making the %s ended with status %d %s"
-                  .formatted(what, child.status(), child.outcome()));
-    };
+  /** Calls the library, and keeps its notes and its refusal for the driver. */
+  <T> Made<T> make(Function<Library, T> call) {
+    Library library = programs.library();
+    List<String> notes = new ArrayList<>();
+    Consumer<String> log =
+        line -> {
+          if (notes.size() < MAX_NOTES) {
+            notes.add(anonymous(line));
+          }
+        };
+    try {
+      return new Made<>(LibraryLoader.capturing(log, () -> call.apply(library)), notes, "");
+    } catch (Refusal e) {
+      return new Made<>(null, notes, "Spark's table: " + anonymous(e.getMessage()));
+    }
   }
 
   /** A message without this folder's name, which means nothing to the user. */

@@ -1,81 +1,61 @@
 package dev.garrison.spark;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
+import java.io.Serializable;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
-import java.util.List;
-import java.util.Objects;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.Arrays;
+import java.util.Comparator;
 import org.apache.spark.Partitioner;
-import org.apache.spark.sql.Row;
 
 /**
- * A row as one string: a hash in hexadecimal, and then its cells. The hash depends only on the
+ * A row as bytes: a hash, and then its cells in a {@link RowFormat}. The hash depends only on the
  * cells and on which copy of them this is. It gives the row's worker and its place, so a shard has
  * the same bytes however Spark splits, orders or recomputes the table.
  */
 final class ShardRow {
-  private static final int DIGITS = 16;
-  static final String BETWEEN = "\0";
+  static final Comparator<byte[]> ORDER =
+      (Comparator<byte[]> & Serializable) Arrays::compareUnsigned;
 
   private ShardRow() {}
 
-  /** The cells of one of Spark's rows, without a hash. */
-  static String text(Row row) {
-    return IntStream.range(0, row.size())
-        .mapToObj(k -> Objects.toString(row.get(k), "").replace(BETWEEN, " "))
-        .collect(Collectors.joining(BETWEEN));
-  }
-
   /** Equal rows get different hashes, or all of them would go to one worker. */
-  static String of(String text, long copy) {
+  static byte[] of(ByteBuffer cells, long copy) {
     try {
-      return HexFormat.of()
-              .formatHex(
-                  MessageDigest.getInstance("SHA-256")
-                      .digest((copy + BETWEEN + text).getBytes(UTF_8)),
-                  0,
-                  DIGITS / 2)
-          + text;
+      MessageDigest digest = MessageDigest.getInstance("SHA-256");
+      digest.update((copy + "\0").getBytes(StandardCharsets.UTF_8));
+      digest.update(cells.duplicate());
+      return withHash(hash(digest.digest()), cells);
     } catch (NoSuchAlgorithmException e) {
       throw new IllegalStateException(e);
     }
   }
 
-  static String withoutHash(String row) {
-    return row.substring(DIGITS);
+  static byte[] withHash(long hash, ByteBuffer cells) {
+    return ByteBuffer.allocate(Long.BYTES + cells.remaining()).putLong(hash).put(cells).array();
   }
 
-  static List<String> cells(String row) {
-    return List.of(withoutHash(row).split(BETWEEN, -1));
+  static ByteBuffer cells(byte[] row) {
+    return ByteBuffer.wrap(row).position(Long.BYTES);
   }
 
-  static long hash(String row) {
-    return HexFormat.fromHexDigitsToLong(row, 0, DIGITS);
+  static long hash(byte[] row) {
+    return ByteBuffer.wrap(row).getLong();
   }
 
-  static int worker(String row, int workers) {
-    return (int) (Long.parseLong(row, DIGITS / 2, DIGITS, 16) % workers);
+  static int worker(byte[] row, int workers) {
+    return Integer.remainderUnsigned((int) hash(row), workers);
+  }
+
+  /** Returns its place in the order of all rows, which is uniform from 0 to 1. */
+  static double position(byte[] row) {
+    return (double) (hash(row) >>> Integer.SIZE) / 0x1p32;
   }
 
   /** Whether it is in the share of rows that come last. */
-  static boolean isHeldOut(String row, double share) {
-    return (double) Long.parseLong(row, 0, DIGITS / 2, 16) >= (1 - share) * 0x1p32;
-  }
-
-  /** A row's cells as a line of CSV. */
-  static String line(String row) {
-    return '"' + withoutHash(row).replace("\"", "\"\"").replace(BETWEEN, "\",\"") + "\"\n";
-  }
-
-  /** A line of CSV. */
-  static String line(List<String> cells) {
-    return cells.stream()
-        .map(cell -> cell.replace("\"", "\"\""))
-        .collect(Collectors.joining("\",\"", "\"", "\"\n"));
+  static boolean isHeldOut(byte[] row, double share) {
+    return position(row) >= 1 - share;
   }
 
   /** Makes a partition for each worker. */
@@ -94,7 +74,7 @@ final class ShardRow {
 
     @Override
     public int getPartition(Object row) {
-      return worker((String) row, workers);
+      return worker((byte[]) row, workers);
     }
   }
 }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.api.java.StorageLevels;
+import org.apache.spark.api.java.function.Function;
 import org.apache.spark.sql.Dataset;
 import org.apache.spark.sql.Row;
 
@@ -18,6 +19,7 @@ import org.apache.spark.sql.Row;
  *
  * @param validation the share of rows to hold out for that, or 0
  * @param resumable whether a later application may resume the run
+ * @param bySource empty unless each source is to stay with one worker
  * @param say gets lines that begin with {@code info:} or {@code warn:}
  */
 record Sharding(
@@ -25,6 +27,7 @@ record Sharding(
     Installation programs,
     double validation,
     boolean resumable,
+    Optional<SourceRanking.Request> bySource,
     Consumer<String> say) {
   private static final int SAMPLE_ROWS = 10_000;
   private static final double HELD_ROWS = 10_000;
@@ -45,7 +48,7 @@ record Sharding(
     // Rows that Spark cannot compute again need a second copy to outlast an executor
     HashedRows stored =
         HashedRows.of(
-            files.table().javaRDD().map(columns::text),
+            files.table().javaRDD().map(columns.format()::encode),
             settings.workers(),
             doubts.isPresent() && Slots.executors(table.sparkSession().sparkContext()) > 1
                 ? StorageLevels.DISK_ONLY_2
@@ -66,7 +69,7 @@ record Sharding(
       Columns columns, HashedRows stored, ShardFolder here, List<String> warnings)
       throws IOException {
     int workers = settings.workers();
-    JavaRDD<String> all = stored.all();
+    JavaRDD<byte[]> all = stored.all();
     long count = all.count();
     if (count < (long) FEWEST_PER_WORKER * workers) {
       throw new Refusal(
@@ -76,36 +79,63 @@ record Sharding(
     double most = HELD_ROWS / (double) count;
     double test = settings.testFile().isPresent() ? 0 : Math.min(TEST_SHARE, most);
     double held = test + Math.min(validation * (1 - test), most);
-    JavaRDD<String> shards = all.filter(row -> !ShardRow.isHeldOut(row, held));
-    String schema = schema(columns, all, settings.task(), programs).orRefuse(say);
-    Path manifest = here.merge(parts(columns, shards, schema, programs), workers, say);
+    JavaRDD<byte[]> training = all.filter(row -> !ShardRow.isHeldOut(row, held));
+    Optional<SourceRanking> sources =
+        bySource.map(request -> new SourceRanking(columns, training, 1 - held, request));
+    String schema =
+        schema(
+                columns,
+                all,
+                sources.isPresent() ? sources.get().sample(SAMPLE_ROWS) : row -> true,
+                settings.task(),
+                programs)
+            .orRefuse(say);
+    Optional<SourceRanking.Packing> packing =
+        sources.isPresent() ? Optional.of(sources.get().pack(programs, schema)) : Optional.empty();
+    JavaRDD<byte[]> shards =
+        packing.map(packed -> HashedRows.sorted(training, packed.workers())).orElse(training);
+    Path manifest =
+        here.merge(
+            parts(columns, shards, schema, programs),
+            line -> {
+              // Shards of whole sources differ by design, so only the notes on their cells count
+              if (packing.isEmpty() || line.matches("\\w+: worker-\\d+\\.rows: .*")) {
+                say.accept(line);
+              }
+            });
     if (held > 0) {
-      List<String> rows = all.filter(row -> ShardRow.isHeldOut(row, held)).collect();
+      List<byte[]> rows = all.filter(row -> ShardRow.isHeldOut(row, held)).collect();
       here.write(
           columns,
           rows.stream().filter(row -> ShardRow.isHeldOut(row, test)).iterator(),
-          row -> "test.csv");
+          row -> "test");
       here.write(
           columns,
           rows.stream().filter(row -> !ShardRow.isHeldOut(row, test)).iterator(),
-          row -> "validation.csv");
+          row -> "validation");
       say.accept(
           "info: %d of the table's %d rows are held out, and go to the driver for tests"
               .formatted(rows.size(), count));
     }
     String dataset =
         "shards,file:(%s),test-file:(%s)"
-            .formatted(manifest, settings.testFile().orElse(here.path() + "/test.csv"));
+            .formatted(manifest, settings.testFile().orElse(here.file(columns, "test").toString()));
     if (validation > 0) {
-      dataset += ",validation-file:(" + here.path() + "/validation.csv)";
+      dataset += ",validation-file:(" + here.file(columns, "validation") + ")";
     }
-    return new SparkTable(columns, count, stored, shards, here, schema, dataset, warnings);
+    return new SparkTable(columns, stored, shards, packing, here, schema, dataset, warnings);
   }
 
-  private static ShardFolder.Made schema(
-      Columns columns, JavaRDD<String> all, String task, Installation programs) {
+  private static ShardFolder.Made<String> schema(
+      Columns columns,
+      JavaRDD<byte[]> all,
+      Function<byte[], Boolean> eligible,
+      String task,
+      Installation programs) {
     int each = 1 + SAMPLE_ROWS / all.getNumPartitions();
-    return HashedRows.sorted(all.mapPartitions(rows -> sample(columns, rows, each)), 1)
+    return HashedRows.sorted(
+            all.mapPartitions(rows -> sample(columns, rows, eligible, each)),
+            new ShardRow.ByWorker(1))
         .mapPartitions(
             rows -> {
               try (ShardFolder folder = ShardFolder.create(programs)) {
@@ -117,32 +147,33 @@ record Sharding(
   }
 
   /**
-   * A partition's first rows, which are random, and each later one with a new category or class.
+   * A partition's first eligible rows, which are random, and each later one with a new category or
+   * class.
    */
-  private static Iterator<String> sample(Columns columns, Iterator<String> rows, int size) {
+  private static Iterator<byte[]> sample(
+      Columns columns, Iterator<byte[]> rows, Function<byte[], Boolean> eligible, int size)
+      throws Exception {
     Columns.Seen seen = columns.new Seen();
-    List<String> sample = new ArrayList<>();
-    rows.forEachRemaining(
-        row -> {
-          if (seen.add(ShardRow.cells(row)) || sample.size() < size) {
-            sample.add(row);
-          }
-        });
+    List<byte[]> sample = new ArrayList<>();
+    while (rows.hasNext()) {
+      byte[] row = rows.next();
+      if (seen.add(columns.cells(row)) || (sample.size() < size && eligible.call(row))) {
+        sample.add(row);
+      }
+    }
     return sample.iterator();
   }
 
-  private static List<ShardFolder.Made> parts(
-      Columns columns, JavaRDD<String> shards, String schema, Installation programs) {
-    int workers = shards.getNumPartitions();
+  private static List<ShardFolder.Made<String>> parts(
+      Columns columns, JavaRDD<byte[]> shards, String schema, Installation programs) {
     return shards
-        .coalesce(Math.max(1, Slots.count(shards.context())))
-        .mapPartitions(
-            rows -> {
+        .mapPartitionsWithIndex(
+            (worker, rows) -> {
               try (ShardFolder folder = ShardFolder.create(programs)) {
-                folder.writeShards(columns, rows, workers);
-                return List.of(folder.parts(schema)).iterator();
+                return List.of(folder.part(columns, rows, worker, schema)).iterator();
               }
-            })
+            },
+            false)
         .collect();
   }
 }

@@ -4,12 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.Serializable;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -64,7 +65,7 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
     }
     int size = Math.max(FEWEST_ROWS, Math.min(MOST_ROWS, CELLS / count / columns.names().size()));
     String task = settings.task();
-    ShardFolder.Made found =
+    ShardFolder.Made<String> found =
         traced
             .mapToPair(row -> new Tuple2<>(row.getString(0), row.getStruct(1)))
             .aggregateByKey(
@@ -74,11 +75,11 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
             .get(0);
     if (!found.error().isEmpty()) {
       return unchecked(table, settings, setting, found.error());
-    } else if (found.text().isEmpty()) {
+    } else if (found.value().isEmpty()) {
       return new SourceFiles(table, List.of());
     }
     List<String> warnings = new ArrayList<>(found.notes());
-    Object[] bad = found.text().lines().toArray();
+    Object[] bad = found.value().lines().toArray();
     if (settings.badFiles().equals("warn")) {
       warnings.add(
           "warn: the rows of these files reach every worker, so --f does not protect against them; correct them, or set "
@@ -102,7 +103,7 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
   }
 
   /** Returns the files that disagree as its text, and a note on each. */
-  private static ShardFolder.Made compare(
+  private static ShardFolder.Made<String> compare(
       Iterator<Tuple2<String, Sample>> samples, Columns columns, String task, Installation programs)
       throws IOException {
     try (ShardFolder folder = ShardFolder.create(programs)) {
@@ -111,16 +112,16 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
       while (samples.hasNext()) {
         Tuple2<String, Sample> sample = samples.next();
         if (sample._1().isEmpty()) {
-          return new ShardFolder.Made("", List.of(), "the query hides which file a row is from");
+          return new ShardFolder.Made<>("", List.of(), "the query hides which file a row is from");
         }
-        String name = UUID.nameUUIDFromBytes(sample._1().getBytes(UTF_8)) + ".csv";
-        sources.put(name, sample._1());
-        sample._2().rows.forEach(row -> seen.add(ShardRow.cells(row)));
+        String name = UUID.nameUUIDFromBytes(sample._1().getBytes(UTF_8)).toString();
+        sources.put(name + columns.format().extension(), sample._1());
+        sample._2().rows.forEach(row -> seen.add(columns.cells(row)));
         folder.write(columns, sample._2().rows.iterator(), row -> name);
       }
-      ShardFolder.Made vote = folder.dissent(columns, seen, task);
+      ShardFolder.Made<String> vote = folder.dissent(columns, seen, task);
       Map<String, String> bad = new TreeMap<>();
-      vote.text()
+      Objects.requireNonNullElse(vote.value(), "")
           .lines()
           .map(line -> line.split(" ", 2))
           .forEach(line -> bad.put(sources.get(line[0]), line[1]));
@@ -128,7 +129,7 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
       for (Map.Entry<String, String> source : sources.entrySet()) {
         error = error.replace(source.getKey(), "a sample of " + source.getValue());
       }
-      return new ShardFolder.Made(
+      return new ShardFolder.Made<>(
           String.join("\n", bad.keySet()),
           bad.entrySet().stream()
               .map(file -> "warn: " + file.getKey() + ": " + file.getValue())
@@ -141,7 +142,7 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
   private static final class Sample implements Serializable {
     private static final long serialVersionUID = 1L;
 
-    private final TreeSet<String> rows = new TreeSet<>();
+    private final TreeSet<byte[]> rows = new TreeSet<>(ShardRow.ORDER);
     private final int size;
     private long seen;
 
@@ -150,10 +151,10 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
     }
 
     Sample add(Row row, Columns columns) {
-      // Most rows are not kept, and making their text would take longer than reading them
+      // Most rows are not kept, and encoding them would take longer than reading them
       long hash = new SplittableRandom(((long) row.hashCode() << 32) + seen++).nextLong();
       if (rows.size() < size || Long.compareUnsigned(hash, ShardRow.hash(rows.last())) < 0) {
-        keep(HexFormat.of().toHexDigits(hash) + columns.text(row));
+        keep(ShardRow.withHash(hash, ByteBuffer.wrap(columns.format().encode(row))));
       }
       return this;
     }
@@ -163,7 +164,7 @@ record SourceFiles(Dataset<Row> table, List<String> warnings) {
       return this;
     }
 
-    private void keep(String row) {
+    private void keep(byte[] row) {
       if (rows.add(row) && rows.size() > size) {
         rows.pollLast();
       }

@@ -91,8 +91,14 @@ public final class Train {
       throws IOException {
     try {
       Dataset<Row> table = Query.run(spark.sc(), settings.statements());
-      Columns columns = Columns.of(table.schema().fields(), settings.label(), List.of());
-      return new Sharding(settings, Installation.SUBMITTED, 0, true, System.err::println)
+      Columns columns =
+          Columns.of(
+              table.schema().fields(),
+              settings.label(),
+              false,
+              new CsvRows(List.of(table.columns())));
+      return new Sharding(
+              settings, Installation.SUBMITTED, 0, true, Optional.empty(), System.err::println)
           .prepare(table, columns);
     } catch (Exception e) {
       // Scala throws these without declaring them

@@ -2,28 +2,23 @@ package dev.garrison.spark;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.nio.ByteBuffer;
 import java.sql.Date;
 import java.sql.Timestamp;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class CellsTest {
-  @ParameterizedTest
-  @CsvSource({
-    "0, 0.0",
-    "-1200, -1200.0",
-    "0.30000000000000004, 0.300000000000000",
-    "-0.0012345678901234567, -0.00123456789012345",
-    "1234567.8901234567, 1234567.89012345",
-    "1.2345678901234567e-100, 1.23456789012345E-100",
-    "999999999999999, 9.99999999999999E14",
-    "-Infinity, -Infinity",
-    "NaN, ''"
-  })
-  void aDoubleKeepsFifteenDigits(double value, String text) {
-    assertEquals(text, Cells.text(value));
+  @Test
+  void aDoubleKeepsAllItsBitsAndAFloatItsShortestDigits() {
+    assertEquals(0.1 + 0.2, ByteBuffer.wrap(new Cells().add(0.1 + 0.2).toBytes()).getDouble(1));
+    assertEquals(0.1, ByteBuffer.wrap(new Cells().add(0.1f).toBytes()).getDouble(1));
+  }
+
+  @Test
+  void aLongStringComesBack() {
+    String name = "größe".repeat(1000);
+    assertEquals(name, Cells.firstString(ByteBuffer.wrap(new Cells().add(name).add(1L).toBytes())));
   }
 
   @Test

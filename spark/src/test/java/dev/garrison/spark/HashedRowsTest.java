@@ -1,7 +1,9 @@
 package dev.garrison.spark;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,20 +17,32 @@ class HashedRowsTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 7, 300, Integer.MAX_VALUE})
   void eachCopyOfARowIsOnceAtThePlaceOfItsOwnHash(int different) {
-    List<String> texts = new Random(1).ints(500, 0, different).mapToObj(k -> "cell " + k).toList();
-    Map<String, Long> counts = new HashMap<>();
-    List<String> expected =
+    List<byte[]> texts =
+        new Random(1)
+            .ints(500, 0, different)
+            .mapToObj(k -> ("cell " + k).getBytes(StandardCharsets.UTF_8))
+            .toList();
+    Map<ByteBuffer, Long> counts = new HashMap<>();
+    List<byte[]> expected =
         texts.stream()
-            .map(text -> ShardRow.of(text, counts.merge(text, 1L, Long::sum) - 1))
-            .sorted()
+            .map(
+                text ->
+                    ShardRow.of(
+                        ByteBuffer.wrap(text),
+                        counts.merge(ByteBuffer.wrap(text), 1L, Long::sum) - 1))
+            .sorted(ShardRow.ORDER)
             .toList();
 
-    List<String> firsts = texts.stream().map(text -> ShardRow.of(text, 0)).sorted().toList();
-    List<String> copies = new ArrayList<>();
+    List<byte[]> firsts =
+        texts.stream()
+            .map(text -> ShardRow.of(ByteBuffer.wrap(text), 0))
+            .sorted(ShardRow.ORDER)
+            .toList();
+    List<byte[]> copies = new ArrayList<>();
     HashedRows.furtherCopies(firsts.iterator()).forEachRemaining(copies::add);
-    List<String> merged = new ArrayList<>();
-    new HashedRows.Merge(firsts.iterator(), copies.stream().sorted().iterator())
+    List<byte[]> merged = new ArrayList<>();
+    new HashedRows.Merge(firsts.iterator(), copies.stream().sorted(ShardRow.ORDER).iterator())
         .forEachRemaining(merged::add);
-    assertEquals(expected, merged);
+    assertArrayEquals(expected.toArray(), merged.toArray());
   }
 }

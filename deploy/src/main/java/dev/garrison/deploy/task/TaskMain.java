@@ -1,10 +1,12 @@
 package dev.garrison.deploy.task;
 
 import dev.garrison.cluster.mpi.MpiWorld;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.deploy.PluginNames;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.internal.ConsoleLog;
@@ -14,6 +16,8 @@ import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 
 /**
  * The program that every rank of a job runs. Rank 0 ends with the runner's status, or with 143 if
@@ -95,5 +99,17 @@ public final class TaskMain {
       world.serve(registry);
     }
     return 0;
+  }
+
+  /** Checks a run's options as every rank would, and returns them under their full names. */
+  @Internal
+  public static OptionValues checkOptions(List<String> args) {
+    OptionValues run =
+        TaskRequest.read(
+                Arguments.parse(Request.options(), args.toArray(String[]::new)),
+                Map.of("GARRISON_RANK", "0", "GARRISON_SIZE", "2"))
+            .run();
+    PluginNames.check(run);
+    return run;
   }
 }

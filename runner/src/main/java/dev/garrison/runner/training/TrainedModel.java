@@ -12,7 +12,6 @@ import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.output.CsvWriter;
 import dev.garrison.experiments.internal.output.TableWriter;
 import dev.garrison.experiments.internal.sites.SiteData;
-import dev.garrison.experiments.internal.tables.TypedRows;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.runner.internal.vote.Ballots;
@@ -197,14 +196,6 @@ public final class TrainedModel implements AutoCloseable {
    */
   public long predict(Path input, Consumer<Prediction> each) {
     try (Examples examples = encoder.open(input, "", mapping)) {
-      return stream(examples, each);
-    }
-  }
-
-  /** The same for a table that another program hands over. */
-  @Internal
-  public long predictRows(TypedRows rows, Consumer<Prediction> each) {
-    try (Examples examples = encoder.open(rows)) {
       return stream(examples, each);
     }
   }

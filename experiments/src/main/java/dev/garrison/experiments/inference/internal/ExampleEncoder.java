@@ -1,14 +1,12 @@
 package dev.garrison.experiments.inference.internal;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.DataFormat;
 import dev.garrison.experiments.internal.output.KeptCell;
 import dev.garrison.experiments.internal.output.KeptColumn;
 import dev.garrison.experiments.internal.sparse.TextHashing;
 import dev.garrison.experiments.internal.tables.DatePart;
 import dev.garrison.experiments.internal.tables.TableReader;
-import dev.garrison.experiments.internal.tables.TypedRows;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.MissingMarks;
@@ -81,12 +79,6 @@ public final class ExampleEncoder implements AutoCloseable {
       throw UserException.option("table", input + " is not a table; leave the option out");
     }
     return arrays ? new ArrayExamples(input, this) : new ImageExamples(input, images.get());
-  }
-
-  /** Opens a table that another program hands over. */
-  @Internal
-  public Examples open(TypedRows rows) {
-    return new Rows(TableReader.open(rows, schema, annotations));
   }
 
   /** Opens the rows of an array, each a flat example. */

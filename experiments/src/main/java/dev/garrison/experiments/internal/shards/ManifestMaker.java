@@ -101,11 +101,24 @@ public final class ManifestMaker {
   }
 
   /**
-   * The same for CSV files that were made of a typed table, such as Spark's. The inputs that {@code
-   * category} lists held strings, and only empty cells are their nulls.
+   * Returns the schema of a sample of a typed table, such as Spark's. The inputs that {@code
+   * category} lists held strings, and only empty cells are their nulls. Sources vote on the
+   * scaling.
    */
-  public static Manifest ofTyped(PluginSpec data) {
-    return logging(data, OptionalInt.empty(), vote -> table(data, vote, true));
+  public static String schemaOfTyped(PluginSpec data) {
+    TableArguments given = data.bind(TableArguments.class);
+    if (given.further().source().isPresent()) {
+      // A survey would correct the sources' scaling by the file's pooled cells
+      return SampledSchema.of(
+          given.request(),
+          given.further(),
+          SchemaAnnotations.NONE,
+          given.folder(),
+          given.files(),
+          new Vote(OptionalInt.empty()),
+          true);
+    }
+    return logging(data, OptionalInt.empty(), vote -> table(data, vote, true)).schemaJson();
   }
 
   private static Manifest logging(PluginSpec data, OptionalInt f, Function<Vote, Manifest> maker) {

@@ -13,7 +13,8 @@ interface FileFormat {
   /** The format of a file or folder, by its contents. Whatever no format claims is text. */
   static Optional<FileFormat> of(Path path) {
     try {
-      for (FileFormat format : List.of(new ParquetFormat(), new WorkbookFormat())) {
+      for (FileFormat format :
+          List.of(new ParquetFormat(), new WorkbookFormat(), new BinaryFormat())) {
         if (format.recognizes(path)) {
           return Optional.of(format);
         }

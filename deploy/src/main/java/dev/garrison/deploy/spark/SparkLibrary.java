@@ -1,0 +1,151 @@
+package dev.garrison.deploy.spark;
+
+import com.google.gson.Gson;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.deploy.remote.Distribution;
+import dev.garrison.deploy.task.TaskMain;
+import dev.garrison.experiments.internal.shards.Manifest;
+import dev.garrison.experiments.internal.shards.ManifestMaker;
+import dev.garrison.experiments.internal.sources.PackedSources;
+import dev.garrison.experiments.internal.sources.SourceAudit;
+import dev.garrison.experiments.internal.sources.SourcePacking;
+import dev.garrison.experiments.internal.sources.SourcePanel;
+import dev.garrison.experiments.internal.tables.BinaryCells;
+import dev.garrison.experiments.internal.tables.StreamedTable;
+import dev.garrison.experiments.internal.tables.TableFormat;
+import dev.garrison.experiments.internal.votes.Vote;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.Scope;
+import dev.garrison.runner.recommendation.task.ShardedTask;
+import dev.garrison.runner.training.Kinds;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+
+/**
+ * Implements {@code dev.garrison.spark.Library}, which documents the methods and finds them by
+ * their signatures. These have only the JDK's types, since the two sides share no other class.
+ * Thread-safe.
+ */
+@Internal
+public final class SparkLibrary {
+  /** Takes the consumer of all log lines of this class loader. */
+  public SparkLibrary(Consumer<String> log) {
+    LogManager.setFactory(new RoutedLog(log));
+  }
+
+  public void export(Path home, List<Path> jars, Path file) throws IOException {
+    try (Distribution distribution = Distribution.of(home.resolve("bin"), jars, List.of());
+        OutputStream out = Files.newOutputStream(file)) {
+      distribution.export(out);
+    }
+  }
+
+  public String checkOptions(List<String> args) {
+    return TaskMain.checkOptions(args).toJson().toString();
+  }
+
+  public boolean needsNodes(String options) {
+    OptionValues given = OptionValues.parse(options);
+    return Stream.of(Scope.PLACEMENT, Scope.LAUNCH, Scope.DEADLINE)
+        .flatMap(scope -> Flags.in(scope).stream())
+        .anyMatch(given::has);
+  }
+
+  public double validationShare(String options, boolean classification) {
+    return new ShardedTask(OptionValues.parse(options), classification).validationShare();
+  }
+
+  public Map<String, String> resumedArguments(String options, boolean classification) {
+    return new ShardedTask(OptionValues.parse(options), classification)
+        .resumedData()
+        .map(spec -> Map.copyOf(spec.args()))
+        .orElse(Map.of());
+  }
+
+  public String completeOptions(String options, boolean classification, String dataset) {
+    OptionValues given = OptionValues.parse(options);
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, Flags.plugins(given))) {
+      return new ShardedTask(given, classification)
+          .complete(registry, PluginSpec.parse(dataset))
+          .toJson()
+          .toString();
+    }
+  }
+
+  public Function<ByteBuffer, Object[]> decoder() {
+    return BinaryCells::decode;
+  }
+
+  public UnaryOperator<String> normalizer() {
+    return BinaryCells::normalize;
+  }
+
+  public String schema(String data) {
+    return ManifestMaker.schemaOfTyped(PluginSpec.parse(data));
+  }
+
+  public String manifest(String data) {
+    return ManifestMaker.of(PluginSpec.parse(data)).toJson();
+  }
+
+  public String merge(List<Path> manifests) {
+    return Manifest.merge(manifests).toJson();
+  }
+
+  public String dissent(String data) {
+    Vote vote = new Vote(OptionalInt.empty());
+    ManifestMaker.of(PluginSpec.parse(data), vote);
+    return vote.dissent().entrySet().stream()
+        .map(file -> Escape.oneLine(file.getKey().getFileName() + " " + file.getValue()))
+        .collect(Collectors.joining("\n"));
+  }
+
+  public int[] packBySize(long[] sizes, int groups) {
+    return SourcePacking.bySize(sizes, groups);
+  }
+
+  public byte[] measureSources(Path file, String schema, String column) {
+    StreamedTable table =
+        new StreamedTable(
+            Schema.parse(schema, Schema.FILE_NAME),
+            SchemaAnnotations.parse(schema, Schema.FILE_NAME),
+            TableFormat.AUTO);
+    return SourceAudit.measure(table.load(file, Optional.of(column))).toBytes();
+  }
+
+  public String packSources(
+      String column, List<byte[]> panels, Map<String, Long> rows, Integer workers, Integer f) {
+    return new Gson()
+        .toJson(
+            PackedSources.pack(
+                column,
+                SourcePanel.join(panels),
+                rows,
+                Optional.ofNullable(workers),
+                Optional.ofNullable(f)));
+  }
+
+  public Function<byte[], Function<byte[], double[]>> model(
+      String schema, byte[] graph, byte[] weights) {
+    return new RowModel(schema, graph, weights)::open;
+  }
+}

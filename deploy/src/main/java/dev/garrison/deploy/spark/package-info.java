@@ -1,0 +1,2 @@
+/** What the module for Spark calls, within Spark's processes and in a class loader of its own. */
+package dev.garrison.deploy.spark;

@@ -1,0 +1,70 @@
+package dev.garrison.spark;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * The parts of Garrison that run within Spark's processes. {@link LibraryLoader} connects each
+ * method to its namesake in {@code dev.garrison.deploy.spark.SparkLibrary}. Options, schemas and
+ * manifests are JSON, and a user's mistake is a {@link Refusal}. Thread-safe.
+ */
+interface Library {
+  /** Writes the archive of an installation, for the executors. */
+  void export(Path home, List<Path> jars, Path file) throws IOException;
+
+  /** Checks a command line, and returns its options under their full names. */
+  String checkOptions(List<String> args);
+
+  /** Returns whether any option is about the nodes of a cluster. */
+  boolean needsNodes(String options);
+
+  /** Returns the share of the rows to hold out for validation. */
+  double validationShare(String options, boolean classification);
+
+  /** Returns the arguments of the data of the run that is resumed; none for a new run. */
+  Map<String, String> resumedArguments(String options, boolean classification);
+
+  /** Adds the data, and the recommended model, optimizer and length. */
+  String completeOptions(String options, boolean classification, String dataset);
+
+  /** Returns the function that decodes {@link Cells}. */
+  Function<ByteBuffer, Object[]> decoder();
+
+  /** Returns the function that gives a string as a table's reader sees it. */
+  UnaryOperator<String> normalizer();
+
+  /** Learns a schema from a sample. */
+  String schema(String data);
+
+  /** Reads a shard, and returns its manifest. */
+  String manifest(String data);
+
+  /** Joins manifests in their order. */
+  String merge(List<Path> manifests);
+
+  /** Returns a line for each file that disagrees with the others: its name, a blank, and how. */
+  String dissent(String data);
+
+  /** Returns each item's group, so that the groups have about equal sizes. */
+  int[] packBySize(long[] sizes, int groups);
+
+  /** Returns the encoded statistics of the sources in a file. */
+  byte[] measureSources(Path file, String schema, String column);
+
+  /**
+   * Judges all sources by those statistics, and packs them. It chooses the numbers that are null.
+   */
+  String packSources(
+      String column, List<byte[]> panels, Map<String, Long> rows, Integer workers, Integer f);
+
+  /**
+   * Loads a model. The result takes a table's header, and gives the function that answers its rows.
+   * An empty row ends the table. Pass their exceptions through {@link LibraryLoader#translate}.
+   */
+  Function<byte[], Function<byte[], double[]>> model(String schema, byte[] graph, byte[] weights);
+}
