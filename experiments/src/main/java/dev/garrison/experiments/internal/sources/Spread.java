@@ -1,6 +1,6 @@
 package dev.garrison.experiments.internal.sources;
 
-import com.google.common.math.Quantiles;
+import dev.garrison.experiments.internal.Medians;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
@@ -31,8 +31,7 @@ record Spread(double centre, double deviation) {
 
   /** Returns 0 if there is no value. */
   static double median(DoubleStream values) {
-    double[] all = values.toArray();
-    return all.length == 0 ? 0 : Quantiles.median().computeInPlace(all);
+    return Medians.of(values);
   }
 
   static double square(double value) {
