@@ -1,24 +1,29 @@
 #!/usr/bin/env -S python3 -B
 """Times GarrisonClassifier beside Spark's MultilayerPerceptronClassifier, and prints a table.
 
-Each size is a new application with two executors of one core, on loopback. Both nets have 16
-inputs, one hidden layer and two classes; Spark's units are sigmoids and Garrison's are ReLUs.
-Garrison runs with its defaults. Spark gets the fewest iterations, up to its default of 100, that
-bring its loss on the first size within 0.01 of Garrison's. `transform` is timed twice, since the
-first call starts Garrison's processes. The driver's memory is the sum of the peaks of Spark's JVM
-and of Garrison's server during Garrison's fit. It needs Linux, PySpark and an installed Garrison.
+Both nets have 16 inputs, one hidden layer and two classes; Spark's units are sigmoids and
+Garrison's are ReLUs. Each turn of each side is a new application with two executors of one core,
+on loopback, which fits twice: cold, and then warm. The sides alternate, and the table has the
+medians. `transform` is timed twice too. The driver's memory is the sum of the peaks of Spark's JVM
+and of Garrison's server in the first fit.
+
+An untimed application writes the tables first. It fits Garrison with its defaults, and finds the
+fewest iterations, in tens, that bring Spark within 0.2 points of that accuracy on other rows than
+the reported ones. It needs Linux, PySpark and an installed Garrison.
 """
 
 import argparse
+import bisect
 import os
 import secrets
+import statistics
 import sys
 import tempfile
 import threading
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from concurrent.futures import ProcessPoolExecutor
-from contextlib import suppress
+from contextlib import contextmanager, suppress
 from multiprocessing import get_context
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -27,13 +32,16 @@ sys.path.append(str(Path(__file__).resolve().parents[2] / "python/src"))
 os.environ["SPARK_LOCAL_IP"] = "127.0.0.1"
 
 INPUTS, TEST_ROWS = 16, 50_000
-LOSS_SLACK = 0.01
+ACCURACY_SLACK = 0.002
+MAX_ITERATIONS = 300
 
 
 class Measured(NamedTuple):
-    fit: float
+    cold: float
+    warm: float
     first: float
     again: float
+    megabytes: float
     accuracy: float
 
 
@@ -42,16 +50,17 @@ def timed(work: Callable[[], Any]) -> tuple[Any, float]:
     return work(), time.perf_counter() - start
 
 
-def table(spark: Any, rows: int, seed: int, folder: Path) -> Any:
+def write_table(spark: Any, rows: int, seed: int, folder: Path) -> None:
     from pyspark.ml.feature import VectorAssembler
 
     names = [f"x{k}" for k in range(INPUTS)]
     cells = [f"randn({1000 * (seed + k)}) AS {name}" for k, name in enumerate(names)]
-    label = f"double(x0 * x1 + sin(2 * x2) + x3 / 2 + randn({seed - 100}) / 3 > 0) AS label"
+    label = (
+        f"double(x0 * x1 + sin(2 * x2) + x3 / 2 + randn({seed - 100}) / 3 > 0) AS label"
+    )
     made = spark.range(0, rows, 1, 2).selectExpr(*cells).selectExpr("*", label)
     made = VectorAssembler(inputCols=names, outputCol="features").transform(made)
     made.select("features", "label").write.parquet(str(folder))
-    return spark.read.parquet(str(folder))
 
 
 def watch_driver(jvm: int, peaks: dict[int, float], done: threading.Event) -> None:
@@ -62,7 +71,6 @@ def watch_driver(jvm: int, peaks: dict[int, float], done: threading.Event) -> No
             command = Path(f"/proc/{pid}/cmdline").read_text(errors="replace")
             if "CoarseGrainedExecutorBackend" in command:
                 return
-            # The others end before the server starts
             if pid == jvm or "TaskMain" in command or "garrison.runner.Main" in command:
                 status = Path(f"/proc/{pid}/status").read_text()
                 peaks[pid] = int(status.split("VmHWM:")[1].split()[0]) / 1000
@@ -74,21 +82,10 @@ def watch_driver(jvm: int, peaks: dict[int, float], done: threading.Event) -> No
         visit(jvm)
 
 
-def measure(model: Any, seconds: float, train: Any, test: Any) -> Measured:
-    def transform() -> None:
-        model.transform(train).write.format("noop").mode("overwrite").save()
-
-    first, again = timed(transform)[1], timed(transform)[1]
-    right = model.transform(test).where("prediction = label").count()
-    return Measured(seconds, first, again, right / TEST_ROWS)
-
-
-def application(rows: int, hidden: int, iterations: int) -> tuple[Measured, Measured, float, int]:
-    """Garrison's figures, Spark's, the driver's megabytes, and Spark's iterations."""
-    from pyspark.ml.classification import MultilayerPerceptronClassifier
+@contextmanager
+def application() -> Iterator[Any]:
+    """Yields a session whose two executors have started."""
     from pyspark.sql import SparkSession
-
-    from garrison.spark import GarrisonClassifier
 
     with tempfile.TemporaryDirectory() as folder:
         home = Path(folder, "home")
@@ -97,7 +94,11 @@ def application(rows: int, hidden: int, iterations: int) -> tuple[Measured, Meas
         for part in Path(sys.modules["pyspark"].__path__[0]).iterdir():
             (home / part.name).symlink_to(part)
         (home / "RELEASE").touch()
-        scala = next(home.glob("jars/scala-library-*")).name.split("-")[2].rpartition(".")[0]
+        scala = (
+            next(home.glob("jars/scala-library-*"))
+            .name.split("-")[2]
+            .rpartition(".")[0]
+        )
         os.environ.update(SPARK_HOME=str(home), SPARK_SCALA_VERSION=scala)
         settings = {
             "spark.authenticate": "true",
@@ -111,51 +112,121 @@ def application(rows: int, hidden: int, iterations: int) -> tuple[Measured, Meas
         builder = SparkSession.builder.master("local-cluster[2,1,2048]")
         spark = builder.config(map=settings).getOrCreate()
         try:
-            train = table(spark, rows, 0, Path(folder, "train"))
-            test = table(spark, TEST_ROWS, 500, Path(folder, "test"))
-
-            peaks: dict[int, float] = {}
-            done = threading.Event()
-            jvm = spark.sparkContext._gateway.proc.pid
-            threading.Thread(target=watch_driver, args=(jvm, peaks, done), daemon=True).start()
-            model, seconds = timed(
-                lambda: GarrisonClassifier(model=f"mlp,hidden:{hidden}").fit(train)
-            )
-            done.set()
-            ours = measure(model, seconds, train, test)
-
-            peer = MultilayerPerceptronClassifier(layers=[INPUTS, hidden, 2], seed=0)
-            if not iterations:
-                losses = peer.fit(train).summary().objectiveHistory
-                goal = model.outcome.scores["loss"] + LOSS_SLACK
-                iterations = next((k for k, loss in enumerate(losses) if loss <= goal), 100)
-            peer.setMaxIter(iterations)
-            theirs = measure(*timed(lambda: peer.fit(train)), train, test)
-            return ours, theirs, sum(peaks.values()), iterations
+            # The driver is listed too
+            while (
+                len(spark.sparkContext._jsc.sc().statusTracker().getExecutorInfos()) < 3
+            ):
+                time.sleep(0.1)
+            yield spark
         finally:
             spark.stop()
+
+
+def estimator(hidden: int, iterations: int | None) -> Any:
+    """Returns Spark's with so many iterations, or else Garrison's."""
+    from pyspark.ml.classification import MultilayerPerceptronClassifier
+
+    from garrison.spark import GarrisonClassifier
+
+    if iterations is None:
+        return GarrisonClassifier(model=f"mlp,hidden:{hidden}")
+    return MultilayerPerceptronClassifier(
+        layers=[INPUTS, hidden, 2], seed=0, maxIter=iterations
+    )
+
+
+def accuracy(model: Any, rows: Any) -> float:
+    return float(model.transform(rows).where("prediction = label").count() / TEST_ROWS)
+
+
+def prepare(folder: Path, rows: int, hidden: int, iterations: int) -> int:
+    """Writes the tables, and returns Spark's iterations, which it finds unless they are given."""
+    with application() as spark:
+        for name, size, seed in (
+            ("train", rows, 0),
+            ("test", TEST_ROWS, 500),
+            ("tune", TEST_ROWS, 900),
+        ):
+            write_table(spark, size, seed, folder / name)
+        if iterations:
+            return iterations
+        train, tune = (
+            spark.read.parquet(str(folder / name)) for name in ("train", "tune")
+        )
+        goal = accuracy(estimator(hidden, None).fit(train), tune) - ACCURACY_SLACK
+
+        def suffices(count: int) -> bool:
+            return accuracy(estimator(hidden, count).fit(train), tune) >= goal
+
+        return 10 + 10 * bisect.bisect_left(
+            range(10, MAX_ITERATIONS, 10), True, key=suffices
+        )
+
+
+def turn(folder: Path, hidden: int, iterations: int | None) -> Measured:
+    with application() as spark:
+        train, test = (
+            spark.read.parquet(str(folder / name)) for name in ("train", "test")
+        )
+        chosen = estimator(hidden, iterations)
+        peaks: dict[int, float] = {}
+        done = threading.Event()
+        jvm = spark.sparkContext._gateway.proc.pid
+        threading.Thread(
+            target=watch_driver, args=(jvm, peaks, done), daemon=True
+        ).start()
+        _, cold = timed(lambda: chosen.fit(train))
+        done.set()
+        model, warm = timed(lambda: chosen.fit(train))
+
+        def transform() -> None:
+            model.transform(train).write.format("noop").mode("overwrite").save()
+
+        first, again = timed(transform)[1], timed(transform)[1]
+        return Measured(
+            cold, warm, first, again, sum(peaks.values()), accuracy(model, test)
+        )
+
+
+def in_new_process(work: Callable[..., Any], *arguments: Any) -> Any:
+    with ProcessPoolExecutor(1, get_context("spawn")) as process:
+        return process.submit(work, *arguments).result()
 
 
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("--rows", type=int, nargs="+", default=[200_000, 2_000_000])
     parser.add_argument("--hidden", type=int, default=32)
-    parser.add_argument("--iterations", type=int, default=0, help="Spark's; default: found")
+    parser.add_argument(
+        "--iterations", type=int, default=0, help="Spark's; default: found"
+    )
+    parser.add_argument("--turns", type=int, default=3)
     given = parser.parse_args()
     iterations = given.iterations
-    print("| rows | estimator | accuracy | `fit`, s | `transform`, s | again, s | driver, MB |")
-    print("|---" * 7 + "|", flush=True)
+    print(
+        "| rows | estimator | accuracy | cold and warm `fit`, s | `transform`, s | driver, MB |"
+    )
+    print("|---" * 6 + "|", flush=True)
     for rows in given.rows:
-        with ProcessPoolExecutor(1, get_context("spawn")) as process:
-            ours, theirs, memory, iterations = process.submit(
-                application, rows, given.hidden, iterations
-            ).result()
-        for name, (fit, first, again, accuracy), megabytes in (
-            ("Garrison", ours, f"{memory:.0f}"),
-            (f"Spark, {iterations} iterations", theirs, ""),
-        ):
-            times = f"{fit:.1f} | {first:.1f} | {again:.1f}"
-            print(f"| {rows:,} | {name} | {accuracy:.1%} | {times} | {megabytes} |", flush=True)
+        with tempfile.TemporaryDirectory() as name:
+            folder = Path(name)
+            iterations = in_new_process(prepare, folder, rows, given.hidden, iterations)
+            sides = {"Garrison": None, f"Spark, {iterations} iterations": iterations}
+            turns = [
+                {
+                    side: in_new_process(turn, folder, given.hidden, count)
+                    for side, count in sides.items()
+                }
+                for _ in range(given.turns)
+            ]
+        for side in sides:
+            columns = zip(*(measured[side] for measured in turns), strict=True)
+            cold, warm, first, again, megabytes, score = map(statistics.median, columns)
+            times = f"{cold:.1f}, {warm:.1f} | {first:.1f}, {again:.1f}"
+            print(
+                f"| {rows:,} | {side} | {score:.1%} | {times} | {megabytes:.0f} |",
+                flush=True,
+            )
 
 
 if __name__ == "__main__":
