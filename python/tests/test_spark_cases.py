@@ -4,11 +4,11 @@ import pytest
 from pyspark.ml import Pipeline
 from pyspark.ml.classification import LogisticRegression
 from pyspark.ml.evaluation import MulticlassClassificationEvaluator, RegressionEvaluator
-from pyspark.ml.feature import RFormula
+from pyspark.ml.feature import HashingTF, RFormula
 from spark_support import local_session
 
 from garrison import GarrisonError
-from garrison.spark import GarrisonClassifier, GarrisonRegressor
+from garrison.spark import GarrisonClassifier, GarrisonModel, GarrisonRegressor
 
 pytestmark = [pytest.mark.long, pytest.mark.timeout(1200)]
 
@@ -26,13 +26,24 @@ def table(spark, rows, *stages):
 
 
 def assert_within_a_point(peer, train, test):
+    """Returns Garrison's model."""
     accuracy = MulticlassClassificationEvaluator(metricName="accuracy")
-    ours, theirs = (
-        accuracy.evaluate(estimator.fit(train).transform(test))
-        for estimator in (GarrisonClassifier(), peer)
-    )
+    models = GarrisonClassifier().fit(train), peer.fit(train)
+    ours, theirs = (accuracy.evaluate(model.transform(test)) for model in models)
     print(f"Garrison {ours}, LogisticRegression {theirs}")
     assert ours > theirs - 0.01
+    return models[0]
+
+
+def test_the_default_learns_words_at_the_default_width_of_hashing(spark, tmp_path):
+    words = ", ".join(f"string(int(rand({100 * k}) * {3000 if k else 20}))" for k in range(10))
+    label = ["double(int(words[0]) % 2) AS label", "id < 2000 AS seen"]
+    rows = table(spark, 3000, [f"array({words}) AS words"], label)
+    rows = HashingTF(inputCol="words", outputCol="features").transform(rows)
+    model = assert_within_a_point(LogisticRegression(), rows.where("seen"), rows.where("NOT seen"))
+    model.save(str(tmp_path / "model"))
+    loaded = GarrisonModel.load(str(tmp_path / "model"))
+    assert loaded.transform(rows).head(5) == model.transform(rows).head(5)
 
 
 def test_the_default_learns_a_column_of_800_shops(spark):

@@ -26,6 +26,7 @@ final class Cells {
   private static final byte STRING = 3;
   private static final byte DENSE = 4;
   private static final byte SPARSE = 5;
+  private static final byte VECTOR_CELL = 6;
 
   private ByteBuffer bytes = ByteBuffer.allocate(256);
 
@@ -56,7 +57,9 @@ final class Cells {
   /** Appends the inputs, which are the first values of a row. */
   Cells addInputs(Row row, List<Feature> features) {
     for (int k = 0; k < features.size(); k++) {
-      if (features.get(k).isVector()) {
+      if (features.get(k).isSparse()) {
+        addSparse(VECTOR_CELL, features.get(k).vectorIn(row, k).toSparse());
+      } else if (features.get(k).isVector()) {
         addVector(features.get(k).vectorIn(row, k));
       } else {
         add(row.get(k));
@@ -85,15 +88,19 @@ final class Cells {
     return this;
   }
 
+  private void addSparse(byte tag, SparseVector vector) {
+    int count = vector.indices().length;
+    begin(tag, 2 * Integer.BYTES + count * (Integer.BYTES + Double.BYTES))
+        .putInt(vector.size())
+        .putInt(count);
+    for (int k = 0; k < count; k++) {
+      bytes.putInt(vector.indices()[k]).putLong(Double.doubleToLongBits(vector.values()[k]));
+    }
+  }
+
   private void addVector(Vector vector) {
     if (vector instanceof SparseVector sparse) {
-      int count = sparse.indices().length;
-      begin(SPARSE, 2 * Integer.BYTES + count * (Integer.BYTES + Double.BYTES))
-          .putInt(sparse.size())
-          .putInt(count);
-      for (int k = 0; k < count; k++) {
-        bytes.putInt(sparse.indices()[k]).putLong(Double.doubleToLongBits(sparse.values()[k]));
-      }
+      addSparse(SPARSE, sparse);
     } else {
       begin(DENSE, Integer.BYTES + vector.size() * Double.BYTES).putInt(vector.size());
       for (double element : vector.toArray()) {

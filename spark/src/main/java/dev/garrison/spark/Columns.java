@@ -14,11 +14,17 @@ import org.apache.spark.sql.types.StructField;
  * The columns of Spark's table.
  *
  * @param strings the positions of those that hold strings
+ * @param vectors the positions of those that hold sparse vectors
  * @param label its position
  * @param hasSource whether the first column names each row's source
  */
 record Columns(
-    List<String> names, List<Integer> strings, int label, boolean hasSource, RowFormat format)
+    List<String> names,
+    List<Integer> strings,
+    List<Integer> vectors,
+    int label,
+    boolean hasSource,
+    RowFormat format)
     implements Serializable {
   private static final int MOST_CATEGORIES = 1000;
 
@@ -33,7 +39,12 @@ record Columns(
   static Columns of(StructField[] fields, String label, boolean hasSource, RowFormat format) {
     List<String> names = Stream.of(fields).map(StructField::name).toList();
     List<Integer> strings = new ArrayList<>();
+    List<Integer> vectors = new ArrayList<>();
     for (int k = hasSource ? 1 : 0; k < fields.length; k++) {
+      if (format instanceof BinaryRows && Feature.isVector(fields[k])) {
+        vectors.add(k);
+        continue;
+      }
       checkPlain(fields[k], format instanceof CsvRows ? "spark.garrison.sql" : "featuresCols");
       if (fields[k].dataType().typeName().matches(STRING)) {
         strings.add(k);
@@ -50,7 +61,7 @@ record Columns(
                         new Refusal(
                             "spark.garrison.label: the table has no column \"%s\"; name one of %s"
                                 .formatted(label, String.join(", ", names))));
-    return new Columns(names, strings, position, hasSource, format);
+    return new Columns(names, strings, vectors, position, hasSource, format);
   }
 
   /** Refuses a column that has no plain cells, and names the setting that can leave it out. */

@@ -1,6 +1,8 @@
 package dev.garrison.spark;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import java.io.Serializable;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -26,33 +28,71 @@ import org.apache.spark.sql.types.StructType;
  * A column of Spark's table that is an input of a model.
  *
  * @param elements for a vector, the column of Garrison's table that each element is; else none
+ * @param sparseSize the size of a sparse vector that stays one column, and so has no elements; else
+ *     0
  */
-record Feature(String column, List<String> elements) implements Serializable {
+record Feature(String column, List<String> elements, int sparseSize) implements Serializable {
   /** As many as Garrison's tables may have. */
   private static final int MOST_ELEMENTS = 100_000;
 
+  private static final int MIN_SPARSE_SIZE = 2048;
+  private static final double MAX_SPARSE_DENSITY = 0.1;
+
   /** These columns of a table. A vector's elements keep their names if no other cell has them. */
-  static List<Feature> of(Dataset<?> table, List<StructField> fields, List<String> otherColumns) {
+  static List<Feature> of(
+      Dataset<?> table, List<StructField> fields, List<String> otherColumns, boolean allowSparse) {
     Set<String> taken = new HashSet<>(otherColumns);
     fields.forEach(field -> taken.add(field.name()));
     List<Feature> all = new ArrayList<>();
     for (StructField field : fields) {
-      List<String> names = isVector(field) ? elements(table, field, taken) : List.of();
+      int size = isVector(field) ? size(table, field) : 0;
+      boolean sparse =
+          allowSparse && size >= MIN_SPARSE_SIZE && isMostlyZero(table, field.name(), size);
+      List<String> names = isVector(field) && !sparse ? elements(field, size, taken) : List.of();
       taken.addAll(names);
-      all.add(new Feature(field.name(), names));
+      all.add(new Feature(field.name(), names, sparse ? size : 0));
     }
     return all;
   }
 
-  private static List<String> elements(Dataset<?> table, StructField field, Set<String> taken) {
-    AttributeGroup group =
-        field.dataType() instanceof ArrayType
-            ? new AttributeGroup(field.name())
-            : AttributeGroup.fromStructField(field);
-    int size = group.size() >= 0 ? group.size() : firstSize(table, field.name());
+  /** Returns a column that has no named elements, as a model's schema describes it. */
+  static Feature inSchema(String column, JsonNode schema) {
+    String name = Normalizer.normalize(column.strip(), Normalizer.Form.NFC);
+    for (JsonNode stored : schema.path("columns")) {
+      if (stored.path("name").asText().equals(name)) {
+        return new Feature(column, List.of(), stored.path("size").asInt());
+      }
+    }
+    return new Feature(column, List.of(), 0);
+  }
+
+  private static AttributeGroup attributes(StructField field) {
+    return field.dataType() instanceof ArrayType
+        ? new AttributeGroup(field.name())
+        : AttributeGroup.fromStructField(field);
+  }
+
+  private static int size(Dataset<?> table, StructField field) {
+    int stated = attributes(field).size();
+    return stated >= 0 ? stated : firstSize(table, field.name());
+  }
+
+  /** Counts in all rows, so that the answer does not depend on their order. */
+  private static boolean isMostlyZero(Dataset<?> table, String name, int size) {
+    long limit = (long) (MAX_SPARSE_DENSITY * size);
+    return table
+            .select(quoted(name))
+            .javaRDD()
+            .map(row -> row.isNullAt(0) ? 0 : asVector(row, 0).numNonzeros() - limit)
+            .fold(0L, Long::sum)
+        < 0;
+  }
+
+  private static List<String> elements(StructField field, int size, Set<String> taken) {
+    AttributeGroup group = attributes(field);
     if (size < 1 || size > MOST_ELEMENTS) {
       throw new Refusal(
-          "column %s: expected vectors of 1 to %d elements, got %d; assemble other features"
+          "column %s: expected vectors of 1 to %d elements, got %d; only sparse ones may be longer, and those go without testFile"
               .formatted(field.name(), MOST_ELEMENTS, size));
     }
     List<String> named =
@@ -135,7 +175,11 @@ record Feature(String column, List<String> elements) implements Serializable {
   }
 
   boolean isVector() {
-    return !elements.isEmpty();
+    return isSparse() || !elements.isEmpty();
+  }
+
+  boolean isSparse() {
+    return sparseSize > 0;
   }
 
   /** The columns of Garrison's table that it becomes. */
@@ -146,23 +190,29 @@ record Feature(String column, List<String> elements) implements Serializable {
               .formatted(
                   column, field.dataType().simpleString(), isVector() ? "a vector" : "no vector"));
     }
-    return isVector()
+    return !elements.isEmpty()
         ? elements.stream()
             .map(name -> DataTypes.createStructField(name, DataTypes.DoubleType, true))
         : Stream.of(DataTypes.createStructField(column, field.dataType(), true));
   }
 
-  /** The vector if it has the right size; for null, one whose elements are all missing. */
+  /**
+   * The vector if it has the right size; for null, one whose elements are all missing, or zero if
+   * it is sparse.
+   */
   Vector vectorIn(Row row, int position) {
     Vector vector = row.isNullAt(position) ? null : asVector(row, position);
-    if (vector == null) {
+    int size = isSparse() ? sparseSize : elements.size();
+    if (vector == null && isSparse()) {
+      return Vectors.sparse(size, new int[0], new double[0]);
+    } else if (vector == null) {
       double[] missing = new double[elements.size()];
       Arrays.fill(missing, Double.NaN);
       return Vectors.dense(missing);
-    } else if (vector.size() != elements.size()) {
+    } else if (vector.size() != size) {
       throw new Refusal(
           "column %s: expected vectors of %d elements, got one of %d; give all rows the same features"
-              .formatted(column, elements.size(), vector.size()));
+              .formatted(column, size, vector.size()));
     }
     return vector;
   }

@@ -65,14 +65,19 @@ final class Fit {
         checkWorkers(options);
         checkNodes(estimator.getNumWorkers());
       }
-      allowResumeFromText(programs, options);
+      // A file of the user's, and a run of 0.5.0, have a column for each element of a vector
+      boolean allowSparse =
+          !allowResumeFromText(programs, options)
+              && estimator.getTestFile().isEmpty()
+              && !options.path("experiment-args").toString().contains("validation-file:");
       double validation =
           programs.library().validationShare(options.toString(), estimator.isClassifier());
       List<Feature> features =
           Feature.of(
               table,
               inputs(label, programs),
-              Stream.concat(Stream.of(label), source.stream()).map(StructField::name).toList());
+              Stream.concat(Stream.of(label), source.stream()).map(StructField::name).toList(),
+              allowSparse);
       Sharding sharding =
           new Sharding(
               settings(label),
@@ -109,8 +114,11 @@ final class Fit {
         .map(set -> (Integer) estimator.getOrDefault(set));
   }
 
-  /** Lets a run of 0.5.0 go on, although its shards were text, and so had other hashes. */
-  private void allowResumeFromText(Installation programs, ObjectNode options) {
+  /**
+   * Lets a run of 0.5.0 go on, although its shards were text, and so had other hashes. Returns
+   * whether the run is such a one.
+   */
+  private boolean allowResumeFromText(Installation programs, ObjectNode options) {
     Map<String, String> stored =
         programs.library().resumedArguments(options.toString(), estimator.isClassifier());
     if (stored.getOrDefault("file", "").matches(".*/shards-\\d+/manifest\\.json")
@@ -120,7 +128,9 @@ final class Fit {
           programs,
           WARNING
               + "the run in this folder began under 0.5.0, and goes on with its rows dealt anew, so a changed table goes unnoticed, and held-out rows may have been trained on; for a sound score, name a new folder");
+      return true;
     }
+    return false;
   }
 
   private List<StructField> inputs(StructField label, Installation programs) {

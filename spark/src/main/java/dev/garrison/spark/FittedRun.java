@@ -131,9 +131,13 @@ record FittedRun(
         throw damaged(folder, file.getKey());
       }
     }
+    JsonNode schema = Json.MAPPER.readTree(files.getOrDefault("schema.json", new byte[0]));
     List<Feature> features = new ArrayList<>();
     for (Map.Entry<String, JsonNode> one : index.get("features").properties()) {
-      features.add(new Feature(one.getKey(), Json.strings(one.getValue())));
+      features.add(
+          one.getValue().isEmpty()
+              ? Feature.inSchema(one.getKey(), schema)
+              : new Feature(one.getKey(), Json.strings(one.getValue()), 0));
     }
     return of(
         files,

@@ -55,7 +55,9 @@ final class Scoring implements UDF1<Row, Row> {
   static List<StructField> inputs(FittedRun run, StructType table) {
     List<StructField> cells =
         run.features().stream().flatMap(one -> one.cells(field(one, table))).toList();
-    cells.forEach(cell -> Columns.checkPlain(cell, "featuresCols"));
+    cells.stream()
+        .filter(cell -> !Feature.isVector(cell))
+        .forEach(cell -> Columns.checkPlain(cell, "featuresCols"));
     return cells;
   }
 

@@ -143,6 +143,12 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
                 k -> (k == 0 && columns.hasSource()) || seen.identifies(k) ? "drop" : "category",
                 Collectors.mapping(columns::argument, Collectors.joining("+"))))
         .forEach((kind, list) -> arguments.append(',').append(kind).append(':').append(list));
+    if (!columns.vectors().isEmpty()) {
+      arguments
+          .append(",text-buckets:1,text:")
+          .append(
+              columns.vectors().stream().map(columns::argument).collect(Collectors.joining("+")));
+    }
     return table(columns, path) + arguments;
   }
 

@@ -30,6 +30,12 @@ record Sharding(
     Optional<SourceRanking.Request> bySource,
     Consumer<String> say) {
   private static final int SAMPLE_ROWS = 10_000;
+
+  /** Rare words need a larger sample, which has about this size at most. */
+  private static final int SPARSE_SAMPLE_ROWS = 100_000;
+
+  private static final int SPARSE_SAMPLE_BYTES = 32 << 20;
+
   private static final double HELD_ROWS = 10_000;
   private static final double TEST_SHARE = 0.2;
   private static final int FEWEST_PER_WORKER = 20;
@@ -80,13 +86,15 @@ record Sharding(
     double test = settings.testFile().isPresent() ? 0 : Math.min(TEST_SHARE, most);
     double held = test + Math.min(validation * (1 - test), most);
     JavaRDD<byte[]> training = all.filter(row -> !ShardRow.isHeldOut(row, held));
+    int sampleRows = sampleRows(columns, all, count);
     Optional<SourceRanking> sources =
         bySource.map(request -> new SourceRanking(columns, training, 1 - held, request));
     String schema =
         schema(
                 columns,
                 all,
-                sources.isPresent() ? sources.get().sample(SAMPLE_ROWS) : row -> true,
+                sampleRows,
+                sources.isPresent() ? sources.get().sample(sampleRows) : row -> true,
                 settings.task(),
                 programs)
             .orRefuse(say);
@@ -126,13 +134,22 @@ record Sharding(
     return new SparkTable(columns, stored, shards, packing, here, schema, dataset, warnings);
   }
 
+  private static int sampleRows(Columns columns, JavaRDD<byte[]> all, long count) {
+    if (columns.vectors().isEmpty()) {
+      return SAMPLE_ROWS;
+    }
+    long rowBytes = all.map(row -> (long) row.length).fold(0L, Long::sum) / count;
+    return (int) Math.min(SPARSE_SAMPLE_ROWS, SPARSE_SAMPLE_BYTES / rowBytes);
+  }
+
   private static ShardFolder.Made<String> schema(
       Columns columns,
       JavaRDD<byte[]> all,
+      int sampleRows,
       Function<byte[], Boolean> eligible,
       String task,
       Installation programs) {
-    int each = 1 + SAMPLE_ROWS / all.getNumPartitions();
+    int each = 1 + sampleRows / all.getNumPartitions();
     return HashedRows.sorted(
             all.mapPartitions(rows -> sample(columns, rows, eligible, each)),
             new ShardRow.ByWorker(1))

@@ -24,6 +24,7 @@ final class SourceRanking {
   private static final int MAX_SOURCES = 250_000;
   private static final double MAX_SOURCES_PER_ROW = 0.9;
   private static final int MAX_PANEL_CELLS = 4_000_000;
+  private static final int CELLS_PER_VECTOR = 100;
   private static final int MIN_SOURCE_ROWS = 50;
   private static final int MAX_SOURCE_ROWS = 5000;
 
@@ -59,7 +60,10 @@ final class SourceRanking {
         Math.max(
             MIN_SOURCE_ROWS,
             Math.min(
-                MAX_SOURCE_ROWS, MAX_PANEL_CELLS / columns.names().size() / MIN_PANEL_SOURCES));
+                MAX_SOURCE_ROWS,
+                MAX_PANEL_CELLS
+                    / (columns.names().size() + CELLS_PER_VECTOR * columns.vectors().size())
+                    / MIN_PANEL_SOURCES));
     Map<String, Long> counts = new HashMap<>();
     training
         .filter(row -> !isMissing(columns.cells(row).get(columns.label())))

@@ -1,6 +1,9 @@
 package dev.garrison.experiments.schema;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.TableLimits;
 
 /** A column of a table that is an input. Immutable. */
@@ -50,13 +53,46 @@ public sealed interface Column {
     }
   }
 
+  /** A column of which most inputs are zero in each row. */
+  @Internal
+  sealed interface Sparse extends Column {}
+
+  /**
+   * Sparse vectors, which only Spark's tables hold: an input for each of some elements.
+   *
+   * @param name of the column
+   * @param size the number of a vector's elements
+   * @param elements the ascending positions of those that are inputs
+   * @param scalings of these elements; a missing one gives 0
+   */
+  @Internal
+  record Vector(
+      String name, int size, ImmutableList<Integer> elements, ImmutableList<Scaling> scalings)
+      implements Sparse {
+    /** Checks the positions. */
+    public Vector {
+      if (elements.isEmpty()
+          || elements.size() != scalings.size()
+          || elements.get(0) < 0
+          || Iterables.getLast(elements) >= size
+          || !Comparators.isInStrictOrder(elements, Integer::compare)) {
+        throw new IllegalArgumentException("elements: expected ascending positions below " + size);
+      }
+    }
+
+    @Override
+    public int width() {
+      return elements.size();
+    }
+  }
+
   /**
    * Free text, whose words are hashed into a fixed number of inputs. An empty cell is all zeros.
    *
    * @param name of the column
    * @param width the number of hash buckets
    */
-  record Text(String name, int width) implements Column {
+  record Text(String name, int width) implements Sparse {
     /** Checks the number of buckets. */
     public Text {
       if (width < 1 || width > TableLimits.INPUTS) {

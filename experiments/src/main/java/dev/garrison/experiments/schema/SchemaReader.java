@@ -161,6 +161,7 @@ final class SchemaReader {
         }
         yield new Column.Categorical(name, words(json.get("categories")));
       }
+      case "vector" -> vector(name, json);
       case "text" -> {
         json.allowOnly("name", "kind", "buckets");
         yield new Column.Text(
@@ -168,6 +169,21 @@ final class SchemaReader {
       }
       default -> throw json.get("kind").expected("number, date, category or text");
     };
+  }
+
+  private static Column vector(String name, UserJson json) {
+    json.allowOnly("name", "kind", "size", "elements");
+    ImmutableList.Builder<Integer> elements = ImmutableList.builder();
+    ImmutableList.Builder<Scaling> scalings = ImmutableList.builder();
+    for (UserJson element : json.get("elements").items()) {
+      List<UserJson> numbers = element.items();
+      if (numbers.size() != 3) {
+        throw element.expected("a position, a mean and a deviation");
+      }
+      elements.add(numbers.get(0).integer());
+      scalings.add(new Scaling(numbers.get(1).real(), numbers.get(2).real()));
+    }
+    return new Column.Vector(name, json.get("size").integer(), elements.build(), scalings.build());
   }
 
   private static boolean isConstant(UserJson column) {

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.schema;
 
+import com.google.common.collect.Streams;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.internal.StoredFormat;
 import java.util.ArrayList;
@@ -119,6 +120,22 @@ final class SchemaWriter {
           scaling(numeric.scaling())
               + unit(column.name())
               + (ownFill ? ", " + member("fill", numbers.apply(numeric.fill())) : ""));
+    }
+    if (column instanceof Column.Vector vector) {
+      List<List<Object>> elements =
+          Streams.zip(
+                  vector.elements().stream(),
+                  vector.scalings().stream(),
+                  (position, scaling) ->
+                      List.<Object>of(
+                          position,
+                          numbers.apply(scaling.mean()),
+                          numbers.apply(scaling.deviation())))
+              .toList();
+      return named(
+          column.name(),
+          "vector",
+          member("size", vector.size()) + ", " + member("elements", elements));
     }
     if (column instanceof Column.Text) {
       return named(column.name(), "text", member("buckets", column.width()));

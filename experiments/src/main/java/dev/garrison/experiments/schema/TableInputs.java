@@ -53,10 +53,10 @@ public record TableInputs(
     return Ints.saturatedCast(columns.stream().mapToLong(Column::width).sum());
   }
 
-  /** Returns the columns of free text, in order. */
+  /** Returns the columns of free text and of sparse vectors, in order. */
   @Internal
   public List<Column> textColumns() {
-    return columns.stream().filter(Column.Text.class::isInstance).toList();
+    return columns.stream().filter(Column.Sparse.class::isInstance).toList();
   }
 
   @Override

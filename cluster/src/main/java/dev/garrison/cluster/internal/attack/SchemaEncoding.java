@@ -117,7 +117,7 @@ final class SchemaEncoding implements InputEncoding {
           return Map.of(index, 0f);
         }
         checkArgument(
-            !(column instanceof Column.Text),
+            !(column instanceof Column.Sparse),
             "column \"%s\" holds text, which takes no trigger; name another column",
             name);
         return column instanceof Column.Numeric numeric

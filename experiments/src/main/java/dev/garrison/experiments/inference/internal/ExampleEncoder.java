@@ -7,6 +7,7 @@ import dev.garrison.experiments.internal.output.KeptColumn;
 import dev.garrison.experiments.internal.sparse.TextHashing;
 import dev.garrison.experiments.internal.tables.DatePart;
 import dev.garrison.experiments.internal.tables.TableReader;
+import dev.garrison.experiments.internal.tables.VectorEncoder;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.MissingMarks;
@@ -156,6 +157,9 @@ public final class ExampleEncoder implements AutoCloseable {
       Object cell = source == null ? row.get(column.name()) : datePart(source, row);
       if (column instanceof Column.Numeric numeric) {
         encoded[at] = scaled(numeric, number(numeric, cell));
+      } else if (column instanceof Column.Vector) {
+        throw new UserException(
+            "column \"%s\" %s".formatted(column.name(), VectorEncoder.ONLY_ON_SPARK));
       } else if (column instanceof Column.Text) {
         TextHashing.encode(Objects.toString(cell, ""), column.width()).writeTo(encoded, at);
       } else if (annotations.constantWords().contains(column.name())) {

@@ -22,6 +22,7 @@ import dev.garrison.experiments.internal.tables.ShardNotes;
 import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.internal.tables.TableRequest;
 import dev.garrison.experiments.internal.tables.TableSummary;
+import dev.garrison.experiments.internal.tables.VectorFit;
 import dev.garrison.experiments.internal.votes.Vote;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Schema;
@@ -103,10 +104,14 @@ public final class ManifestMaker {
   /**
    * Returns the schema of a sample of a typed table, such as Spark's. The inputs that {@code
    * category} lists held strings, and only empty cells are their nulls. Sources vote on the
-   * scaling.
+   * scaling. Columns of sparse vectors are listed in {@code text}.
    */
   public static String schemaOfTyped(PluginSpec data) {
     TableArguments given = data.bind(TableArguments.class);
+    return VectorFit.applyTo(sampledSchema(data, given), given.files().get(0));
+  }
+
+  private static String sampledSchema(PluginSpec data, TableArguments given) {
     if (given.further().source().isPresent()) {
       // A survey would correct the sources' scaling by the file's pooled cells
       return SampledSchema.of(

@@ -33,7 +33,7 @@ record MeanInput(String column, Optional<String> category, Scaling scaling) {
   }
 
   private static Stream<MeanInput> of(Column column) {
-    if (column instanceof Column.Text) {
+    if (column instanceof Column.Sparse) {
       return Collections.nCopies(
           column.width(), new MeanInput(column.name(), Optional.empty(), Scaling.NONE))
           .stream();

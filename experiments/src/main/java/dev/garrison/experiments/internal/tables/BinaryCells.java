@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.internal.parquet.ColumnType;
+import dev.garrison.experiments.internal.sparse.VectorCell;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -31,9 +32,12 @@ public final class BinaryCells {
   private static final byte DENSE = 4;
   private static final byte SPARSE = 5;
 
+  /** A sparse vector that stays one cell. */
+  private static final byte VECTOR_CELL = 6;
+
   private BinaryCells() {}
 
-  /** Decodes the rest of a buffer into numbers, strings and nulls. */
+  /** Decodes the rest of a buffer into numbers, strings, sparse vectors and nulls. */
   public static Object[] decode(ByteBuffer row) {
     List<Object> cells = new ArrayList<>(row.remaining() / Double.BYTES + 1);
     while (row.hasRemaining()) {
@@ -58,10 +62,22 @@ public final class BinaryCells {
             cells.set(first + count(row, cells.size() - first - 1), row.getDouble());
           }
         }
+        case VECTOR_CELL -> cells.add(vectorCell(row));
         default -> throw new IllegalArgumentException("a cell has an unknown type");
       }
     }
     return cells.toArray();
+  }
+
+  private static VectorCell vectorCell(ByteBuffer row) {
+    int size = row.getInt();
+    int[] indices = new int[count(row, row.remaining())];
+    double[] values = new double[indices.length];
+    for (int k = 0; k < indices.length; k++) {
+      indices[k] = count(row, size - 1);
+      values[k] = row.getDouble();
+    }
+    return new VectorCell(size, indices, values);
   }
 
   private static int count(ByteBuffer row, int max) {

@@ -45,6 +45,12 @@ public record ColumnLine(String name, String kind, String inputs, String details
   private static ColumnLine line(Column column) {
     if (ConstantColumns.includes(column)) {
       return new ColumnLine(column.name(), "left out", "1", "constant; the model always gets 0");
+    } else if (column instanceof Column.Vector vector) {
+      return new ColumnLine(
+          column.name(),
+          "vector",
+          Integer.toString(column.width()),
+          "of " + vector.size() + " elements");
     } else if (column instanceof Column.Text) {
       return new ColumnLine(
           column.name(), "text", Integer.toString(column.width()), "hashed words");

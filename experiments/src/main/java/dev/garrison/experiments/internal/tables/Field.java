@@ -37,6 +37,7 @@ final class Field {
   private Optional<Mistake> mistake = Optional.empty();
   private int buckets;
   private long emptyTexts;
+  private Optional<VectorEncoder> vectors = Optional.empty();
   private Optional<SparseCell> lastText = Optional.empty();
   private boolean anyWord;
   private boolean marksGaps;
@@ -93,6 +94,21 @@ final class Field {
             file.vocabulary(List.of()),
             learns);
     field.buckets = column.width();
+    return field;
+  }
+
+  /** Sparse vectors are stored and trained on as texts are. */
+  static Field ofVectors(int position, Column.Vector column) {
+    Field field =
+        new Field(
+            position,
+            column.name(),
+            Kind.TEXT,
+            cell -> false,
+            Optional.empty(),
+            new Vocabulary(true),
+            false);
+    field.vectors = Optional.of(new VectorEncoder(column));
     return field;
   }
 
@@ -155,6 +171,13 @@ final class Field {
   double read(Row row) throws Mistake {
     if (marksGaps) {
       return missing.test(cell(row)) ? 0 : Double.NaN;
+    } else if (vectors.isPresent()) {
+      try {
+        lastText = Optional.of(vectors.get().encode(row.typed(position)));
+      } catch (IllegalArgumentException e) {
+        throw new Mistake(row, () -> this + " " + e.getMessage());
+      }
+      return lastText().digest();
     } else if (kind == Kind.TEXT) {
       lastText = Optional.of(TextHashing.encode(vocabulary.key(cell(row)), buckets));
       emptyTexts += lastText().indices().length == 0 ? 1 : 0;

@@ -108,6 +108,9 @@ final class Matching {
       if (marks.containsKey(column.name())) {
         all.add(values(marks.get(column.name()), false).mark());
         continue;
+      } else if (column instanceof Column.Vector vector) {
+        all.add(Field.ofVectors(positions.get(vector.name()), vector));
+        continue;
       } else if (column instanceof Column.Text text) {
         all.add(Field.ofText(file, positions.get(text.name()), text, false));
         continue;

@@ -46,7 +46,7 @@ final class RowEncoder {
       } else {
         int end = at + columns[k].width();
         Arrays.fill(inputs, at, end, 0);
-        if (columns[k] instanceof Column.Text) {
+        if (columns[k] instanceof Column.Sparse) {
           sparse.get(next++).writeTo(inputs, at);
         } else if (!Double.isNaN(raw[k])) {
           inputs[at + (int) raw[k]] = 1;

@@ -57,7 +57,7 @@ final class SummaryDifferences {
       return Optional.of(describe(own));
     } else if (own.kind() != kind(column)) {
       return Optional.of("of another kind: " + describe(own));
-    } else if (column instanceof Column.Text) {
+    } else if (column instanceof Column.Sparse) {
       return Optional.empty();
     } else if (column instanceof Column.Numeric numeric) {
       return numbers(own, numeric.scaling())
@@ -96,11 +96,11 @@ final class SummaryDifferences {
     if (column instanceof Column.Numeric numeric) {
       return numeric.date() ? Kind.DATE : Kind.NUMBER;
     }
-    return column instanceof Column.Text ? Kind.TEXT : Kind.CATEGORY;
+    return column instanceof Column.Sparse ? Kind.TEXT : Kind.CATEGORY;
   }
 
   static String describe(Column column) {
-    if (column instanceof Column.Text) {
+    if (column instanceof Column.Sparse) {
       return "free text";
     }
     return column instanceof Column.Numeric numeric

@@ -151,17 +151,20 @@ public final class ShardedTask {
   }
 
   private OptionValues choose(PluginRegistry registry, DataSummary data) {
-    // Without trials, only a net is safe for a regression that may not be linear
     OptionValues asked =
-        isLinear() || arguments.containsKey(Flags.MODEL.name())
-            ? given
-            : given.with(Flags.MODEL.name(), "linregnet");
+        stopsEarly() ? given.with(Flags.VALIDATION_SHARE.name(), VALIDATION_SHARE) : given;
+    boolean named = arguments.containsKey(Flags.MODEL.name());
+    // Without trials, a regression gets a net, unless thousands of sparse inputs make that too dear
+    boolean linear = isLinear() || (!named && !data.textColumns().isEmpty());
+    if (!linear && !named) {
+      asked = asked.with(Flags.MODEL.name(), "linregnet");
+    }
     OptionValues all =
         new ChosenOptions(
                 registry,
                 asked,
                 data,
-                Optional.of(Recipe.linear(data)).filter(recipe -> isLinear()),
+                Optional.of(Recipe.linear(data)).filter(recipe -> linear),
                 Optional.empty())
             .all();
     OptionValues chosen =

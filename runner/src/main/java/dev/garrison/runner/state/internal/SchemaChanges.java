@@ -97,6 +97,10 @@ public final class SchemaChanges {
         if (old.scaling().equals(numbers.scaling()) && !old.equals(numbers)) {
           add(Harm.SLIGHT, subject + " is read or filled in otherwise");
         }
+      } else if (column instanceof Column.Vector && other instanceof Column.Vector) {
+        if (!column.equals(other)) {
+          add(Harm.LAYOUT, subject + " has other elements, or scales them otherwise");
+        }
       } else if (column instanceof Column.Text && other instanceof Column.Text) {
         if (!column.equals(other)) {
           add(
