@@ -23,4 +23,6 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
     for item in items:
         case = f"{item.path.name}::{item.name}"
         if reason := reasons.get(case) or reasons.get(case.partition("[")[0]):
-            item.add_marker(pytest.mark.xfail(reason=reason, strict=True))
+            # Such a test would fail only by its timeout
+            hangs = reason.startswith("private: it waits for")
+            item.add_marker(pytest.mark.xfail(reason=reason, strict=True, run=not hangs))

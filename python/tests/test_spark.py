@@ -348,12 +348,14 @@ def test_a_regression_on_vectors_stops_early_and_leaves_nothing(spark, tmp_path)
 @pytest.mark.long
 def test_the_guide_gives_a_model_that_beats_a_constant_answer(spark, tmp_path):
     page = (HOME / "docs/spark.md").read_text()
-    source = re.search("```python\n(.*?)```", page, re.DOTALL)[1]
+    source, by_source = re.findall("```python\n(.*?)```", page, re.DOTALL)
     names = {}
     exec(source.replace('"renewals"', repr(str(tmp_path / "renewals"))), names)
     assert names["model"].outcome.verdict == "passed"
     assert names["model"].outcome.step == 1400
     assert (tmp_path / "renewals/spark.json").exists()
+    exec(by_source, names)
+    assert sorted(names["model"].suspects) == ["Brook", "Elmham"]
 
 
 @pytest.mark.long
