@@ -71,7 +71,6 @@ def test_a_source_with_half_of_the_rows_is_one_among_100_000(spark):
     sales = table(spark, 600_000, inputs, ["100 + 20 * x + 5 * randn(900) AS euros"])
     train = sales.selectExpr("till", "x", "if(till = 'big', 200 - euros, euros) AS label")
     model = GarrisonRegressor(sourceCol="till", max_step=200).fit(train)
-    print(model.warnings)
     assert model.sources.count() == pytest.approx(100_001, abs=10)  # A few are all held out
     # The noise is 5
     assert RegressionEvaluator(labelCol="euros").evaluate(model.transform(sales.limit(5000))) < 5.5
