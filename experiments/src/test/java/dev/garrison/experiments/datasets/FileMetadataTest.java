@@ -253,7 +253,9 @@ class FileMetadataTest {
     Tables.write(
         folder, "region,y", 40, k -> List.of("EMEA", "APAC", "NA", "").get(k % 4) + "," + k % 3);
     PluginSpec data = PluginSpec.parse("csv,label:y,missing:mean,category:region,file:" + folder);
-    assertEquals(Set.of("EMEA", "APAC", "NA"), categories(ManifestMaker.ofTyped(data).schema()));
+    assertEquals(
+        Set.of("EMEA", "APAC", "NA"),
+        categories(Schema.parse(ManifestMaker.schemaOfTyped(data), "typed")));
     assertEquals(Set.of("EMEA", "APAC"), categories(ManifestMaker.of(data).schema()));
   }
 

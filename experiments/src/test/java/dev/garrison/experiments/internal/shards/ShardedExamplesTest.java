@@ -290,7 +290,7 @@ class ShardedExamplesTest {
     Manifest manifest =
         ManifestMaker.of(PluginSpec.parse("imagenet,image-size:8,augment:none,data-dir:" + folder));
     ShardedExamples data = open(manifest);
-    Dataset whole = manifest.format().test(file);
+    Dataset whole = manifest.format().test(file, Optional.empty());
     Batch expected = new Batch(data.shape(), 6);
     Batch streamed = new Batch(data.shape(), 6);
     try (BatchSampler all = new BatchSampler(whole, IntStream.range(0, 6).toArray(), new Seed(1));
