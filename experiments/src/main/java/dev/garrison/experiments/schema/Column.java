@@ -66,11 +66,11 @@ public sealed interface Column {
    * @param scalings of these elements; a missing one gives 0
    */
   @Internal
-  record Vector(
+  record SparseVector(
       String name, int size, ImmutableList<Integer> elements, ImmutableList<Scaling> scalings)
       implements Sparse {
     /** Checks the positions. */
-    public Vector {
+    public SparseVector {
       if (elements.isEmpty()
           || elements.size() != scalings.size()
           || elements.get(0) < 0

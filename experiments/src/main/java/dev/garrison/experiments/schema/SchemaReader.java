@@ -183,7 +183,8 @@ final class SchemaReader {
       elements.add(numbers.get(0).integer());
       scalings.add(new Scaling(numbers.get(1).real(), numbers.get(2).real()));
     }
-    return new Column.Vector(name, json.get("size").integer(), elements.build(), scalings.build());
+    return new Column.SparseVector(
+        name, json.get("size").integer(), elements.build(), scalings.build());
   }
 
   private static boolean isConstant(UserJson column) {

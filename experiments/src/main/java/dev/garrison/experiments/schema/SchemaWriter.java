@@ -121,7 +121,7 @@ final class SchemaWriter {
               + unit(column.name())
               + (ownFill ? ", " + member("fill", numbers.apply(numeric.fill())) : ""));
     }
-    if (column instanceof Column.Vector vector) {
+    if (column instanceof Column.SparseVector vector) {
       List<List<Object>> elements =
           Streams.zip(
                   vector.elements().stream(),

@@ -157,7 +157,7 @@ public final class ExampleEncoder implements AutoCloseable {
       Object cell = source == null ? row.get(column.name()) : datePart(source, row);
       if (column instanceof Column.Numeric numeric) {
         encoded[at] = scaled(numeric, number(numeric, cell));
-      } else if (column instanceof Column.Vector) {
+      } else if (column instanceof Column.SparseVector) {
         throw new UserException(
             "column \"%s\" %s".formatted(column.name(), VectorEncoder.ONLY_ON_SPARK));
       } else if (column instanceof Column.Text) {

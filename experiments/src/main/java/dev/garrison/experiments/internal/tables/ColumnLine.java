@@ -45,7 +45,7 @@ public record ColumnLine(String name, String kind, String inputs, String details
   private static ColumnLine line(Column column) {
     if (ConstantColumns.includes(column)) {
       return new ColumnLine(column.name(), "left out", "1", "constant; the model always gets 0");
-    } else if (column instanceof Column.Vector vector) {
+    } else if (column instanceof Column.SparseVector vector) {
       return new ColumnLine(
           column.name(),
           "vector",

@@ -98,7 +98,7 @@ final class Field {
   }
 
   /** Sparse vectors are stored and trained on as texts are. */
-  static Field ofVectors(int position, Column.Vector column) {
+  static Field ofVectors(int position, Column.SparseVector column) {
     Field field =
         new Field(
             position,

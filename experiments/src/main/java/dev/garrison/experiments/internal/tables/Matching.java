@@ -108,7 +108,7 @@ final class Matching {
       if (marks.containsKey(column.name())) {
         all.add(values(marks.get(column.name()), false).mark());
         continue;
-      } else if (column instanceof Column.Vector vector) {
+      } else if (column instanceof Column.SparseVector vector) {
         all.add(Field.ofVectors(positions.get(vector.name()), vector));
         continue;
       } else if (column instanceof Column.Text text) {

@@ -18,13 +18,13 @@ public final class VectorEncoder {
   public static final String ONLY_ON_SPARK =
       "held sparse vectors in training, which only Spark supplies; predict with GarrisonModel.transform";
 
-  private final Column.Vector column;
+  private final Column.SparseVector column;
   private final int[] elements;
 
   /** The inputs that a vector of zeros gives, which are those of the few centred elements. */
   private final SortedMap<Integer, Float> ofZeros = new TreeMap<>();
 
-  VectorEncoder(Column.Vector column) {
+  VectorEncoder(Column.SparseVector column) {
     this.column = column;
     elements = Ints.toArray(column.elements());
     for (int input = 0; input < elements.length; input++) {

@@ -95,7 +95,7 @@ public final class VectorFit {
   private Column column(String name) {
     if (values.isEmpty()) {
       // A column needs an input, and this one stays 0
-      return new Column.Vector(
+      return new Column.SparseVector(
           name, size, ImmutableList.of(0), ImmutableList.of(new Scaling(0, Float.MAX_VALUE)));
     } else if (values.size() > MAX_INPUTS) {
       LogManager.getLogger()
@@ -118,7 +118,7 @@ public final class VectorFit {
     double divisor =
         Math.sqrt(Math.max(1, Medians.of(counts.stream().mapToDouble(count -> count))))
             / TextHashing.NORM;
-    return new Column.Vector(
+    return new Column.SparseVector(
         name,
         size,
         elements,

@@ -97,7 +97,7 @@ public final class SchemaChanges {
         if (old.scaling().equals(numbers.scaling()) && !old.equals(numbers)) {
           add(Harm.SLIGHT, subject + " is read or filled in otherwise");
         }
-      } else if (column instanceof Column.Vector && other instanceof Column.Vector) {
+      } else if (column instanceof Column.SparseVector && other instanceof Column.SparseVector) {
         if (!column.equals(other)) {
           add(Harm.LAYOUT, subject + " has other elements, or scales them otherwise");
         }
