@@ -23,24 +23,24 @@ class SparseMatrixTest {
   @Test
   void productsHaveTheBitsOfTheDenseKernels() {
     Random random = new Random(1);
-    for (int width = 1024; width <= 1041; width++) {
-      int rows = 1 + random.nextInt(9);
-      int columns = 1 + random.nextInt(5);
-      SparseMatrix sparse = new SparseMatrix(rows, width);
+    for (int features = 1024; features <= 1041; features++) {
+      int examples = 1 + random.nextInt(9);
+      int classes = 1 + random.nextInt(5);
+      SparseMatrix sparse = new SparseMatrix(examples, features);
       for (double density : new double[] {0.05, 0, 0.002}) {
-        float[] matrix = draw(random, rows * width, density);
-        float[] weights = draw(random, columns * width, 1);
-        float[] expected = new float[rows * columns];
+        float[] matrix = draw(random, examples * features, density);
+        float[] weights = draw(random, classes * features, 1);
+        float[] expected = new float[examples * classes];
         float[] actual = draw(random, expected.length, 1);
         assertTrue(sparse.load(matrix));
-        Matrices.timesTransposed(matrix, weights, expected, rows, width, columns);
-        sparse.timesTransposed(weights, actual, columns);
+        Matrices.timesTransposed(matrix, weights, expected, examples, features, classes);
+        sparse.timesTransposed(weights, actual, classes);
         assertArrayEquals(expected, actual);
 
-        float[] slopes = draw(random, rows * columns, 1);
+        float[] slopes = draw(random, examples * classes, 1);
         float[] gradient = new float[weights.length];
-        Matrices.transposedTimes(slopes, matrix, gradient, columns, rows, width);
-        sparse.leftTimesTransposed(slopes, weights, columns);
+        Matrices.transposedTimes(slopes, matrix, gradient, classes, examples, features);
+        sparse.leftTimesTransposed(slopes, weights, classes);
         assertArrayEquals(gradient, weights);
       }
     }

@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.output;
 
 import dev.garrison.core.internal.Internal;
 
-
 /** The types that a Parquet input's columns get when they are copied to a Parquet output. */
 @Internal
 public enum KeptTypes {
