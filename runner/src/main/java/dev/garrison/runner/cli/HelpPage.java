@@ -11,7 +11,7 @@ import org.apache.commons.cli.Options;
 public final class HelpPage {
   private static final String HEADER =
       "Trains a TensorFlow model on n workers, some of them Byzantine, under a gradient aggregation"
-          + " rule. FILE is your own table (CSV, Excel or Parquet), .npz file or folder of class folders: Garrison then chooses the options that you leave out, and prints the full command. Without FILE, give --nb-workers, and --f or --aggregator.";
+          + " rule. FILE is your own table, .npz file or folder of class folders: Garrison then chooses the options that you leave out, and prints the full command. Without FILE, give --nb-workers, and --f or --aggregator.";
   private static final String FOOTER =
       "\nPlugins are named like multi-krum or multi-krum,m:5; --aggregator-args m:5 is"
           + " the same. Exit status: 0 done, or shut down gracefully on a signal; 1 the machine"
