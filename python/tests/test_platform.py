@@ -44,3 +44,21 @@ def test_a_url_is_not_taken_for_a_local_folder(server, home, tmp_path, monkeypat
     Path(home).mkdir(parents=True)
     with pytest.raises(GarrisonError, match=r"put \./ before it"):
         Site(server.invitation, home)
+
+
+# Delivers the signal after gRPC has made the call, and before it starts the thread that serves it
+INTERRUPTED_SITE = """
+import garrison, os, signal, sys
+from grpc import _channel
+serve = _channel._run_channel_spin_thread
+_channel._run_channel_spin_thread = lambda state: (os.kill(os.getpid(), 15), serve(state))
+signal.signal(15, lambda *args: sys.exit(0))
+list(garrison.Site(*sys.argv[1:], max_wait=60))
+sys.exit("the signal was lost")
+"""
+
+
+def test_a_signal_ends_a_site_whose_call_is_just_starting(server, start):
+    server.calls = [[{}, 0, "final"]]
+    site = start(sys.executable, "-c", INTERRUPTED_SITE, server.invitation, server.home)
+    assert site.wait(timeout=60) == 0

@@ -3,6 +3,8 @@
 import queue
 import threading
 from collections.abc import Iterator
+from concurrent.futures import ThreadPoolExecutor
+from functools import partial
 
 import grpc
 
@@ -14,7 +16,14 @@ class Call:
         self._outbox: queue.SimpleQueue[bytes | None] = queue.SimpleQueue()
         self._room = threading.Semaphore(_QUEUED_FRAMES)
         self._ended = threading.Event()
-        self._call = channel.stream_stream("/garrison.Sites/Join")(iter(self._take, None))
+        start = partial(channel.stream_stream("/garrison.Sites/Join"), iter(self._take, None))
+        if threading.current_thread() is threading.main_thread():
+            # Start the call where no signal handler can raise. gRPC could never close the channel
+            # of a call that was interrupted halfway.
+            with ThreadPoolExecutor(1) as starter:
+                self._call = starter.submit(start).result()
+        else:
+            self._call = start()
         self.frames: Iterator[bytes] = self._call
         if not self._call.add_callback(self.close):
             self.close()
