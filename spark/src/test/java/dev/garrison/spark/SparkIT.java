@@ -192,7 +192,7 @@ class SparkIT extends EngineSuite {
                 .replace("--archives", "--conf spark.garrison.badFiles=drop --archives"));
 
     assertTrue(said.matches("(?s).*/part-00000[^ ]*: column x is far off the scale.*"), said);
-    assertTrue(said.contains("chosen: --pre-aggregators winsorize"), said);
+    assertTrue(said.matches("(?s).*chosen: --pre-aggregators clipping\\S+ winsorize.*"), said);
     assertTrue(said.contains("of the table's 3000 rows"), said);
     assertTrue(said.matches("(?s).*result: step=50 top1-X-acc=(0\\.9|1).*"), said);
   }
