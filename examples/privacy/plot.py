@@ -49,7 +49,7 @@ def main() -> None:
     if not table.is_file():
         parser.error(f"{table}: no such file")
     with table.open(encoding="utf-8") as file:
-        rows = [row for row in csv.DictReader(file) if row.get("aggregator") == "caf"]
+        rows = [row for row in csv.DictReader(file) if row.get("aggregator") != "average"]
     needed = ("label", "attack", "epsilon", "mean", "constant answer")
     if not rows or not all(row.get(column) for row in rows for column in needed):
         parser.error(f"{table}: results are missing; finish the sweep, and query all of it")
@@ -61,7 +61,7 @@ def main() -> None:
         draw(axes, [row for row in rows if row["label"] == label])
         axes.set_title(TITLES.get(label, label), fontsize=11)
     panels[0].set_ylabel("Test accuracy (%)")
-    figure.suptitle("Private training with winsorize and caf", fontweight="bold")
+    figure.suptitle("Private training with the recommended defence", fontweight="bold")
     figure.legend(handles=panels[0].lines, loc="outside lower center", ncols=3, frameon=False)
     figure.savefig(table.with_suffix(".png"), dpi=150)
 
