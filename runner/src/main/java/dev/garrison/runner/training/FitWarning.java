@@ -6,16 +6,20 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
+import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.recommendation.ServerClipping;
+import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.RunRules;
 import java.util.Optional;
@@ -33,12 +37,14 @@ final class FitWarning {
   private static final String DECAY = "weight-decay";
 
   private final TrainerParts parts;
+  private final Trainer trainer;
   private final RunConfig config;
   private final Optional<FallingRate> rate;
   private final boolean linear;
 
-  FitWarning(TrainerParts parts) {
+  FitWarning(TrainerParts parts, Trainer trainer) {
     this.parts = parts;
+    this.trainer = trainer;
     config = parts.config();
     rate = FallingRate.of(config.learningRate());
     linear = parts.experiment().model().weights(parts.experiment().train().shape()).size() <= 2;
@@ -101,20 +107,29 @@ final class FitWarning {
     return "--optimizer " + optimizer.set(DECAY, FallingRate.roundedText(decay));
   }
 
-  /** Compares the gradients of the initial and the final model on a batch of test examples. */
+  /**
+   * Compares the gradients of the initial and the final model on one batch. It comes from a
+   * worker's examples if the server has them, since a user's code for training expects no others.
+   */
   private boolean isDead(Parameters model) {
-    Dataset test = parts.experiment().test();
+    Experiment experiment = parts.experiment();
+    boolean remote =
+        experiment instanceof Federated || experiment.train() instanceof ShardedDataset;
+    Dataset data = remote ? experiment.test() : experiment.train();
     if (linear
-        || test instanceof AbsentExamples
-        || test.size() == 0
+        || data instanceof AbsentExamples
+        || data.size() == 0
         || parts.replica().dimension() > MAX_PARAMETERS) {
       return false;
     }
     Seed seed = config.numerics().seed();
     Replica replica = parts.replica();
-    Batch batch = new Batch(test.shape(), parts.experiment().batchSize());
-    try (BatchSampler sampler =
-            new BatchSampler(test, IntStream.range(0, test.size()).toArray(), seed);
+    Batch batch = new Batch(data.shape(), experiment.batchSize());
+    int[] rows =
+        remote
+            ? IntStream.range(0, data.size()).toArray()
+            : trainer.assignments().byWorker().firstEntry().getValue().shard();
+    try (BatchSampler sampler = new BatchSampler(data, rows, seed);
         GradientComputer computer = replica.lane(batch.size());
         Parameters initial = replica.initialModel(replica.initialParameters(seed))) {
       sampler.fill(0, batch);

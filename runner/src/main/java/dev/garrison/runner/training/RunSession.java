@@ -312,7 +312,7 @@ final class RunSession {
     run.verdict.conclude(
         run.further.complete(chosen.step(), chosen.model()), chosen.step() == last);
     if (chosen.step() == last) {
-      run.verdict.checkFit(run.parts, chosen.model());
+      run.verdict.checkFit(run.parts, trainer, chosen.model());
     }
     config.outputs().runDir().ifPresent(dir -> run.verdict.rankColumns(run.parts, chosen.model()));
     noteAttack(left);

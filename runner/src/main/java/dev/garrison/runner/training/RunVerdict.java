@@ -21,6 +21,7 @@ import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.internal.scores.TableCard;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.ClassBalance;
 import java.io.IOException;
@@ -131,11 +132,11 @@ final class RunVerdict {
   }
 
   /** Checks how the final model fits. A finding replaces the advice to train longer. */
-  void checkFit(TrainerParts parts, Parameters model) {
+  void checkFit(TrainerParts parts, Trainer trainer, Parameters model) {
     note =
         card.unsuspected()
             .or(card::test)
-            .flatMap(test -> new FitWarning(parts).find(model, test, trend.finalLoss()))
+            .flatMap(test -> new FitWarning(parts, trainer).find(model, test, trend.finalLoss()))
             .or(() -> note);
   }
 
