@@ -6,6 +6,7 @@ import static org.tensorflow.internal.c_api.global.tensorflow.TF_DeviceListType;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_SessionListDevices;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_SetConfig;
 
+import dev.garrison.experiments.internal.TensorAllocator;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.PointerScope;
 import org.tensorflow.TensorFlow;
@@ -32,6 +33,7 @@ public final class Devices {
    */
   public static int gpuCount(int workerThreads) {
     byte[] config = new ReplicaOptions(workerThreads, true, 0, 0).sessionConfig().toByteArray();
+    TensorAllocator.initialize();
     // TensorFlow's public Java classes do not list devices; its C interface does.
     try (PointerScope scope = new PointerScope()) {
       TF_Status status = TF_Status.newStatus();

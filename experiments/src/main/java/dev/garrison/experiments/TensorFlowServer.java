@@ -3,6 +3,7 @@ package dev.garrison.experiments;
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.TensorAllocator;
 import java.util.Map;
 import org.tensorflow.Server;
 import org.tensorflow.exceptions.TensorFlowException;
@@ -42,6 +43,7 @@ public final class TensorFlowServer {
                     .addJob(JobDef.newBuilder().setName(job).putTasks(index, address.toString())))
             .setDefaultSessionConfig(config(threads, gpu))
             .build();
+    TensorAllocator.initialize();
     try {
       new Server(definition).start();
     } catch (TensorFlowException e) {

@@ -16,6 +16,7 @@ public final class EmptyGraph {
           Locale.Category.FORMAT,
           new Locale.Builder().setLocale(locale).setUnicodeLocaleKeyword("nu", "latn").build());
     }
+    TensorAllocator.initialize();
     return new Graph();
   }
 }

@@ -16,10 +16,12 @@ import java.util.regex.Pattern;
 import org.tensorflow.Graph;
 import org.tensorflow.GraphOperation;
 import org.tensorflow.Operand;
+import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
 import org.tensorflow.proto.AttrValue;
 import org.tensorflow.proto.GraphDef;
 import org.tensorflow.proto.NodeDef;
+import org.tensorflow.types.TInt64;
 
 /**
  * Rewrites a graph for one batch size. Shapes become constants, so TensorFlow folds what depends on
@@ -87,7 +89,11 @@ public final class TunedGraph {
       Ops tf, NodeDef node, Graph graph, KeptTiles tiles, boolean largeTiles) {
     GraphOperation op = graph.operation(node.getName());
     if (node.getOp().equals("Shape") && !op.input(0).shape().hasUnknownDimension()) {
-      return Optional.of(tf.dtypes.cast(tf.constant(op.input(0).shape()), op.output(0).type()));
+      Shape shape = op.input(0).shape();
+      // Java may be unable to create an empty tensor if a plugin opened the first session
+      Operand<TInt64> sizes =
+          shape.isScalar() ? tf.fill(tf.array(0), tf.constant(0L)) : tf.constant(shape);
+      return Optional.of(tf.dtypes.cast(sizes, op.output(0).type()));
     }
     if (node.getOp().equals("OnesLike") && op.input(0).shape().isScalar()) {
       // Every gradient begins with this
