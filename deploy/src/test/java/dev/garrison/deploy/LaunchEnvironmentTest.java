@@ -173,8 +173,8 @@ class LaunchEnvironmentTest {
   }
 
   /** How the JVM was called. */
-  private String called(Map<String, String> environment) throws Exception {
-    Process process = tree.start(environment);
+  private String called(Map<String, String> environment, String... options) throws Exception {
+    Process process = tree.start(environment, options);
     String line = process.inputReader(UTF_8).readLine();
     List<String> said = SourceTree.end(0, process);
     assertTrue(line != null && line.startsWith("java "), said.toString());
@@ -206,6 +206,7 @@ class LaunchEnvironmentTest {
     tree.script("tools/bin/java", "echo \"java $" + name + "\"; cat");
     assertEquals("java true", called(Map.of()));
     assertEquals("java false", called(Map.of(name, "false")));
+    assertEquals("java ", called(Map.of(), "--plugins", "mine"));
   }
 
   @Test

@@ -46,8 +46,9 @@ record SourceTree(Path home) {
   /**
    * Starts bin/runner with nothing in its environment but this, the two scripts and the system's.
    */
-  Process start(Map<String, String> environment) throws IOException {
+  Process start(Map<String, String> environment, String... options) throws IOException {
     ProcessBuilder builder = new ProcessBuilder(home.resolve("bin/runner").toString(), "a", "b  c");
+    builder.command().addAll(List.of(options));
     builder.environment().clear();
     builder.environment().put("JAVA_HOME", home.resolve("tools").toString());
     builder.environment().put("PATH", home.resolve("tools/bin") + ":/usr/bin:/bin");
