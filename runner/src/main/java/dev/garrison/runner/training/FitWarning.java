@@ -109,13 +109,16 @@ final class FitWarning {
 
   /**
    * Compares the gradients of the initial and the final model on one batch. It comes from a
-   * worker's examples if the server has them, since a user's code for training expects no others.
+   * worker's examples unless they are remote or private, since a user's code for training expects
+   * no others.
    */
   private boolean isDead(Parameters model) {
     Experiment experiment = parts.experiment();
-    boolean remote =
-        experiment instanceof Federated || experiment.train() instanceof ShardedDataset;
-    Dataset data = remote ? experiment.test() : experiment.train();
+    boolean usesTest =
+        experiment instanceof Federated
+            || experiment.train() instanceof ShardedDataset
+            || Flags.PRIVACY.isGiven(config.options());
+    Dataset data = usesTest ? experiment.test() : experiment.train();
     if (linear
         || data instanceof AbsentExamples
         || data.size() == 0
@@ -126,7 +129,7 @@ final class FitWarning {
     Replica replica = parts.replica();
     Batch batch = new Batch(data.shape(), experiment.batchSize());
     int[] rows =
-        remote
+        usesTest
             ? IntStream.range(0, data.size()).toArray()
             : trainer.assignments().byWorker().firstEntry().getValue().shard();
     try (BatchSampler sampler = new BatchSampler(data, rows, seed);
