@@ -117,6 +117,19 @@ class FittedStepsTest {
   }
 
   @Test
+  void underPrivacyOnlyTestExamplesShowThatANetDied() throws IOException {
+    String data = patterns(500) + ",test-file:";
+    String options = " --model mlp,hidden:16 --max-step 20 --lr 30 --privacy rate:0.1,noise:0.1";
+    Path table = folder.resolve("table.csv");
+    // Zeros activate no unit of the initial net either, so they cannot show that any died
+    Path zeros = folder.resolve("zeros.csv");
+    Files.writeString(zeros, Files.readString(table).replaceAll("\\d+\\.[\\dE-]+", "0"));
+
+    assertTrue(train(data + table + options).out().contains("the net has died"));
+    assertFalse(train(data + zeros + options).out().contains("the net has died"));
+  }
+
+  @Test
   void decayKeepsANetFromMemorizingASmallTable() throws IOException {
     String command =
         table(
