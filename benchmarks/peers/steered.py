@@ -15,9 +15,9 @@ STEPS, LAST = 1000, 200
 PARTS = ["whole process", f"all {STEPS:,} steps", f"the last {LAST} steps"]
 ATTACKS = ["ascent", "late-resonance", "shrink", "hidden-label-flip", "hidden-backdoor"]
 DEFENCES = {
-    "recommended": "--pre-aggregators winsorize --aggregator caf --worker-momentum 0.9",
-    "caf": "--aggregator caf",
-    "trimmed-mean": "--aggregator trimmed-mean",
+    "recommended": "",
+    "caf": "--aggregator caf --lr 0.01",
+    "trimmed-mean": "--aggregator trimmed-mean --lr 0.01",
 }
 
 
@@ -41,7 +41,7 @@ def is_asked(parser: argparse.ArgumentParser, options: argparse.Namespace) -> bo
 
 def seconds(options: str) -> tuple[float, float, float]:
     """Of each of the PARTS."""
-    words = f"--model mlp --nb-workers 11 --f 2 --lr 0.01 --max-step {STEPS} --evaluation-delta -1 {options}"
+    words = f"--model mlp --nb-workers 11 --f 2 --max-step {STEPS} --evaluation-delta -1 {options}"
     with tempfile.TemporaryDirectory() as folder:
         images, run = grey_images(Path(folder)), Path(folder, "run")
         start = time.monotonic()
