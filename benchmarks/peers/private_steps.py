@@ -51,10 +51,14 @@ def sites_beside_opacus(turns: int, baseline: Path | None) -> None:
     homes = [BIN.parent, *([baseline.absolute()] if baseline else [])]
     columns = "Garrison, ms", f"{with_version('opacus')}, ms", "over Opacus's time (range)"
     print_head(
-        "a site's step", *columns, "peak MB of each", *["the baseline's ratio"][: len(homes) - 1]
+        "a site's step",
+        *columns,
+        "with batched=False",
+        "peak MB of each",
+        *["the baseline's ratio"][: len(homes) - 1],
     )
     for model, (batch, modes) in SITES.items():
-        threads = {side: sorted({1, CORES}) for side in [*homes, "opacus"]}
+        threads = {side: sorted({1, CORES}) for side in [*homes, "lone", "opacus"]}
         timings: dict[object, list[Timing]] = {side: [] for side in threads}
         for _ in range(turns):
             for home in homes:
@@ -64,6 +68,10 @@ def sites_beside_opacus(turns: int, baseline: Path | None) -> None:
                     timing, _, best = fastest(model, batch, ["site"], threads[home], home)
                     timings[home].append(timing)
                     threads[home] = [best]
+            if model != "table":
+                timing, _, best = fastest(model, batch, ["lone"], threads["lone"])
+                timings["lone"].append(timing)
+                threads["lone"] = [best]
             timing, mode, best = fastest(model, batch, modes, threads["opacus"])
             timings["opacus"].append(timing)
             modes, threads["opacus"] = [mode], [best]
@@ -74,6 +82,7 @@ def sites_beside_opacus(turns: int, baseline: Path | None) -> None:
             f"`{model}` in {'Java' if model == 'table' else 'PyTorch'} ({modes[0]})",
             *(f"{median(ms[side]):,.1f}" for side in pair),
             ratios[0],
+            shares(ms["lone"], ms["opacus"]) if ms["lone"] else "",
             " / ".join(f"{median(t.megabytes for t in timings[side]):,.0f}" for side in pair),
             *ratios[1:],
         )

@@ -2,7 +2,7 @@
 
 The inputs are in memory and no DataLoader runs. The noise comes from PyTorch's fast, ordinary generator.
 The mode `site` is the step of Garrison's PyTorch site instead, with its cryptographic generator.
-PEERS_HOME names the clone of another Garrison for that.
+PEERS_HOME names the clone of another Garrison for that. `lone` is that step with `batched=False`.
 """
 
 import os
@@ -11,6 +11,7 @@ import sys
 import warnings
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 import torch
 from time_rules import calls_ms
@@ -19,6 +20,7 @@ from torch import nn
 from torch.utils.data import DataLoader, TensorDataset
 
 MINILM, TOKENS = "sentence-transformers/all-MiniLM-L6-v2", 16
+SITE_MODES = ("site", "lone")
 
 
 def opacus_cnn() -> nn.Module:
@@ -52,14 +54,16 @@ def net_and_inputs(model: str) -> tuple[nn.Module, torch.Tensor]:
     return net, torch.rand(EXAMPLES, 1, 28, 28)
 
 
-def site_step(net: nn.Module, data: TensorDataset, batch: int) -> Callable[[], None]:
+def site_step(net: nn.Module, data: TensorDataset, batch: int, lone: bool) -> Callable[[], None]:
     home = os.environ.get("PEERS_HOME") or Path(__file__).resolve().parents[2]
     sys.path.insert(0, str(Path(home, "python/src")))
     from garrison._sites.privacy import noise
     from garrison._sites.privacy.torch_learner import TorchLearner
 
+    # Not every release has this argument
+    options: dict[str, Any] = {"batched": False} if lone else {}
     learner = TorchLearner(
-        net, data, lambda model, one: nn.functional.cross_entropy(model(one[0]), one[1])
+        net, data, lambda model, one: nn.functional.cross_entropy(model(one[0]), one[1]), **options
     )
     # A server sends no frozen weights
     tensors = {name: net.state_dict()[name].numpy().copy() for name in learner.places}
@@ -77,8 +81,8 @@ def site_step(net: nn.Module, data: TensorDataset, batch: int) -> Callable[[], N
 def private_step(model: str, batch: int, mode: str) -> Callable[[], None]:
     net, xs = net_and_inputs(model)
     ys = torch.randint(10, (EXAMPLES,))
-    if mode == "site":
-        return site_step(net, TensorDataset(xs, ys), batch)
+    if mode in SITE_MODES:
+        return site_step(net, TensorDataset(xs, ys), batch, mode == "lone")
     # Opacus must not count towards the site's memory
     from opacus import PrivacyEngine
 
@@ -108,7 +112,7 @@ def main() -> None:
     for mode in sys.argv[3:]:
         step = private_step(sys.argv[1], int(sys.argv[2]), mode)
         # oneDNN prepares its kernels anew for each batch size
-        calls_ms(step, 0 if mode == "site" else 1.5, 2)
+        calls_ms(step, 0 if mode in SITE_MODES else 1.5, 2)
         print("ms", statistics.median(calls_ms(step, 1, 2)), flush=True)
 
 
