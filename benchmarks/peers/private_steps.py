@@ -53,9 +53,9 @@ def sites_beside_opacus(turns: int, baseline: Path | None) -> None:
     print_head(
         "a site's step",
         *columns,
-        "with batched=False",
         "peak MB of each",
         *["the baseline's ratio"][: len(homes) - 1],
+        "with batched=False",
     )
     for model, (batch, modes) in SITES.items():
         threads = {side: sorted({1, CORES}) for side in [*homes, "lone", "opacus"]}
@@ -82,9 +82,9 @@ def sites_beside_opacus(turns: int, baseline: Path | None) -> None:
             f"`{model}` in {'Java' if model == 'table' else 'PyTorch'} ({modes[0]})",
             *(f"{median(ms[side]):,.1f}" for side in pair),
             ratios[0],
-            shares(ms["lone"], ms["opacus"]) if ms["lone"] else "",
             " / ".join(f"{median(t.megabytes for t in timings[side]):,.0f}" for side in pair),
             *ratios[1:],
+            shares(ms["lone"], ms["opacus"]) if ms["lone"] else "",
         )
 
 
