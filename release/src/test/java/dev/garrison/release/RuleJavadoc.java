@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 /** The labelled parts of a rule's class comment, as Markdown for its entry in the manual. */
 final class RuleJavadoc {
   private static final Pattern CLASS_COMMENT = Pattern.compile("(?ms)^/\\*\\*(.*?)\\*/");
+  private static final Pattern STEP = Pattern.compile(" \\((\\d+)\\) (\\p{Lu}.*?\\.)(?= |$)");
 
   private final Class<?> rule;
   private final String text;
@@ -38,6 +39,21 @@ final class RuleJavadoc {
     Matcher part =
         Pattern.compile(label + "([^:.]*): (.*?)\\s*(<p>|Requirement:|Cost:|$)").matcher(text);
     assertTrue(part.find(), "the class comment of %s lacks \"%s:\"".formatted(rule, label));
-    return "**%s%s:** %s".formatted(label, part.group(1), part.group(2));
+    return withStepsListed("**%s%s:** %s".formatted(label, part.group(1), part.group(2)));
+  }
+
+  /** Turns sentences like "(1) Sort." into a nested list. Text after them becomes a new item. */
+  private static String withStepsListed(String item) {
+    Matcher step = STEP.matcher(item);
+    StringBuilder list = new StringBuilder();
+    int end = 0;
+    while (step.find()) {
+      step.appendReplacement(list, "\n    $1. $2");
+      end = step.end();
+    }
+    if (end > 0 && end < item.length()) {
+      list.append("\n-");
+    }
+    return step.appendTail(list).toString();
   }
 }
