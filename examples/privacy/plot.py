@@ -2,6 +2,7 @@
 
 import argparse
 import csv
+from collections.abc import Callable
 from pathlib import Path
 
 from matplotlib.axes import Axes
@@ -14,19 +15,22 @@ TITLES = {
 }
 
 
-def lowest(rows: list[dict[str, str]]) -> dict[float, float]:
-    """The lowest mean accuracy at each epsilon, in percent."""
+def by_epsilon(
+    rows: list[dict[str, str]], choose: Callable[[list[float]], float]
+) -> dict[float, float]:
+    """Chooses one of the mean accuracies at each epsilon, and returns it in percent."""
     return {
-        epsilon: min(100 * float(row["mean"]) for row in rows if float(row["epsilon"]) == epsilon)
+        epsilon: 100 * choose([float(r["mean"]) for r in rows if float(r["epsilon"]) == epsilon])
         for epsilon in sorted({float(row["epsilon"]) for row in rows})
     }
 
 
 def draw(axes: Axes, rows: list[dict[str, str]]) -> None:
-    clean = lowest([row for row in rows if row["attack"] == "none"])
-    attacked = lowest([row for row in rows if row["attack"] != "none"])
+    defended = [row for row in rows if row.get("aggregator") != "average"]
+    clean = by_epsilon([row for row in defended if row["attack"] == "none"], min)
+    attacked = by_epsilon([row for row in defended if row["attack"] != "none"], min)
     for curve, label, style, colour, offset in (
-        (clean, "without an attack", "o-", "#0072b2", (-6, 7)),
+        (clean, "no attack", "o-", "#0072b2", (-6, 9)),
         (attacked, "under the worst attack", "s--", "#d55e00", (2, -15)),
     ):
         axes.plot(list(curve), list(curve.values()), style, color=colour, label=label)
@@ -34,6 +38,9 @@ def draw(axes: Axes, rows: list[dict[str, str]]) -> None:
             axes.annotate(
                 f"{point[1]:.0f}", point, offset, textcoords="offset points", color=colour
             )
+    controls = [row for row in rows if row not in defended and row["attack"] == "none"]
+    average = by_epsilon(controls, max)
+    axes.plot(list(average), list(average.values()), "kx", label="plain average, no attack")
     constant = 100 * float(rows[0]["constant answer"])
     axes.axhline(constant, color="grey", linestyle=":", label="a constant answer")
     axes.set(xscale="log", xlabel="ε (less is more private)", ylim=(-10, 100), xmargin=0.12)
@@ -49,7 +56,7 @@ def main() -> None:
     if not table.is_file():
         parser.error(f"{table}: no such file")
     with table.open(encoding="utf-8") as file:
-        rows = [row for row in csv.DictReader(file) if row.get("aggregator") != "average"]
+        rows = list(csv.DictReader(file))
     needed = ("label", "attack", "epsilon", "mean", "constant answer")
     if not rows or not all(row.get(column) for row in rows for column in needed):
         parser.error(f"{table}: results are missing; finish the sweep, and query all of it")
@@ -62,7 +69,7 @@ def main() -> None:
         axes.set_title(TITLES.get(label, label), fontsize=11)
     panels[0].set_ylabel("Test accuracy (%)")
     figure.suptitle("Private training with the recommended defence", fontweight="bold")
-    figure.legend(handles=panels[0].lines, loc="outside lower center", ncols=3, frameon=False)
+    figure.legend(handles=panels[0].lines, loc="outside lower center", ncols=4, frameon=False)
     figure.savefig(table.with_suffix(".png"), dpi=150)
 
 
