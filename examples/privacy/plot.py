@@ -25,10 +25,9 @@ def by_epsilon(
     }
 
 
-def draw(axes: Axes, rows: list[dict[str, str]]) -> None:
-    defended = [row for row in rows if row.get("aggregator") != "average"]
-    clean = by_epsilon([row for row in defended if row["attack"] == "none"], min)
-    attacked = by_epsilon([row for row in defended if row["attack"] != "none"], min)
+def draw(axes: Axes, rows: list[dict[str, str]], controls: list[dict[str, str]]) -> None:
+    clean = by_epsilon([row for row in rows if row["attack"] == "none"], min)
+    attacked = by_epsilon([row for row in rows if row["attack"] != "none"], min)
     for curve, label, style, colour, offset in (
         (clean, "no attack", "o-", "#0072b2", (-6, 9)),
         (attacked, "under the worst attack", "s--", "#d55e00", (2, -15)),
@@ -38,9 +37,8 @@ def draw(axes: Axes, rows: list[dict[str, str]]) -> None:
             axes.annotate(
                 f"{point[1]:.0f}", point, offset, textcoords="offset points", color=colour
             )
-    controls = [row for row in rows if row not in defended and row["attack"] == "none"]
-    average = by_epsilon(controls, max)
-    axes.plot(list(average), list(average.values()), "kx", label="plain average, no attack")
+    if average := by_epsilon(controls, max):
+        axes.plot(list(average), list(average.values()), "kx", label="plain average, no attack")
     constant = 100 * float(rows[0]["constant answer"])
     axes.axhline(constant, color="grey", linestyle=":", label="a constant answer")
     axes.set(xscale="log", xlabel="ε (less is more private)", ylim=(-10, 100), xmargin=0.12)
@@ -56,16 +54,22 @@ def main() -> None:
     if not table.is_file():
         parser.error(f"{table}: no such file")
     with table.open(encoding="utf-8") as file:
-        rows = list(csv.DictReader(file))
+        cells = list(csv.DictReader(file))
+    rows = [row for row in cells if row.get("aggregator") != "average"]
     needed = ("label", "attack", "epsilon", "mean", "constant answer")
     if not rows or not all(row.get(column) for row in rows for column in needed):
         parser.error(f"{table}: results are missing; finish the sweep, and query all of it")
 
+    controls = [row for row in cells if row not in rows and row["attack"] == "none" and row["mean"]]
     labels = list(dict.fromkeys(row["label"] for row in rows))
     figure = Figure(figsize=(9, 3.8), layout="constrained")
     panels = figure.subplots(1, len(labels), sharey=True, squeeze=False)[0]
     for axes, label in zip(panels, labels, strict=True):
-        draw(axes, [row for row in rows if row["label"] == label])
+        draw(
+            axes,
+            [row for row in rows if row["label"] == label],
+            [row for row in controls if row["label"] == label],
+        )
         axes.set_title(TITLES.get(label, label), fontsize=11)
     panels[0].set_ylabel("Test accuracy (%)")
     figure.suptitle("Private training with the recommended defence", fontweight="bold")
