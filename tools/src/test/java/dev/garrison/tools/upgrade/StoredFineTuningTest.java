@@ -16,7 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Under {@code --init-from}, 0.4.0 took the new table's scaling, and 0.5.0 the model's. */
+/**
+ * Under {@code --init-from}, 0.4.0 took the new table's scaling, and 0.5.0 the model's. 0.6.0
+ * rescales the columns that are far off.
+ */
 @Tag("gate")
 class StoredFineTuningTest {
   @TempDir private Path folder;
@@ -28,7 +31,7 @@ class StoredFineTuningTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"49a17966/yen", "0532cd6c/yen"})
+  @ValueSource(strings = {"49a17966/yen", "0532cd6c/yen", "93f77dac/yen"})
   void aRunIsVerifiedRepeatedAndResumedByItsOwnSchema(String name) throws IOException {
     StoredFolder run = StoredFolder.copy(name, folder);
     run(0, Replay.class, run.dir(), "--verify", "..");

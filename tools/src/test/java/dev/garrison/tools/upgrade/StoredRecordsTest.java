@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What releases 0.4.0 and 0.5.0 were the first to store. */
+/** What releases 0.4.0 to 0.6.0 were the first to store. */
 @Tag("gate")
 class StoredRecordsTest {
   /** Another processor may give other last bits; a step moves each value by far more. */
@@ -65,14 +65,15 @@ class StoredRecordsTest {
     assertResumedLikeItsRelease(run);
   }
 
-  @Test
-  void aSchemaOfFormat3IsReadWhole() throws IOException {
-    Path file = StoredFolder.copy("0532cd6c/schema.json", folder).dir();
+  @ParameterizedTest
+  @ValueSource(strings = {"0532cd6c/schema.json", "93f77dac/schema.json"})
+  void aSchemaOfFormat3Or4IsReadWhole(String name) throws IOException {
+    Path file = StoredFolder.copy(name, folder).dir();
     assertEquals(Files.readString(file), SchemaAnnotations.read(file).toJson(Schema.read(file)));
   }
 
   @ParameterizedTest
-  @CsvSource({"49a17966/short, true", "0532cd6c/short, false"})
+  @CsvSource({"49a17966/short, true", "0532cd6c/short, false", "93f77dac/short, false"})
   void aShortFormPredictsAndResumesWithItsSplit(String name, boolean byCodes) throws IOException {
     StoredFolder run = StoredFolder.copy(name, folder);
     Path output = folder.resolve("predicted.csv");

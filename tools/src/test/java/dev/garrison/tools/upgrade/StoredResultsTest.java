@@ -35,7 +35,8 @@ class StoredResultsTest {
         "92ac3638/redteam",
         "b80da6d9/redteam",
         "49a17966/redteam",
-        "0532cd6c/redteam"
+        "0532cd6c/redteam",
+        "93f77dac/redteam"
       })
   @Tag("gate")
   void aRedTeamRunsAgainAndKeepsTheEarlierResults(String name) throws IOException {
@@ -124,9 +125,10 @@ class StoredResultsTest {
     assertEquals(contents(study.original()), contents(study.dir()));
   }
 
-  @Test
-  void aSummaryGivesTheSchemaThatItsReleaseMade() throws IOException {
-    StoredFolder schema = StoredFolder.copy("b80da6d9/merged.json", folder);
+  @ParameterizedTest
+  @ValueSource(strings = {"b80da6d9/merged.json", "93f77dac/merged.json"})
+  void aSummaryGivesTheSchemaThatItsReleaseMade(String name) throws IOException {
+    StoredFolder schema = StoredFolder.copy(name, folder);
     Files.delete(schema.dir());
     schema.again(0);
     assertEquals(Files.readString(schema.original()), Files.readString(schema.dir()));

@@ -1,0 +1,85 @@
+package dev.garrison.tools.upgrade;
+
+import static dev.garrison.tools.upgrade.StoredFolder.contents;
+import static dev.garrison.tools.upgrade.StoredFolder.run;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.google.common.collect.Iterables;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
+import dev.garrison.runner.Main;
+import dev.garrison.runner.outcome.RunOutcome;
+import dev.garrison.runner.records.EvaluationFile;
+import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.runner.records.MetricsFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * Runs whose defence, rate, reading or sources 0.6.0 chose keep their results when defaults change.
+ * Their model is computed in Java, so every processor gives the same bits.
+ */
+@Tag("gate")
+class StoredChoicesTest {
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "recommended",
+        "balanced",
+        "deltas",
+        "text",
+        "source",
+        "short-source",
+        "short-text",
+        "ensemble"
+      })
+  void aRunIsRepeatedToTheBitAndResumesAsUnderItsRelease(String name) throws IOException {
+    StoredFolder run = StoredFolder.copy("93f77dac/" + name, folder);
+    Path repeated = folder.resolve("repeated");
+    run(0, Main.class, "--from", run.dir(), "--checkpoint-dir", repeated);
+    assertEquals(checksums(run.original()), checksums(repeated));
+    assertEquals(contents(run.original()), contents(run.dir()));
+
+    run.again(0);
+    EvaluationLine expected =
+        Iterables.getLast(EvaluationFile.read(Path.of(run.original() + ".resumed")));
+    RunOutcome resumed = RunOutcome.read(run.dir());
+    assertEquals(expected.step(), resumed.step());
+    expected.metrics().forEach((key, value) -> assertEquals(value, resumed.scores().get(key), key));
+    assertEquals(outcome(run.original()).get("holdings"), outcome(run.dir()).get("holdings"));
+    assertEquals(RunOutcome.read(run.original()).suspectedSources(), resumed.suspectedSources());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"source", "ensemble"})
+  void anOutcomeOfFormat2IsReadWhole(String name) throws IOException {
+    Path dir = StoredFolder.copy("93f77dac/" + name, folder).dir();
+    RunOutcome outcome = RunOutcome.read(dir);
+    assertEquals(List.of("C"), outcome.suspectedSources());
+    JsonObject stored = outcome(dir);
+    JsonObject read = JsonParser.parseString(outcome.toJson()).getAsJsonObject();
+    // Only the file has the time, by which a reader notices that it is out of date.
+    stored.remove("ended");
+    read.remove("ended");
+    assertEquals(stored, read);
+  }
+
+  private static JsonObject outcome(Path dir) throws IOException {
+    return JsonParser.parseString(Files.readString(dir.resolve(RunOutcome.FILE))).getAsJsonObject();
+  }
+
+  private static List<Object> checksums(Path dir) throws IOException {
+    List<Object> checksums = new ArrayList<>();
+    MetricsFile.read(dir.resolve("metrics.csv"), row -> checksums.add(row.checksum()));
+    return checksums;
+  }
+}
