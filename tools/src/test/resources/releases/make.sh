@@ -5,6 +5,7 @@
 # FOLDER.resumed is the evaluation that the release reached when given the command again.
 # A run with a searching attack has none, since the processor's rounding decides where a search ends.
 # The run "rewound" loses its later checkpoints and resumes, so it has metric totals. "short" also predicts.
+# KeyedFixtures.java makes the folders that hold private keys, and takes the keys out; it needs a build of the tests.
 # Two files of 92ac3638 are made apart: keras-export by keras_export.py, and table.predicted by its predict on units.csv.
 set -euo pipefail
 here=$(dirname "$(readlink -f "$0")")
@@ -16,6 +17,13 @@ export GARRISON_SHARD_CACHE=$work/cache
 # The tests see the inputs under the same relative paths
 mkdir -p src/test/resources
 ln -s "$here" src/test/resources/releases
+
+# prune FOLDER: leaves out figures and other derived files, and whatever names this machine
+prune() {
+  find "$1" -type f -regextype posix-extended \
+    -regex '.*(\.(png|svg|pdf|html|sqlite|lock)|/(lock|running|log\.txt|events\.out\..*))' -delete
+  find "$1" -type d -empty -delete
+}
 
 while read -r -u 3 -a words; do
   name=${words[0]}
@@ -35,10 +43,16 @@ while read -r -u 3 -a words; do
     "${command[@]}" "$name.again"
     tail -n 1 "$name.again/eval" >"$here/$1/$name.resumed"
   fi
-  # Left out: figures and other derived files, and whatever names this machine
-  find "$name" -type f -regextype posix-extended \
-    -regex '.*(\.(png|svg|pdf|html|sqlite|lock)|/log\.txt|/events\.out\..*)' -delete
-  find "$name" -type d -empty -delete
+  prune "$name"
   find "$name" \( -name sweep.json -o -name manifest.json \) -exec sed -i "s|$work/||" {} +
   mv "$name" "$here/$1/"
 done 3<"$here/$1/commands.txt"
+
+classes="$home/runner/target/garrison/lib/*:$home/tools/target/lib/*:$here/../../../../target/test-classes"
+for name in credentials sites private-site; do
+  # 0.2.0 has no limits or budgets
+  [[ ! -e $here/$1/$name && $1/$name != 92ac3638/private-site ]] || continue
+  mkdir -m 700 "$name"
+  (cd "$name" && java -XX:TieredStopAtLevel=1 -cp "$classes" dev.garrison.tools.upgrade.KeyedFixtures "$here/$1/$name")
+  prune "$here/$1/$name"
+done
