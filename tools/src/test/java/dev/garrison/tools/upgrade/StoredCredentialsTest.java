@@ -1,5 +1,6 @@
 package dev.garrison.tools.upgrade;
 
+import static dev.garrison.tools.upgrade.KeyedFixtures.CLUSTER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.hash.HashCode;
@@ -8,24 +9,33 @@ import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.testing.Release;
+import java.io.IOException;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-@Tag("extras")
 class StoredCredentialsTest {
-  private static final String CLUSTER = "{\"ps\": [\"a:1\"], \"workers\": [\"b:2\"]}";
+  @TempDir private Path dir;
 
   @ParameterizedTest
   @MethodSource(Release.EACH)
-  void thoseOfAReleaseAreReadUnchangedAndTheirAuthorityStillSigns(
-      Release earlier, @TempDir Path dir) throws Exception {
+  @Tag("gate")
+  void thoseOfAReleaseAreReadUnchangedAndTheirAuthorityStillSigns(Release release)
+      throws Exception {
+    FreshKeys.restore(release, "credentials", dir, 0);
+    assertReadAndSigning(dir);
+  }
+
+  @Test
+  @Tag("extras")
+  void soAreThoseThatTheLatestReleaseIssuesNow() throws Exception {
     Path clusters = dir.resolve("clusters");
-    try (URLClassLoader release = earlier.classes()) {
+    try (URLClassLoader release = Release.latest().classes()) {
       Class<?> spec = release.loadClass(ClusterSpec.class.getName());
       Class<?> slot = release.loadClass(TaskId.class.getName());
       Class<?> store = release.loadClass(CredentialStore.class.getName());
@@ -36,6 +46,10 @@ class StoredCredentialsTest {
               store.getConstructor(Path.class, spec).newInstance(clusters, cluster),
               slot.getField("CLIENT").get(null));
     }
+    assertReadAndSigning(clusters);
+  }
+
+  private static void assertReadAndSigning(Path clusters) throws IOException {
     Map<Path, HashCode> before = StoredFolder.contents(clusters);
 
     CredentialStore store = new CredentialStore(clusters, ClusterSpec.parse(CLUSTER));

@@ -135,14 +135,25 @@ class StoredRunsTest {
     assertResumedLikeItsRelease(run);
   }
 
-  /** Rounding decides where the attack's search ends, so the release runs on this processor too. */
   @Test
   @Tag("process")
   @Tag("extras")
+  @Tag("long")
   void aSearchingAttackResumesAsUnderItsRelease(@TempDir Path other) throws Exception {
+    assertSearchResumesAsUnder(Release.of("0.2.0"), other);
+  }
+
+  @Test
+  @Tag("process")
+  @Tag("extras")
+  void aSearchingAttackResumesAsUnderTheLatestRelease(@TempDir Path other) throws Exception {
+    assertSearchResumesAsUnder(Release.latest(), other);
+  }
+
+  /** Rounding decides where the attack's search ends, so the release runs on this processor too. */
+  private void assertSearchResumesAsUnder(Release release, Path other) throws Exception {
     StoredFolder twin = StoredFolder.copy("92ac3638/server", other);
-    Outcome released =
-        Outcome.of(Release.of("0.2.0").program(Main.class, twin.words().toArray(String[]::new)));
+    Outcome released = Outcome.of(release.program(Main.class, twin.words().toArray(String[]::new)));
     assertEquals(0, released.status(), released.err());
 
     StoredFolder run = StoredFolder.copy("92ac3638/server", folder);

@@ -11,7 +11,6 @@ import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.Release;
-import dev.garrison.testing.RunningProgram;
 import dev.garrison.tools.predict.internal.Predicting;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -153,32 +152,23 @@ class MemberCommandsTest extends SiteCommands {
     assertEquals("no task is waiting\n", output("approve --home @a-home"));
   }
 
+  /** The next test shows that 0.2.0, which would ignore the budget, refuses this format. */
   @Test
-  @Tag("process")
-  @Tag("extras")
-  void aReleaseWithoutBudgetsRefusesAHomeWithABudget() throws Exception {
+  void aHomeWithABudgetHasFormat2() throws Exception {
     stop.ask();
     assertEquals(130, site(joining("a", TABLE + " --privacy-budget epsilon:3,delta:1e-5")));
-    Outcome old = Outcome.of(Release.of("0.2.0").program(Site.class, words(joining("a", TABLE))));
-    assertEquals(2, old.status());
-    assertHas("has format 2", old.err());
+    assertHas("\"format\": 2,", Files.readString(dir.resolve("a-home/site.json")));
   }
 
   @Test
   @Tag("process")
   @Tag("extras")
-  void aReleasesPrivateModelIsScoredOnThatReleasesTestRows() throws Exception {
-    String budgeted = TABLE + " --privacy-budget epsilon:3,delta:1e-5";
-    try (RunningProgram old =
-        new RunningProgram(
-            Release.of("0.3.0").program(Site.class, words(joining("a", budgeted))))) {
-      List<Future<Integer>> others = List.of(join("b", TABLE), join("c", TABLE));
-      train(RUN + "--model jvm-logistic --privacy rate:0.2,noise:3" + served());
-      assertEquals(0, old.status(), old::text);
-      assertComplete(others);
-    }
-    assertHas("10 steps of the federation", output("report --home @a-home"));
-    assertFalse(printed.err().contains("the data have changed"), printed::err);
+  @Tag("long")
+  void aReleaseWithoutBudgetsRefusesAHomeWithABudget() throws Exception {
+    aHomeWithABudgetHasFormat2();
+    Outcome old = Outcome.of(Release.of("0.2.0").program(Site.class, words(joining("a", TABLE))));
+    assertEquals(2, old.status());
+    assertHas("has format 2", old.err());
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.testing.Outcome;
@@ -20,29 +19,37 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Takes half a minute, since it starts six JVMs of each release. */
+/**
+ * The releases' own servers and sites beside today's; {@link StoredSitesTest} opens what they
+ * stored. A case takes some seconds, since it starts JVMs of a release.
+ */
 @Tag("process")
 @Tag("extras")
 class ReleasedSiteTest extends SiteCommands {
   private static final String UNTIL =
       "--model jvm-logistic --aggregator median --f 1 --worker-momentum 0.5 --until-step ";
 
+  @Test
+  @Timeout(600)
+  void sitesAndServersOfTodayAndOfTheLatestReleaseContinueOneRun() throws Exception {
+    sitesAndServersOfBothVersionsContinueOneRun(Release.latest());
+  }
+
   /**
-   * The release writes the federation, the invitations, one home and the first half of the run.
-   * Then the server and site a are upgraded, while site b goes back to the release.
+   * The release writes the federation, the invitations and the first half of the run. Then the
+   * server is upgraded, while site b goes back to the release.
    */
   @ParameterizedTest
-  @MethodSource(Release.EACH)
+  @MethodSource(Release.EARLIER)
   @Timeout(600)
+  @Tag("long")
   void sitesAndServersOfBothVersionsContinueOneRun(Release release) throws Exception {
     inviteWith(release);
     try (RunningProgram server =
-            new RunningProgram(release.program(Main.class, words(training(UNTIL + 3 + served()))));
-        RunningProgram site = releasedSite(release, "a", TABLE)) {
-      List<Future<Integer>> others = List.of(join("b", TABLE), join("c", TABLE));
+        new RunningProgram(release.program(Main.class, words(training(UNTIL + 3 + served()))))) {
+      List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
       assertEquals(0, server.status(), server::text);
-      assertEquals(0, site.status(), site::text);
-      assertComplete(others);
+      assertComplete(sites);
     }
     try (RunningProgram site = releasedSite(release, "b", TABLE)) {
       List<Future<Integer>> others = List.of(join("a", TABLE), join("c", TABLE));
@@ -55,27 +62,7 @@ class ReleasedSiteTest extends SiteCommands {
 
   @Test
   @Timeout(600)
-  void aHomeKeepsTheLedgerLimitsAndLogOfARelease() throws Exception {
-    String run = "--privacy rate:0.2,noise:3 " + UNTIL;
-    String limited = TABLE + " --max-steps 50 --privacy-budget epsilon:3,delta:1e-5";
-    try (RunningProgram site = releasedSite(Release.of("0.3.0"), "a", limited)) {
-      List<Future<Integer>> others = List.of(join("b", TABLE), join("c", TABLE));
-      train(run + 3 + served());
-      assertEquals(0, site.status(), site::text);
-      assertComplete(others);
-    }
-    String log = Files.readString(dir.resolve("a-home/log.jsonl"));
-
-    List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
-    train(run + 5 + served());
-    assertComplete(sites);
-    assertEquals(5, PrivacyLedger.read(dir.resolve("a-home")).gradients());
-    assertTrue(printed.out().contains("--max-steps 50"), printed::out);
-    assertTrue(Files.readString(dir.resolve("a-home/log.jsonl")).startsWith(log));
-  }
-
-  @Test
-  @Timeout(600)
+  @Tag("long")
   void aReleasedSiteTrainsAndGetsTheModelThatTheOthersChoose() throws Exception {
     try (RunningProgram site = releasedSite(Release.of("0.3.0"), "a", TABLE)) {
       List<Future<Integer>> others = List.of(join("b", TABLE), join("c", TABLE));
