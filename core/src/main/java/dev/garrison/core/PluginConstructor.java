@@ -15,6 +15,15 @@ import java.util.stream.Collectors;
  * constructors beside it serve Java callers only.
  */
 final class PluginConstructor {
+  /** Kept for each class, since a new {@link Constructor} parses all its annotations again. */
+  private static final ClassValue<PluginConstructor> BY_TYPE =
+      new ClassValue<>() {
+        @Override
+        protected PluginConstructor computeValue(Class<?> type) {
+          return find(type);
+        }
+      };
+
   private final Class<?> type;
   private final Constructor<?> constructor;
 
@@ -27,6 +36,10 @@ final class PluginConstructor {
    * @throws UserException if the class cannot be a plugin
    */
   static PluginConstructor of(Class<?> type) {
+    return BY_TYPE.get(type);
+  }
+
+  private static PluginConstructor find(Class<?> type) {
     Constructor<?>[] constructors = type.getConstructors();
     if (constructors.length > 1) {
       constructors =
