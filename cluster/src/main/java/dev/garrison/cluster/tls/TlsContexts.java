@@ -1,7 +1,5 @@
 package dev.garrison.cluster.tls;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import com.google.common.net.InternetDomainName;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
@@ -10,9 +8,6 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSslSessionContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContextBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
@@ -50,17 +45,16 @@ public final class TlsContexts {
   }
 
   static SslContext server(Credentials own, Predicate<TaskId> mayConnect, SslProvider provider) {
-    try (InputStream certificate = stream(own.certificate());
-        InputStream key = stream(own.privateKey())) {
+    try {
       return finish(
-          SslContextBuilder.forServer(certificate, key).clientAuth(ClientAuth.REQUIRE),
+          SslContextBuilder.forServer(KeyManagers.of(own)).clientAuth(ClientAuth.REQUIRE),
           new SlotTrustManager(
               own,
               mayConnect,
               "one that may connect to " + own.slot(),
               new RefusalLog(own.slot())::add),
           provider);
-    } catch (IOException e) {
+    } catch (SSLException e) {
       throw new IllegalStateException("credentials are checked when constructed", e);
     }
   }
@@ -74,14 +68,13 @@ public final class TlsContexts {
   }
 
   static SslContext client(Credentials own, TaskId expected, SslProvider provider) {
-    try (InputStream certificate = stream(own.certificate());
-        InputStream key = stream(own.privateKey())) {
+    try {
       return finish(
-          SslContextBuilder.forClient().keyManager(certificate, key),
+          SslContextBuilder.forClient().keyManager(KeyManagers.of(own)),
           // Nothing to log: the client learns the reason when its call fails
           new SlotTrustManager(own, expected::equals, expected.toString(), reason -> {}),
           provider);
-    } catch (IOException e) {
+    } catch (SSLException e) {
       throw new IllegalStateException("credentials are checked when constructed", e);
     }
   }
@@ -90,8 +83,7 @@ public final class TlsContexts {
   public static SslContext enrolling(Credentials own) throws SSLException {
     return new BulkSslContext(
         finish(
-            SslContextBuilder.forServer(stream(own.certificate()), stream(own.privateKey()))
-                .clientAuth(ClientAuth.OPTIONAL),
+            SslContextBuilder.forServer(KeyManagers.of(own)).clientAuth(ClientAuth.OPTIONAL),
             SlotTrustManager.trusting(own.authorityCertificate()),
             provider()));
   }
@@ -118,8 +110,7 @@ public final class TlsContexts {
     if (InternetDomainName.isValid(host) && host.matches("[A-Za-z0-9.-]+")) {
       builder.serverName(new SNIHostName(InternetDomainName.from(host).toString()));
     }
-    own.ifPresent(
-        some -> builder.keyManager(stream(some.certificate()), stream(some.privateKey())));
+    own.map(KeyManagers::of).ifPresent(builder::keyManager);
     return finish(builder, SlotTrustManager.trusting(authority), provider());
   }
 
@@ -157,9 +148,5 @@ public final class TlsContexts {
 
   private static SslProvider provider() {
     return OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
-  }
-
-  private static InputStream stream(String pem) {
-    return new ByteArrayInputStream(pem.getBytes(US_ASCII));
   }
 }
