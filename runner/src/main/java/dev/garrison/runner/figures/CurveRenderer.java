@@ -25,6 +25,9 @@ final class CurveRenderer extends DeviationRenderer {
   private static final double LEGEND_LINE = 18;
   private static final float BAND = 0.18f;
 
+  /** Whether the series that is being drawn has a band. A pass draws one series at a time. */
+  private boolean hasBand;
+
   CurveRenderer(int curves) {
     setAlpha(BAND);
     setDrawOutlines(false);
@@ -52,7 +55,10 @@ final class CurveRenderer extends DeviationRenderer {
       CrosshairState crosshair,
       int pass) {
     // The first pass draws the band
-    if (pass > 0 || spreads((IntervalXYDataset) data, series)) {
+    if (pass == 0 && item == state.getFirstItemIndex()) {
+      hasBand = spreads((IntervalXYDataset) data, series);
+    }
+    if (pass > 0 || hasBand) {
       super.drawItem(g, state, area, info, plot, x, y, data, series, item, crosshair, pass);
     }
   }

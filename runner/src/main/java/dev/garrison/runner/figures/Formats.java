@@ -3,7 +3,10 @@ package dev.garrison.runner.figures;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.awt.Dimension;
+import java.awt.Graphics2D;
+import java.awt.Paint;
 import java.awt.Rectangle;
+import java.awt.Transparency;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,8 +39,13 @@ final class Formats {
   static byte[] png(Figure figure) {
     int width = figure.width();
     int height = figure.height();
-    BufferedImage image =
-        figure.chart().createBufferedImage(PIXELS * width, PIXELS * height, width, height, null);
+    // ImageIO encodes bytes without alpha twice as fast as packed pixels
+    int type = isOpaque(figure) ? BufferedImage.TYPE_3BYTE_BGR : BufferedImage.TYPE_INT_ARGB;
+    BufferedImage image = new BufferedImage(PIXELS * width, PIXELS * height, type);
+    Graphics2D graphics = image.createGraphics();
+    graphics.scale(PIXELS, PIXELS);
+    figure.chart().draw(graphics, new Rectangle(width, height));
+    graphics.dispose();
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     // By default, ImageIO would buffer in a temporary file
     try (ImageOutputStream out = new MemoryCacheImageOutputStream(png)) {
@@ -46,6 +54,11 @@ final class Formats {
       throw new UncheckedIOException(e);
     }
     return png.toByteArray();
+  }
+
+  private static boolean isOpaque(Figure figure) {
+    Paint background = figure.chart().getBackgroundPaint();
+    return background != null && background.getTransparency() == Transparency.OPAQUE;
   }
 
   /** An SVG file that contains text as text, not as outlines. */
