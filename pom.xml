@@ -94,6 +94,8 @@
     <!-- The tag that surefire leaves to failsafe: "process" in the modules that declare failsafe -->
     <garrison.test.failsafe>nothing</garrison.test.failsafe>
     <garrison.full>false</garrison.full>
+    <!-- A commit whose unchanged files the formatter leaves out -->
+    <garrison.formatted>NONE</garrison.formatted>
     <!-- Surefire's and failsafe's own properties, so that a command line can change them -->
     <forkCount>2</forkCount>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
@@ -565,6 +567,7 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>2.46.1</version>
           <configuration>
+            <ratchetFrom>${garrison.formatted}</ratchetFrom>
             <java>
               <googleJavaFormat>
                 <!-- newer ones do not run on Java 17 -->
