@@ -1,34 +1,105 @@
 package dev.garrison.release;
 
+import static java.util.concurrent.TimeUnit.MINUTES;
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
 import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Release;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the commands of every page in an empty folder, and compares their output with what the page
- * shows. Long, since they train at full length; {@code -Dgarrison.pages=README,tutorial} selects
- * pages. The releases' pages are run here too, one after another, because they name the same ports.
+ * shows. Of the releases' pages, it runs what no later manual covers. {@code
+ * -Dgarrison.pages=README,tutorial} selects pages.
+ *
+ * <p>Two pages run at a time, so a case's reported time is only how long it was waited for.
  */
 @Tag("process")
 @Tag("long")
 @NeedsFonts
 class PagesAsWrittenIT {
+  private static final int TIMEOUT_MINUTES = 30;
+
+  @TempDir private static Path archiveFolder;
+  private static ClassArchives archives;
+
+  private final ExecutorService threads = Executors.newFixedThreadPool(2);
   @TempDir private Path folder;
 
-  static List<String> selectedPages() throws IOException {
+  @BeforeAll
+  static void makeClassArchives() throws Exception {
+    archives = ClassArchives.make(archiveFolder);
+  }
+
+  /** Also ends the commands of a page that has timed out. */
+  @AfterEach
+  void stopThreads() {
+    threads.shutdownNow();
+    ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
+  }
+
+  @TestFactory
+  List<DynamicTest> todaysPagesWorkAsWritten() throws IOException {
+    List<DynamicTest> tests = new ArrayList<>();
+    for (String name : selectedOr(Desk.pages())) {
+      PageCommands written = PageCommands.read(Desk.ROOT.resolve(name));
+      List<ConsoleCommand> commands =
+          CommandSelection.select(
+              written.commands(), command -> true, PagesAsWrittenIT::comparesRunsWithoutAFigure);
+      PageCommands page = new PageCommands(written.sources(), commands);
+      tests.add(start(name, work -> page.run(work, archives::addTo, command -> false)));
+    }
+    return tests;
+  }
+
+  @TestFactory
+  List<DynamicTest> theUncoveredCommandsOfReleasesWork() throws IOException {
+    List<DynamicTest> tests = new ArrayList<>();
+    for (Release release : Release.all()) {
+      ReleasedManual manual = new ReleasedManual(release);
+      Map<String, PageCommands> pages = manual.uncovered();
+      for (String name : Iterables.filter(selectedOr(pages.keySet()), pages::containsKey)) {
+        tests.add(
+            start(
+                name + " of " + release.version(),
+                work -> manual.run(name, pages.get(name), work, archives::addTo)));
+      }
+    }
+    return tests;
+  }
+
+  /**
+   * Tells today's commands that may be shortened. A single run keeps its length, which costs less
+   * than its start and shows that the chosen settings learn.
+   */
+  private static boolean comparesRunsWithoutAFigure(ConsoleCommand command) {
+    return command.line().matches("garrison (redteam|advise) .*")
+        && !command.shown().matches("(?s).*=\\d.*");
+  }
+
+  /** The pages that the property {@code garrison.pages} names, or all the given ones. */
+  private static List<String> selectedOr(Collection<String> pages) {
     String names = System.getProperty("garrison.pages", "");
     if (names.isEmpty()) {
-      return Desk.pages();
+      return List.copyOf(pages);
     }
     return Splitter.on(',')
         .splitToStream(names)
@@ -36,29 +107,28 @@ class PagesAsWrittenIT {
         .toList();
   }
 
-  @ParameterizedTest(name = "{0}")
-  @MethodSource("selectedPages")
-  @Timeout(900)
-  void worksAsWritten(String name) throws Exception {
-    PageCommands.read(Desk.ROOT.resolve(name)).run(folder, Desk.ROOT, command -> false);
+  /** Queues a page's run in a new folder, and returns a test that waits for its result. */
+  private DynamicTest start(String name, PageRun page) throws IOException {
+    Path work = Files.createTempDirectory(folder, "page");
+    Future<?> run =
+        threads.submit(
+            () -> {
+              page.runIn(work);
+              return null;
+            });
+    return dynamicTest(
+        name,
+        () -> {
+          try {
+            run.get(TIMEOUT_MINUTES, MINUTES);
+          } catch (ExecutionException e) {
+            throw e.getCause();
+          }
+        });
   }
 
-  static List<Arguments> releasedPages() throws IOException {
-    List<Arguments> pages = new ArrayList<>();
-    for (Release release : Release.all()) {
-      for (String name : new ReleasedManual(release).pagesChangedSince()) {
-        if (System.getProperty("garrison.pages", "").isEmpty() || selectedPages().contains(name)) {
-          pages.add(Arguments.of(release.version(), name));
-        }
-      }
-    }
-    return pages;
-  }
-
-  @ParameterizedTest(name = "{1} of {0}", allowZeroInvocations = true)
-  @MethodSource("releasedPages")
-  @Timeout(900)
-  void aReleasedPageWorksAsWritten(String version, String name) throws Exception {
-    new ReleasedManual(Release.of(version)).run(name, folder);
+  @FunctionalInterface
+  private interface PageRun {
+    void runIn(Path folder) throws Exception;
   }
 }

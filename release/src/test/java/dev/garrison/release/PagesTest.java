@@ -12,8 +12,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -64,11 +66,22 @@ class PagesTest {
   @MethodSource(Release.EACH)
   @Tag("extras")
   void theTrainingCommandsOfAReleaseAreAccepted(Release release) throws IOException {
-    for (String page : Desk.pages(release.home())) {
-      for (String arguments : Desk.all(TRAINING, Files.readString(release.home().resolve(page)))) {
-        assertDoesNotThrow(() -> parse(arguments), page + ": " + arguments);
-      }
+    Set<String> commands = trainingArgumentsIn(release.home());
+    // Leave out those that another case parses
+    for (Path later : new ReleasedManual(release).laterTrees()) {
+      commands.removeAll(trainingArgumentsIn(later));
     }
+    for (String arguments : commands) {
+      assertDoesNotThrow(() -> parse(arguments), arguments);
+    }
+  }
+
+  private static Set<String> trainingArgumentsIn(Path tree) throws IOException {
+    Set<String> arguments = new LinkedHashSet<>();
+    for (String page : Desk.pages(tree)) {
+      arguments.addAll(Desk.all(TRAINING, Files.readString(tree.resolve(page))));
+    }
+    return arguments;
   }
 
   @ParameterizedTest

@@ -1,28 +1,53 @@
 package dev.garrison.release;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Iterables;
 import dev.garrison.testing.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
-/** The gate's share of the releases' pages; see {@link PagesAsWrittenIT}. */
+/** The gate's share of the latest release's pages; see {@link PagesAsWrittenIT}. */
 @Tag("process")
 @Tag("extras")
 class ReleasedProgramsIT {
+  /** Finds commands by their words, since a release may rename its pages. */
+  private static final List<Pattern> KINDS =
+      Stream.of("--plugins ", "garrison predict ", "garrison privacy ", "--privacy \\S*epsilon")
+          .map(Pattern::compile)
+          .toList();
+
   @TempDir private Path folder;
 
-  @ParameterizedTest
-  @CsvSource({"0.2.0, docs/predicting.md", "0.3.0, docs/privacy.md", "0.3.0, docs/site-data.md"})
-  void aShortPageWorksAsWritten(String version, String page) throws Exception {
-    new ReleasedManual(Release.of(version)).run(page, folder);
+  @Test
+  void theFirstCommandOfEachKindWorks() throws Exception {
+    ReleasedManual manual = new ReleasedManual(Iterables.getLast(Release.all()));
+    List<Pattern> missingKinds = new ArrayList<>(KINDS);
+    for (String name : Desk.pages(manual.release().home())) {
+      PageCommands page = manual.page(name);
+      List<ConsoleCommand> wanted = new ArrayList<>();
+      for (ConsoleCommand command : page.commands()) {
+        if (missingKinds.removeIf(kind -> kind.matcher(command.line()).find())) {
+          wanted.add(command);
+        }
+      }
+      List<ConsoleCommand> selected =
+          CommandSelection.select(page.commands(), wanted::contains, command -> true);
+      if (!selected.isEmpty()) {
+        Path work = Files.createTempDirectory(folder, "page");
+        manual.run(name, new PageCommands(page.sources(), selected), work, shell -> {});
+      }
+    }
+    assertEquals(List.of(), missingKinds, "the latest release's manual has no such command");
   }
 
   @Test
