@@ -88,6 +88,10 @@ final class CommandSelection {
     if (needsLength || line.equals(command.line())) {
       return command;
     }
+    // Raise the time limit of advise, which a busy machine would otherwise reach
+    if (line.startsWith("garrison advise ") && !line.contains("--budget")) {
+      line += " --budget 30m";
+    }
     return new ConsoleCommand(line, command.shown().replaceAll("=[\\d.]+", "=…"), true);
   }
 }

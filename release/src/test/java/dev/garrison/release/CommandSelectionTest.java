@@ -86,6 +86,13 @@ class CommandSelectionTest {
     assertThrows(AssertionError.class, () -> command.check(new Outcome(0, renamed, "")));
   }
 
+  @Test
+  void aShortenedAdviseGetsTimeForABusyMachine() {
+    assertEquals(
+        List.of("garrison advise --wanted --max-step 10 --budget 30m"),
+        selectedLines("$ garrison advise --wanted --max-step 100\n"));
+  }
+
   @ParameterizedTest
   @ValueSource(
       strings = {
