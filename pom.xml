@@ -83,7 +83,9 @@
     <!-- JVM arguments of a test run; modules add to them. bin/jvm has the same limit, and says why.
          With a large metaspace, loading classes causes no full collections. Without a limit,
          JavaCPP does not read the process's size at each native allocation -->
-    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Dorg.bytedeco.javacpp.maxphysicalbytes=0 ${garrison.test.jit} ${garrison.test.agent}</garrison.test.jvm>
+    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Dorg.bytedeco.javacpp.maxphysicalbytes=0 ${garrison.test.loader} ${garrison.test.jit} ${garrison.test.agent}</garrison.test.jvm>
+    <!-- Otherwise TensorFlow's loader searches all jars for CUDA's libraries -->
+    <garrison.test.loader>-Dorg.bytedeco.javacpp.platform.extension=-cpu</garrison.test.loader>
     <garrison.test.agent/>
     <!-- Most tests end before the optimizing compiler would pay. Without it there are no vector
          kernels, so the modules that test those, and the profile "full", clear this -->
@@ -528,7 +530,7 @@
               <TF_CPP_MIN_LOG_LEVEL>2</TF_CPP_MIN_LOG_LEVEL>
               <XDG_CACHE_HOME>${project.build.directory}/cache</XDG_CACHE_HOME>
               <!-- No class archive: the process that makes one would outlast its test -->
-              <GARRISON_JAVA_OPTS>${garrison.test.processor} -Xshare:auto ${garrison.test.jit}</GARRISON_JAVA_OPTS>
+              <GARRISON_JAVA_OPTS>${garrison.test.processor} -Xshare:auto -XX:TieredStopAtLevel=1</GARRISON_JAVA_OPTS>
             </environmentVariables>
             <systemPropertyVariables>
               <garrison.root>${project.basedir}/..</garrison.root>
@@ -827,6 +829,7 @@
       <id>gpu</id>
       <properties>
         <tensorflow.native>linux-x86_64-gpu</tensorflow.native>
+        <garrison.test.loader/>
       </properties>
       <build>
         <plugins>

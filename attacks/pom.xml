@@ -11,6 +11,11 @@
   <name>Garrison attacks</name>
   <description>What Byzantine workers do</description>
 
+  <properties>
+    <!-- Another module's tests run at the same time, and a second JVM would warm up again -->
+    <forkCount>1</forkCount>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>dev.garrison</groupId>

@@ -15,6 +15,8 @@
     <garrison.test.failsafe>process</garrison.test.failsafe>
     <!-- Javadoc would need the rest of Spark's jars -->
     <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- Another module's tests run at the same time, and a second JVM would warm up again -->
+    <forkCount>1</forkCount>
   </properties>
 
   <dependencies>

@@ -25,7 +25,7 @@ class SignStepThreadsTest {
   void aSignStepIsTheGraphsWithTwoThreadsToo() throws Exception {
     List<String> words = new ArrayList<>(List.of("2"));
     words.addAll(SPECS);
-    Outcome outcome = Outcome.of(OwnJvm.of(SignSteps.class, words.toArray(String[]::new)));
+    Outcome outcome = Outcome.of(OwnJvm.brief(SignSteps.class, words.toArray(String[]::new)));
     assertEquals(0, outcome.status(), outcome.out() + outcome.err());
     assertEquals(
         SPECS.stream().map(spec -> "agrees: " + spec).toList(), outcome.out().lines().toList());

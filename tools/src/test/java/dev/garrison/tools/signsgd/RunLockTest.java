@@ -38,7 +38,7 @@ class RunLockTest {
   void anotherProcessKeepsItUntilItIsGone() throws Exception {
     Path folder = results.resolve("run");
     Process holder =
-        OwnJvm.of(Holder.class, folder.toString())
+        OwnJvm.brief(Holder.class, folder.toString())
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     try (BufferedReader out = holder.inputReader(StandardCharsets.UTF_8)) {
