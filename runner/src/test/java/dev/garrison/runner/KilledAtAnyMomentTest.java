@@ -17,6 +17,7 @@ import dev.garrison.runner.training.RunObserver;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.Nightly;
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.Tier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class KilledAtAnyMomentTest {
   private static final int STEPS = 60;
-  private static final int MOMENTS = 8;
+  private static final int MOMENTS = Tier.choose(4, 8);
 
   @TempDir private Path folder;
 

@@ -221,7 +221,7 @@ class PeerToPeerTest {
   @Tag("gate")
   void aGraphThatIsTooThinForTheLiarsIsNamed() {
     Outcome outcome =
-        run("thin", "graph:ring,algorithm:trim", EIGHT + " --nb-decl-byz-workers 1 --max-step 1");
+        runSmall("thin", "graph:ring,algorithm:trim", EIGHT + " --nb-decl-byz-workers 1 --max-step 1");
     assertTrue(
         outcome.err().contains("8 of 8 honest nodes stand fewer Byzantine neighbours"),
         outcome.err());
@@ -305,7 +305,7 @@ class PeerToPeerTest {
   @Tag("gate")
   void examplesThatAnInnerPartitionHoldsOutAreValidatedOn(String outer) throws IOException {
     Outcome outcome =
-        run(
+        runSmall(
             "run",
             "graph:ring",
             "--nb-workers 3 --max-step 1 --partition " + outer + ",of:(holdout,share:0.1)");

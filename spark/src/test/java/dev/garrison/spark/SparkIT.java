@@ -10,6 +10,7 @@ import dev.garrison.testing.Engines;
 import dev.garrison.testing.FreePorts;
 import dev.garrison.testing.QuickCases;
 import dev.garrison.testing.RunningProgram;
+import dev.garrison.testing.Tier;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -86,7 +87,7 @@ class SparkIT extends EngineSuite {
     RunningProgram open = start(submit(2, "--conf spark.network.crypto.enabled=false", THIRTY));
     assertEquals(2, open.status(), open::text);
     assertEquals(1, open.count("error: anybody could ask"), open::text);
-    assertSameBits(submit(2, "", THIRTY));
+    assertSameBits(submit(Tier.choose(1, 2), "", THIRTY));
   }
 
   @Test

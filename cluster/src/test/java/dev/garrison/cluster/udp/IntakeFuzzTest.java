@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
  * datagram is counted exactly once.
  */
 class IntakeFuzzTest {
-  private static final int DATAGRAMS = Nightly.tries(Tier.choose(100_000, 1_000_000));
+  private static final int DATAGRAMS = Nightly.tries(Tier.choose(30_000, 1_000_000));
   private static final int STEPS = 100;
   private static final int DIMENSION = 3 * FORMAT.coordinates() + 100;
   private static final int HONEST = 0;
