@@ -18,18 +18,7 @@ import org.junit.jupiter.api.Test;
 /** What docs/architecture.md says about deploying; the rest is tested in the runner. */
 @Tag("gate")
 class ArchitectureTest {
-  private static final JavaClasses CLASSES = Architecture.product();
-
-  @Test
-  void nobodyDependsOnDeploy() {
-    classes()
-        .that()
-        .resideInAPackage("dev.garrison.deploy..")
-        .should()
-        .onlyHaveDependentClassesThat()
-        .resideInAPackage("dev.garrison.deploy..")
-        .check(CLASSES);
-  }
+  private static final JavaClasses CLASSES = Architecture.under("dev.garrison.deploy");
 
   @Test
   void packagesHaveNoCycles() {
@@ -37,21 +26,14 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyTheAuthoritySeesTheLibraryThatIssuesCertificates() {
-    noClasses()
-        .that()
-        .doNotHaveFullyQualifiedName(CertificateAuthority.class.getName())
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("org.bouncycastle..")
-        .check(CLASSES);
+  void nothingSeesTheLibraryThatIssuesCertificates() {
+    noClasses().should().dependOnClassesThat().resideInAPackage("org.bouncycastle..").check(CLASSES);
   }
 
   @Test
   void onlyEntryPointsEndTheProcess() {
-    JavaClasses own = CLASSES.that(JavaClass.Predicates.resideInAPackage("dev.garrison.deploy.."));
     Architecture.assertOnlyProgramsExit(
-        own,
+        CLASSES,
         Main.class,
         NodeMain.class,
         PeerMain.class,

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
+import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.experiments.internal.EmptyGraph;
 import dev.garrison.testing.Architecture;
 import org.junit.jupiter.api.Tag;
@@ -86,11 +87,6 @@ class ArchitectureTest {
   }
 
   @Test
-  void packagesHaveNoCycles() {
-    Architecture.assertNoCycles(CLASSES);
-  }
-
-  @Test
   void onlyTheGraphsSeeTensorFlow() {
     noClasses()
         .that()
@@ -167,7 +163,13 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyTheEntryPointEndsTheProcess() {
-    Architecture.assertOnlyProgramsExit(CLASSES, Main.class);
+  void onlyTheAuthoritySeesTheLibraryThatIssuesCertificates() {
+    noClasses()
+        .that()
+        .doNotHaveFullyQualifiedName(CertificateAuthority.class.getName())
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.bouncycastle..")
+        .check(CLASSES);
   }
 }

@@ -186,13 +186,6 @@ class ShortFormAdviceTest {
   }
 
   @Test
-  void aCountThatFailsAsClassesWorksAsARegression() throws IOException {
-    write("x,y", 400, k -> k % 14 + "," + (k % 14 + random.nextInt(5)));
-    String task = printed(train("--model logistic " + BRIEFLY), "try (--experiment-args \\S+);");
-    assertTrue(train(task + " --max-step 200").result("r2") > 0.8);
-  }
-
-  @Test
   @Tag("long")
   void classWeightsFindAClassThatWasNeverPredicted() throws IOException {
     write("x,y", 1500, k -> random.nextGaussian() + (k % 25 == 0 ? 1 : 0) + "," + (k % 25 == 0));

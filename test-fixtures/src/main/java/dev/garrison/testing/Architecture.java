@@ -15,13 +15,18 @@ public final class Architecture {
 
   /** All classes of the product that are on the class path; none of its tests. */
   public static JavaClasses product() {
+    return under("dev.garrison");
+  }
+
+  /** The product's classes in one package and those below it. */
+  public static JavaClasses under(String packageName) {
     return new ClassFileImporter()
         .withImportOption(
             place ->
                 !place.contains("/test-classes/")
                     && !place.contains("-tests.jar")
                     && !place.contains("test-fixtures"))
-        .importPackages("dev.garrison");
+        .importPackages(packageName);
   }
 
   /** Fails where packages depend on each other in a circle. */

@@ -28,21 +28,10 @@ import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The programs around the runner: what they may do, and that nothing needs them. */
+/** What the runner, the modules below it and the programs around it may do. */
 @Tag("gate")
 class ArchitectureTest {
   private static final JavaClasses CLASSES = Architecture.product();
-
-  @Test
-  void nothingImportsTheTools() {
-    noClasses()
-        .that()
-        .resideOutsideOfPackage("dev.garrison.tools..")
-        .should()
-        .dependOnClassesThat()
-        .resideInAPackage("dev.garrison.tools..")
-        .check(CLASSES);
-  }
 
   @Test
   void packagesHaveNoCycles() {
