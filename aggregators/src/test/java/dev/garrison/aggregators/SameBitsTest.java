@@ -63,7 +63,7 @@ class SameBitsTest {
     "-XX:MaxVectorSize=32, vector-(128|256)",
     "-XX:-UseFMA, vector-.*"
   })
-  @QuickCases({2, 3})
+  @QuickCases(2)
   @Tag("gate")
   void withAnyKernels(String option, String kernels) throws IOException, InterruptedException {
     assumeTrue(

@@ -33,7 +33,7 @@ class SteadyStateTest {
    */
   @Test
   @Tag("process")
-  @Tag("gate") // Compiles every vector kernel
+  @Tag("long")
   void theVectorKernelsAllocateNoRowEither() throws Exception {
     List<String> options =
         List.of(OwnJvm.VECTORS, "-Xbatch", "-XX:PerMethodTrapLimit=10000", "-XX:+UseSerialGC");

@@ -23,7 +23,7 @@ class MpiIT extends EngineSuite {
 
   @ParameterizedTest
   @CsvSource({"openmpi, ''", "mpich, ''", "mpich, --MPI"})
-  @QuickCases({1, 3})
+  @QuickCases(3)
   void oneCommandForAllRanksGivesTheSameBits(String kind, String transport) throws Exception {
     String said =
         assertSameBits(mpirun(kind) + " -np 3 BIN/garrison-task " + transport + " " + THIRTY);

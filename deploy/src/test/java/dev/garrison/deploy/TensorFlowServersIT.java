@@ -18,6 +18,7 @@ class TensorFlowServersIT extends EngineSuite {
   }
 
   @Test
+  @Tag("long")
   void giveTheSameBitsAndAWarning() throws Exception {
     assertTrue(assertSameBits(servers(2, THIRTY)).contains("no TLS and no authentication"));
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.garrison.experiments.internal.tuning.TunedGraph;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.OwnJvm;
+import dev.garrison.testing.QuickCases;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,6 +41,7 @@ class EmptyTensorsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"graph", "devices", "plugin"})
+  @QuickCases({1, 3})
   void aScalarHasItsEmptyShape(String firstSession) throws Exception {
     ProcessBuilder jvm = OwnJvm.brief(EmptyTensorsTest.class, firstSession);
     jvm.environment().put("TF_CPU_ALLOCATOR_USE_BFC", "true");

@@ -93,6 +93,7 @@ class BrowserIT {
   }
 
   @Test
+  @Tag("long")
   void aRedTeamsPage() throws Exception {
     desk.run(
         0,
@@ -105,6 +106,7 @@ class BrowserIT {
   }
 
   @Test
+  @Tag("long")
   void aWatchedPageFollowsItsRun() throws Exception {
     String run = "bin/runner" + RUN + "--max-step 3 --checkpoint-dir run";
     desk.run(0, run);

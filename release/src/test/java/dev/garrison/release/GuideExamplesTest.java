@@ -41,7 +41,7 @@ class GuideExamplesTest {
   @TempDir private Path folder;
 
   @ParameterizedTest(name = "{0}, {1}")
-  @QuickCases({1, 6, 9})
+  @QuickCases(1)
   @CsvSource({
     "README.md, members",
     "docs/clusters.md, --f",

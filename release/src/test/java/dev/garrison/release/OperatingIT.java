@@ -72,6 +72,7 @@ class OperatingIT {
   /** Slow, since a server counts as dead only after 15 s of silence. */
   @Test
   @Timeout(600)
+  @Tag("long")
   void aStallFiresTheAlertAndLooksUnlikeAKilledServer() throws Exception {
     need("chromedriver");
     need("prometheus");

@@ -16,6 +16,7 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.QuickCases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -199,6 +200,7 @@ class ReferencePagesIT {
     "bash, source <(%s)",
     "zsh, source <(%s)"
   })
+  @QuickCases({1, 4})
   void aShellCompletesOptionsAndNames(String shell, String load) throws Exception {
     assumeTrue(Outcome.of(desk.shell("command -v " + shell)).status() == 0, "there is no " + shell);
     assumeTrue(load.startsWith("eval") || !OS.MAC.isCurrentOs(), "bash 3.2 cannot source a pipe");

@@ -11,6 +11,7 @@ import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.QuickCases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -61,6 +62,7 @@ class CatalogueRunsTest {
         "median --pre-aggregators server-momentum --codec rand-k --attack little",
         "geometric-median --codec top-k --attack sign-flip"
       })
+  @QuickCases({2, 3, 5, 6})
   void resumesToTheBit(String setting) throws IOException {
     String options =
         "--nb-real-byz-workers 1 --learning-rate 0.1 --aggregator " + setting + " --until-step ";

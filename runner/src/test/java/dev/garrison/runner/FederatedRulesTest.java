@@ -34,7 +34,7 @@ class FederatedRulesTest {
 
   /** Without sampling it reaches 76%, and a model that the sybils own 10%. */
   @Test
-  @Tag("gate")
+  @Tag("long")
   void foolsgoldStopsSybilsThatAreSampledAlone() {
     String command =
         "--dataset digits --model jvm-logistic --nb-workers 30 --f 3 --nb-real-byz-workers 3 --byzantine-ids 27,28,29"

@@ -314,7 +314,7 @@ class PeerToPeerTest {
   }
 
   @Test
-  @Tag("gate")
+  @Tag("long")
   void aRobustRuleStandsLiarsWithATenthOfTheBytes() {
     String liars =
         EIGHT

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 
 /** Workers in another process, which serves one run after the other. */
 @Tag("process")
-@Tag("gate")
+@Tag("long")
 class ProcessPoolTest extends WorkerPoolContract {
   private static NodeProcess node;
 

@@ -68,7 +68,7 @@ class RecommendedRunsTest {
   }
 
   @ParameterizedTest
-  @QuickCases({1, 2, 11})
+  @QuickCases({1, 11})
   @CsvSource(
       delimiter = '|',
       textBlock =

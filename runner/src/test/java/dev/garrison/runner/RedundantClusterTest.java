@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * What several workers compute of the same batches has the same bits on nodes as in one process.
  */
 @Tag("process")
+@Tag("long")
 class RedundantClusterTest {
   private static NodeProcess one;
   private static NodeProcess two;
@@ -52,7 +53,6 @@ class RedundantClusterTest {
             + " --local-attack bit-flip,probability:0.5"
       })
   @QuickCases(1)
-  @Tag("gate")
   void nodesHaveTheBitsOfOneProcess(String options) throws IOException {
     Map<String, float[]> here = train("here", options);
     String cluster =

@@ -234,7 +234,7 @@ class ResumeAfterKillTest {
   }
 
   @Test
-  @Tag("gate")
+  @Tag("long")
   void aFolderThatAnotherProcessTrainsInIsRefusedAndUntouched() throws Exception {
     Path dir = folder.resolve("busy");
     List<String> words = words(dir, "sgd", "reverse");

@@ -87,6 +87,7 @@ class ShortFormAdviceTest {
   }
 
   @Test
+  @Tag("long")
   void randomWalksGetTheScoreOfTheLatestRows() throws IOException {
     write(InventedTables.named("walks"));
     Outcome first = train("");
@@ -126,6 +127,7 @@ class ShortFormAdviceTest {
   }
 
   @Test
+  @Tag("long")
   void aStoresNumberThatStaysAQuantityIsNamed() throws IOException {
     write("store_id,x,y", 120, k -> "%d,%d,%d".formatted(k % 4, k % 17, k % 17 * 9 + k % 7));
     String advice = printed(train(BRIEFLY), "quantities for the numbers in store_id.* with (\\S+)");
@@ -133,6 +135,7 @@ class ShortFormAdviceTest {
   }
 
   @Test
+  @Tag("long")
   void aRateKeepsTheNetAndTheSameCommandResumes() throws IOException {
     write(InventedTables.named("bent"));
     String options = "--lr 0.05 --until-step 600 --checkpoint-dir " + folder.resolve("run");

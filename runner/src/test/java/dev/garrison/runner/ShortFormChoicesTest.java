@@ -90,6 +90,7 @@ class ShortFormChoicesTest {
   }
 
   @Test
+  @Tag("long")
   void numberedClassesStayClasses() throws IOException {
     write(
         "kind,y",
@@ -99,6 +100,7 @@ class ShortFormChoicesTest {
   }
 
   @Test
+  @Tag("long")
   void aRareClassThatCanBeToldApartIsFound() throws IOException {
     write(
         "a,b,y",
@@ -181,6 +183,7 @@ class ShortFormChoicesTest {
   }
 
   @Test
+  @Tag("long")
   void theInterceptIsNotPenalized() throws IOException {
     // Each x has the classes in the ratio 1 to 7, so the best loss is their entropy
     write("x,y", 56, k -> k / 8 + "," + (k % 8 == 0));

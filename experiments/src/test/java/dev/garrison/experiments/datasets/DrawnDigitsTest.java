@@ -87,7 +87,7 @@ class DrawnDigitsTest {
   }
 
   @Test
-  @Tag("gate")
+  @Tag("long")
   void aLinearModelLearnsButStaysBelow95Percent() {
     // The bounds are the promise of this data set; measured: 0.88 after so few epochs, 0.91 at
     // most.

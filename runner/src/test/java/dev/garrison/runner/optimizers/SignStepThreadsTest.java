@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("process")
+@Tag("long")
 class SignStepThreadsTest {
   private static final List<String> SPECS =
       List.of(
@@ -21,7 +22,6 @@ class SignStepThreadsTest {
           "signum,weight-decay:0.01");
 
   @Test
-  @Tag("gate")
   void aSignStepIsTheGraphsWithTwoThreadsToo() throws Exception {
     List<String> words = new ArrayList<>(List.of("2"));
     words.addAll(SPECS);

@@ -285,7 +285,7 @@ class RedTeamTest {
 
   @Test
   @Tag("process")
-  @Tag("gate")
+  @Tag("long")
   void aBugInARunNamesTheRunAndKeepsTheOthers() throws IOException {
     String own = " --plugins " + OwnAttack.compile(folder);
     for (String processes : List.of("1", "2")) {

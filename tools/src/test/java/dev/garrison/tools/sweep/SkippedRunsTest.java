@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag("gate")
+@Tag("long")
 class SkippedRunsTest {
   @Test
   void theTableNamesRunsThatSkippedMostSteps(@TempDir Path dir) throws IOException {

@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Adds an option as a contributor would: one declaration. It has a JVM of its own for that. */
-@Tag("gate")
 @Tag("process")
+@Tag("long")
 class TrialOptionTest {
   @Test
   void itIsRefusedRecordedAndReported(@TempDir Path dir) throws Exception {

@@ -107,7 +107,7 @@ class ParquetOutputTest {
   }
 
   @Test
-  @Tag("gate")
+  @Tag("long")
   void aVoteOfRegressionsIsWrittenAsNumbers() throws IOException {
     Training.run(
         training("age")

@@ -277,7 +277,7 @@ class VotedPredictionTest {
 
   @Test
   @Tag("process")
-  @Tag("gate")
+  @Tag("long")
   @EnabledOnOs(OS.LINUX)
   void aModelVotesUnderALargeStackLimit() throws IOException, InterruptedException {
     ensemble("label:kind,drop:price", 3);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.runner.Main;
+import dev.garrison.testing.QuickCases;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.concurrent.Future;
@@ -24,6 +25,7 @@ class SiteClassesTest extends SiteCommands {
   @ParameterizedTest
   @Tag("gate")
   @ValueSource(strings = {"--class-weights balanced", "--logit-offset"})
+  @QuickCases(1)
   void sitesActAsTheirRehearsalDoesAndAResumeNeedsTheOption(String option) throws Exception {
     List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
     train(RUN + option + served());

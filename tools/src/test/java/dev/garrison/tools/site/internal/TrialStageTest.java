@@ -19,8 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Adds a stage with state and randomness as a contributor would: one class, and one option. */
-@Tag("gate")
 @Tag("process")
+@Tag("long")
 class TrialStageTest {
   private static final String STAGE =
       """
