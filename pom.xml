@@ -657,11 +657,36 @@
   </build>
 
   <profiles>
+    <!-- A class that is asked for by name runs its tests of the gate too. The next two profiles win over these -->
+    <profile>
+      <id>named-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <garrison.test.excluded>long</garrison.test.excluded>
+      </properties>
+    </profile>
+    <profile>
+      <id>named-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <garrison.test.excluded>long</garrison.test.excluded>
+      </properties>
+    </profile>
     <profile>
       <!-- What .ci/run adds to the default tier on a bare machine -->
       <id>gate</id>
       <properties>
         <groups>extras | gate</groups>
+        <!-- The module "release" documents the same sources for the tarball -->
+        <maven.javadoc.skip>true</maven.javadoc.skip>
         <garrison.test.excluded>long</garrison.test.excluded>
       </properties>
     </profile>

@@ -203,6 +203,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
+              <skip>false</skip>
               <sourcepath>../core/src/main/java:../aggregators/src/main/java:../attacks/src/main/java:../experiments/src/main/java:../cluster/src/main/java:../runner/src/main/java</sourcepath>
               <outputDirectory>${project.build.directory}/site</outputDirectory>
               <overview>${project.build.directory}/overview.html</overview>

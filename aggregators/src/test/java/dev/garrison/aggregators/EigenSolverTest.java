@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +46,7 @@ class EigenSolverTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"shifted", "equal", "noise", "scales", "huge", "nan"})
+  @Tag("gate")
   void agreesWithTheFullSolverOnHostileRows(String attack) {
     for (int d : new int[] {7, 90}) {
       float[][] rows = hostile(attack, d);

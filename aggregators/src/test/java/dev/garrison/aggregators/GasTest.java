@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Cases by hand have six decimals. */
@@ -85,6 +86,7 @@ class GasTest extends AggregatorContract {
    * one. The other two rules run once.
    */
   @Test
+  @Tag("gate")
   void longRowsGiveWhatTheOracleGives() {
     Map<String, ToDoubleFunction<double[]>> rules =
         Map.of(

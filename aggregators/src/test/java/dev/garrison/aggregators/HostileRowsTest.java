@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -29,6 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * held to its own promise ({@link StepPromises}). Finds the plugins by itself: a new one fails here
  * until somebody says what it promises.
  */
+@Tag("gate")
 class HostileRowsTest {
   private static final int LEAST_N = 11;
   private static final int F = 3;

@@ -15,6 +15,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The majority vote of packed signs: against counting, and against the vote of floats. */
@@ -82,6 +83,7 @@ class PackedVoteTest {
   }
 
   @Test
+  @Tag("gate")
   void agreesWithCountingForEveryNumberOfRows() {
     for (int n = 1; n <= 300; n += n < 70 ? 1 : 46) {
       for (int d : n < 9 ? DIMENSIONS : new int[] {65, 500}) {

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Finds the plugins by itself: a new one is tested here without being named. Nothing is written
  * down, so nothing has to be changed with a rule; what a rule's bits are is in its own test.
  */
+@Tag("gate")
 class SameBitsTest {
   private static final SortedMap<String, String> HERE = BitsOfEveryPlugin.hashes();
 
@@ -47,7 +48,6 @@ class SameBitsTest {
   @Test
   @Tag("process")
   @EnabledOnOs(OS.LINUX)
-  @Tag("gate")
   void withAvx512WhereTheProcessorHasIt() throws IOException, InterruptedException {
     assumeTrue(Files.readString(Path.of("/proc/cpuinfo")).contains(" avx512vl"), "needs AVX-512");
     withAnyKernels("-XX:UseAVX=3", "vector-512");
@@ -64,7 +64,6 @@ class SameBitsTest {
     "-XX:-UseFMA, vector-.*"
   })
   @QuickCases(2)
-  @Tag("gate")
   void withAnyKernels(String option, String kernels) throws IOException, InterruptedException {
     assumeTrue(
         Vectors.implementation().startsWith("vector-"),

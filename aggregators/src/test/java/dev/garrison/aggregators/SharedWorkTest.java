@@ -12,6 +12,7 @@ import dev.garrison.testing.Tier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +35,7 @@ class SharedWorkTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"median", "trimmed-mean", "phocas", "mean-around-median"})
+  @Tag("gate")
   void sortingSumsGivesWhatSortingMeansGives(String rule) {
     for (int n : new int[] {7, 12, 15, 18, 21, 39}) {
       float[][] rows = Rows.random(n, n, D);
@@ -95,6 +97,7 @@ class SharedWorkTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"median", "trimmed-mean"})
+  @Tag("gate")
   void equalMeansGiveWhatSortingThemAllGives(String rule) {
     // Far rows leave the others with one mean. Their number passes the margins of both rules.
     for (int far = 1; far <= 10; far += Tier.choose(3, 1)) {
@@ -129,6 +132,7 @@ class SharedWorkTest {
         "rfa",
         "cge"
       })
+  @Tag("gate")
   void aRehearsalGivesWhatANewDefenceGives(String defence) {
     List<float[]> tries = new ArrayList<>();
     for (float size : new float[] {0.1f, 0.5f, 1, 40, 0.2f, 0.3f, 1.1f, 50, 60, 0}) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Every rule that takes weights, but average, against hostile rows of any weight: it keeps the
  * promise it makes without weights of rows that came as often as their weights say.
  */
+@Tag("gate")
 class WeightedHostileRowsTest {
   private static final int N = 11;
   private static final int F = 3;

@@ -12,6 +12,7 @@ import dev.garrison.aggregators.kernels.Vectors;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +59,7 @@ class GoalSearchTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"caf", "trimmed-mean", "multi-krum", "signguard", "cge", "geometric-median"})
+  @Tag("gate")
   void gainsNearlyAsMuchAsAnExhaustiveSearch(String rule) {
     Aggregator defence = Rules.of(rule, 11, 2);
     double found = 0;

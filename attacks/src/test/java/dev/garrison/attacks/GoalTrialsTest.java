@@ -14,6 +14,7 @@ import dev.garrison.aggregators.Winsorize;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -50,6 +51,7 @@ class GoalTrialsTest {
     "smea,false,0",
     "mda,false,0"
   })
+  @Tag("gate")
   void projectedTrialsAgreeWithRunsOfTheWholeDefence(String rule, boolean winsorized, float value) {
     assertAgreement(winsorized ? List.of(new Winsorize(COHORT)) : List.of(), rule, value);
   }

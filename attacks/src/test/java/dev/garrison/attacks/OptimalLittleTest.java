@@ -15,6 +15,7 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.TrimmedMean;
 import dev.garrison.aggregators.Weights;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -43,6 +44,7 @@ class OptimalLittleTest extends ColludingAttackContract {
   }
 
   @Test
+  @Tag("gate")
   void doesAlmostAsMuchHarmAsAFineGridAndMoreThanPlainLittle() {
     for (long seed = 0; seed < 5; seed++) {
       float[][] honest = Defences.honest(seed, 8, 40);

@@ -14,6 +14,7 @@ import dev.garrison.testing.QuickCases;
 import dev.garrison.testing.Tier;
 import java.util.List;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,7 @@ class SearchInSpanTest {
         "bucketing,size:2 average",
         "clipping,threshold:30 nnm rfa,start:zero,nu:0.1"
       })
+  @Tag("gate")
   void doesAsMuchHarmWithOneRunOnTheRealRows(String spec) {
     for (String attack : List.of("optimal-little", "optimal-empire")) {
       double ratios = 0;
@@ -142,6 +144,7 @@ class SearchInSpanTest {
         "clipping,threshold:200 nnm trimmed-mean"
       })
   @QuickCases(1)
+  @Tag("gate")
   void aSampleOfTheColumnsFindsAsMuchHarm(String spec) {
     for (String attack : List.of("optimal-little", "optimal-empire")) {
       double ratios = 0;
@@ -172,6 +175,7 @@ class SearchInSpanTest {
 
   @ParameterizedTest
   @CsvSource({"0, 1", "1125, 1", "2147483647, 1", "1024, NaN", "1024, Infinity"})
+  @Tag("gate")
   void takesNoSampleIfItIsOffOrLargeOrAValueIsNotFinite(int columns, float value) {
     float[][] honest = uneven(1);
     honest[3][7] = value;

@@ -45,6 +45,7 @@ class BenchmarkOptionsTest {
   /** An option that nobody reads would let the measurement begin. */
   @ParameterizedTest(name = "{1}")
   @MethodSource("optionsWithValues")
+  @Tag("gate")
   void everyOptionIsReadBeforeAnythingIsMeasured(BenchmarkProgram program, String option)
       throws Exception {
     // No number, no rule, and no place for a file

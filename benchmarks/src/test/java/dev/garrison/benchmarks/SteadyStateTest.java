@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** This JVM has the scalar kernels, which allocate the same whether they are compiled or not. */
+@Tag("gate")
 class SteadyStateTest {
   private static final int D = 100_000;
 

@@ -62,6 +62,7 @@ class CloudIT {
   }
 
   @Test
+  @Tag("gate")
   void whoHasNotSignedInIsToldHow() throws Exception {
     assertEquals(
         new Outcome(
@@ -91,6 +92,7 @@ class CloudIT {
   }
 
   @Test
+  @Tag("gate")
   void withoutATerminalItAsksNobodyAndForNothing() throws Exception {
     Outcome outcome = outcome(signedIn("launch"));
     assertEquals(2, outcome.status());

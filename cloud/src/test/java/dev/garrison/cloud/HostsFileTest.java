@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -74,6 +75,7 @@ class HostsFileTest {
   }
 
   @Test
+  @Tag("gate")
   void machinesThatDoNotRunAreLeftOutAndSaidToBeMissing() throws IOException {
     cloud.ec2.machines().get(1).state = "stopped";
     Outcome outcome = write();

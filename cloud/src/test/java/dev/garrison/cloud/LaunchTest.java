@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -159,6 +160,7 @@ class LaunchTest {
   }
 
   @Test
+  @Tag("gate")
   void withoutRoomForTheWorkersNoMasterIsLeftAlone() {
     // Amazon says so with a status that the SDK tries again
     cloud.ec2.refuse(RUN, 500, "InsufficientInstanceCapacity", "We do not have\nso many.");

@@ -11,11 +11,13 @@ import dev.garrison.experiments.Experiment;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Proposals of all workers but the last as datagrams; nothing is lost on the loopback interface.
  */
+@Tag("gate")
 class DatagramPoolTest extends WorkerPoolContract {
   private static final UdpOptions OPTIONS = new UdpOptions(WORKERS - 1, 0, MissingValues.NAN);
 

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * One node that is honest, with workers 0, 2 and 4, beside one that is not, with 1 and 3. Whatever
  * that one does, the honest workers' proposals arrive unchanged and the pool goes on.
  */
+@Tag("gate")
 class MisbehavingNodesTest {
   private static final int D = ToyExperiment.DIMENSION;
   private static final long SEED = 20261120;

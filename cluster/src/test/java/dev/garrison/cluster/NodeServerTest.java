@@ -42,6 +42,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -246,6 +247,7 @@ class NodeServerTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("violations")
+  @Tag("gate")
   void whoBreaksTheProtocolIsHungUpOnAndTheNodeLivesOn(String name, Consumer<RawClient> violation)
       throws Exception {
     int port = node();
@@ -371,6 +373,7 @@ class NodeServerTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("runs")
+  @Tag("gate")
   void aRunThatCannotTakePlaceIsRefused(String reason, Open.Builder open) throws Exception {
     int port = node();
     try (RawClient client = new RawClient(port)) {

@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -137,6 +138,7 @@ class TlsPoolTest {
   }
 
   @Test
+  @Tag("gate")
   void theServerIsLetIn() throws Exception {
     Credentials server = AUTHORITY.issue(TestNodes.SERVER);
     try (RawClient client = client(TlsContexts.client(server, TestNodes.slot(0)))) {

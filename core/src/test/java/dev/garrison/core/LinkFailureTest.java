@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class LinkFailureTest {
   }
 
   @Test
+  @Tag("gate")
   void aConstructorThatDoesNotLinkIsRefused() throws IOException {
     try (PluginRegistry registry = withEmptiedBase("public Hey() { gone(); }")) {
       String message = assertThrows(UserException.class, () -> create(registry)).getMessage();

@@ -19,6 +19,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +51,7 @@ class PluginPlacesTest {
 
   /** As where a program makes several runs side by side. */
   @Test
+  @Tag("gate")
   void severalMayLoadAJarAtATime() throws Exception {
     Path folder = temp.resolve("many");
     int plugins = Tier.choose(5, 50);

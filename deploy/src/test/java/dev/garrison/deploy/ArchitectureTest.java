@@ -1,11 +1,8 @@
 package dev.garrison.deploy;
 
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
-import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
-import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.deploy.node.NodeMain;
 import dev.garrison.deploy.node.PeerMain;
 import dev.garrison.deploy.node.TensorFlowMain;
@@ -27,7 +24,11 @@ class ArchitectureTest {
 
   @Test
   void nothingSeesTheLibraryThatIssuesCertificates() {
-    noClasses().should().dependOnClassesThat().resideInAPackage("org.bouncycastle..").check(CLASSES);
+    noClasses()
+        .should()
+        .dependOnClassesThat()
+        .resideInAPackage("org.bouncycastle..")
+        .check(CLASSES);
   }
 
   @Test

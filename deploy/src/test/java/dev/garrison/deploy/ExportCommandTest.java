@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ class ExportCommandTest {
   }
 
   @Test
+  @Tag("gate")
   void theManifestsAreOfTheApisTypesAndFitTogether() throws Exception {
     String yaml = export("lab", "--max-step 9");
     KubernetesObjects objects = KubernetesObjects.read(yaml);

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,6 +45,7 @@ class LaunchEnvironmentTest {
     "JAVA_TOOL_OPTIONS, -XX:VMOptionsFile=options",
     "GARRISON_JAVA_OPTS, -XX:Flags=options"
   })
+  @Tag("gate")
   void anotherGarbageCollectorIsTaken(String variable, String value) throws Exception {
     Files.writeString(tree.home().resolve("options"), "-Xmx1g\n-XX:+UseG1GC\n");
     assertFalse(called(Map.of(variable, value)).contains(SERIAL));
@@ -84,6 +86,7 @@ class LaunchEnvironmentTest {
     "--input bin, false",
     "--output pom.xml, false"
   })
+  @Tag("gate")
   void onlyASmallFileIsPredictedWithoutTheOptimizingCompiler(String words, boolean quick)
       throws Exception {
     Files.write(tree.home().resolve("large"), new byte[2_000_000]);

@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -200,6 +201,7 @@ class LaunchTest {
     "Darwin arm64, 13.6, macOS 13.6",
     "MINGW64_NT x86_64, '', WSL"
   })
+  @Tag("gate")
   void anUnsupportedSystemIsNamedBeforeTheBuild(String system, String version, String expected)
       throws Exception {
     tree.script("tools/bin/uname", "echo " + system);

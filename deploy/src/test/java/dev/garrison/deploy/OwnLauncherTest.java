@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A launcher that Garrison does not know: one class in {@code --plugins} and its name on the
  * command line. docs/architecture.md says how to write one.
  */
+@Tag("gate")
 class OwnLauncherTest {
   private static final String CLUSTER =
       "{\"ps\":[\"127.0.0.1:1\"],\"workers\":[\"127.0.0.2:1\",\"127.0.0.3:1\"]}";
@@ -47,7 +48,6 @@ class OwnLauncherTest {
 
   @Test
   @Tag("process")
-  @Tag("gate")
   void startsTheNodesOfACluster() throws Exception {
     // A distribution whose JVM says its version, and whose nodes are shell scripts
     Path java = script("jdk/bin/java", "echo 'openjdk version \"21.0.1\" 2023' >&2");

@@ -72,6 +72,7 @@ class ClippedSumTest {
   @ParameterizedTest
   @MethodSource("cases")
   @QuickCases({1, 2, 3, 4, 5, 6})
+  @Tag("gate")
   void equalsOneCallPerExampleAndBoundsEveryRow(Case given) {
     assertEquals(given.batched(), isBatched(given.model(), given.data()));
     try (Setup net =
@@ -99,6 +100,7 @@ class ClippedSumTest {
   }
 
   @Test
+  @Tag("gate")
   void anExampleHasTheSameBitsAtEveryPlace() {
     for (Model model : List.of(MLP, new OpacusCnn(), new OwnLayers())) {
       try (Setup net = new Setup(model, IMAGES)) {

@@ -8,6 +8,7 @@ import dev.garrison.testing.OwnJvm;
 import dev.garrison.testing.QuickCases;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tensorflow.Graph;
@@ -15,6 +16,7 @@ import org.tensorflow.Session;
 import org.tensorflow.op.Ops;
 
 /** A process with TensorFlow's memory pool works even if it opens a session before any tensor. */
+@Tag("gate")
 class EmptyTensorsTest {
   public static void main(String[] args) {
     switch (args[0]) {

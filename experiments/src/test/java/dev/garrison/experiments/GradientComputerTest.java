@@ -38,6 +38,7 @@ class GradientComputerTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 4, 7})
   @QuickCases({2, 4})
+  @Tag("gate")
   void gradientsHaveTheSameBitsHoweverManyThreadsCompute(int threads) throws Exception {
     for (Model model : List.of(new Mlp("100"), new Cnn(20, 50, 500, Cnn.Init.HE), new Torchnet())) {
       try (Replica replica = replica(model);

@@ -13,6 +13,7 @@ import dev.garrison.experiments.models.JvmLogistic;
 import dev.garrison.experiments.models.Mlp;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -28,6 +29,7 @@ class OffsetGradientsTest {
 
   @ParameterizedTest
   @MethodSource("models")
+  @Tag("gate")
   void oneLaneServesWorkersWithDifferentOffsets(Model model) {
     Batch batch = new Samples(DATA, 5, 1).batch();
     try (Replica replica = new Replica(model, DATA, ReplicaOptions.defaults(), OneDnn.ALWAYS);

@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.locks.ReentrantLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ class SharedWeightsTest {
 
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
+  @Tag("gate")
   void gradientsKeepTheirBitsWhileTheParametersChange(boolean withOffsets) {
     assumeTrue(TunedGraph.isAvailable(), "needs Linux on x86-64");
     try (ModelGraph model = new ModelGraph(NET, DATA, 0, 0, withOffsets);

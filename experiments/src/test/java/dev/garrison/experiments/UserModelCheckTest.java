@@ -14,6 +14,7 @@ import dev.garrison.testing.QuickCases;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -29,6 +30,7 @@ class UserModelCheckTest {
 
   @ParameterizedTest
   @MethodSource("dev.garrison.experiments.UserGraphTest#graphs")
+  @Tag("gate")
   void correctedGradientsPass(SmallGraph model) {
     assertEquals(List.of(), warnings(model));
   }
@@ -89,6 +91,7 @@ class UserModelCheckTest {
         "char-gru",
         "char-transformer"
       })
+  @Tag("gate")
   void bundledModelsRaiseNoAlarm(String name) {
     boolean text = name.startsWith("char");
     DataShape shape =

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The rules as a user sees them: from another package, and with the test kit. */
@@ -32,6 +33,7 @@ class LibraryTest extends AggregatorContract {
   }
 
   @Test
+  @Tag("gate")
   void theRulesShowNoGuavaAndNoNameClashesWithJavaUtil() {
     List<String> wrong = new ArrayList<>();
     for (JavaClass type : Architecture.product()) {

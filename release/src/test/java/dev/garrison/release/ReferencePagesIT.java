@@ -116,6 +116,7 @@ class ReferencePagesIT {
 
   @Test
   @NeedsFonts
+  @Tag("gate")
   void filesAndColumnsAreThoseThatRunsWrite() throws Exception {
     train(
         0,
@@ -201,6 +202,7 @@ class ReferencePagesIT {
     "zsh, source <(%s)"
   })
   @QuickCases({1, 4})
+  @Tag("gate")
   void aShellCompletesOptionsAndNames(String shell, String load) throws Exception {
     assumeTrue(Outcome.of(desk.shell("command -v " + shell)).status() == 0, "there is no " + shell);
     assumeTrue(load.startsWith("eval") || !OS.MAC.isCurrentOs(), "bash 3.2 cannot source a pipe");

@@ -35,6 +35,7 @@ class AsynchronousTest {
         "--nb-decl-byz-workers 1 --pre-aggregators kardam",
         "--pre-aggregators buffers,count:3"
       })
+  @Tag("gate")
   void goesOnToTheBit(String filter) throws IOException {
     String more = filter + " --aggregator median --worker-momentum 0.5 --until-step ";
     assertEquals(0, run("whole", more + 25).status());
@@ -71,6 +72,7 @@ class AsynchronousTest {
 
   /** The schedule is another one then, and asks for parameters that nobody has kept. */
   @Test
+  @Tag("gate")
   void goesOnWithAnotherBuffer() {
     String more = "--aggregator median --until-step ";
     assertEquals(0, run("changed", more + 9).status());

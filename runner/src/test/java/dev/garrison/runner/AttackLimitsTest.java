@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.testing.Outcome;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A run says where its attack or its defence is weaker than it seems. */
+@Tag("gate")
 class AttackLimitsTest {
   private static final String LEAST =
       "--dataset blobs --model jvm-logistic --nb-workers 9 --f 1 --max-step 2 ";

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole runs with parts that need the server's help. */
+@Tag("gate")
 class CatalogueRunsTest {
   @TempDir private Path folder;
 
@@ -199,7 +200,6 @@ class CatalogueRunsTest {
   }
 
   @ParameterizedTest
-  @Tag("gate")
   @ValueSource(
       strings = {
         "robust-learning-rate,base:median,theta:3",

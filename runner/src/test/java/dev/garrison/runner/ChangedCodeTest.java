@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Edits a user's code between two commands, and between a node and its server. */
+@Tag("gate")
 class ChangedCodeTest {
   @TempDir private Path folder;
   private OwnNet net;
@@ -74,7 +75,6 @@ class ChangedCodeTest {
   }
 
   @Test
-  @Tag("gate")
   void aJavaProgramDoesNotGetTheRunOfAnotherModelObject() throws IOException {
     RunConfig config =
         RunConfig.builder()
@@ -98,7 +98,6 @@ class ChangedCodeTest {
   }
 
   @Test
-  @Tag("gate")
   void aNodeRefusesAnotherLibrary() throws IOException {
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, net.places());
         NodeServer node = start(registry)) {
@@ -110,7 +109,6 @@ class ChangedCodeTest {
   }
 
   @Test
-  @Tag("gate")
   void aNodeRefusesAnotherGraphFromTheSameClasses() throws IOException {
     // The node and the server load the library separately, so each has its own factor.
     net.editLibrary("1 + Library.class.hashCode() / 2e9f");

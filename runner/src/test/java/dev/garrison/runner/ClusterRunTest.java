@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs over real processes on this machine's loopback interface. */
 @Tag("process")
+@Tag("gate")
 class ClusterRunTest {
   private static final List<NodeProcess> SHARED_NODES = new ArrayList<>();
   @TempDir private static Path sharedCredentials;
@@ -100,7 +101,6 @@ class ClusterRunTest {
   }
 
   @Test
-  @Tag("gate")
   void healthyWorkersOfAnAsynchronousServerAreNeverMissingAlsoAfterAResume() throws IOException {
     List<String> words =
         words(
@@ -177,7 +177,6 @@ class ClusterRunTest {
   }
 
   @Test
-  @Tag("gate")
   void proposalsMayTravelAsDatagrams() throws IOException {
     Path dir = folder.resolve("run");
     Outcome outcome =
@@ -340,7 +339,6 @@ class ClusterRunTest {
   }
 
   @Test
-  @Tag("gate")
   void waitsForNodesAndStillStopsInOrder() throws Exception {
     int nobody = FreePorts.take(1)[0];
     Path dir = folder.resolve("run");
@@ -360,7 +358,6 @@ class ClusterRunTest {
   }
 
   @Test
-  @Tag("gate")
   void aRunThatEveryNodeRefusesEndsWithOneLine() throws Exception {
     int port = start(0, Optional.empty()).port();
     Path dir = folder.resolve("run");

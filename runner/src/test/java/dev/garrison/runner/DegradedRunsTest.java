@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -58,6 +59,7 @@ class DegradedRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void skippedStepsCountAcrossResumesUntilTheyAreNoLongerTheMajority() throws IOException {
     assertDegraded("skipped", "every step was skipped", run(KRUM + 3 + SILENT));
     assertDegraded("skipped", "3 of 5 steps were skipped", run(KRUM + "5 --resume-with-changes"));
@@ -88,6 +90,7 @@ class DegradedRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void aPeerWhoseNeighbourHasFinishedGivesUpOrEndsAlone() throws IOException {
     String peers = peers();
     Request.Run other =

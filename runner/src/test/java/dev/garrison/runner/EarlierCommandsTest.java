@@ -16,12 +16,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Commands that an earlier release accepted still run, and warn where that release was silent. */
+@Tag("gate")
 class EarlierCommandsTest {
   private static final String TINY =
       "--dataset blobs,features:4 --model jvm-logistic --nb-workers 5 --max-step 2 --no-progress ";

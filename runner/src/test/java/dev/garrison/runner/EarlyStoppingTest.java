@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +53,7 @@ class EarlyStoppingTest {
         "--aggregator median --trainer replicated-servers",
         "--trainer peer-to-peer"
       })
+  @Tag("gate")
   void aResumedRunStopsAtTheSameStepAndDeliversTheBestModel(String trainer) throws IOException {
     Outcome whole = run("-", trainer + SELECTING + " --max-step 500");
     long best = (long) whole.result("best-step");

@@ -39,6 +39,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -90,6 +91,7 @@ class EnsembleTrainerTest {
   }
 
   @Test
+  @Tag("gate")
   void noAttackChangesAnHonestModelOrBreaksTheCleanRunsBounds() {
     String trigger = ",columns:(0=3),target:1";
     String run =
@@ -160,6 +162,7 @@ class EnsembleTrainerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ill", "dose"})
+  @Tag("gate")
   void aLiarsUnitsAndSizeChangeNoHonestModel(String label) throws IOException {
     Trained clean = train(rehearsal(label, 60, 1));
     Trained absurd = train(rehearsal(label, 211, 1e9));
@@ -181,6 +184,7 @@ class EnsembleTrainerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"ill", "dose"})
+  @Tag("gate")
   void neitherTheRecommendedStepsNorTheClassCorrectionLetALiarChangeAnHonestExport(String label)
       throws IOException {
     List<String> clean = exported(rehearsal(label, 60, 1), "clean");
@@ -207,6 +211,7 @@ class EnsembleTrainerTest {
         "--dataset digits --model cnn-norm --batch-size 2 --evaluation-delta -1"
       })
   @QuickCases(1)
+  @Tag("gate")
   void resumesToTheBit(String run) {
     String saved = run + " --max-step 4 --checkpoint-dir " + folder;
     train(saved);

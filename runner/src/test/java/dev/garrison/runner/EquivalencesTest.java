@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Options that must change nothing, under every rule and pre-aggregator. */
+@Tag("gate")
 class EquivalencesTest {
 
   private static final String RUN =
@@ -96,7 +97,6 @@ class EquivalencesTest {
 
   @ParameterizedTest(name = "{0}")
   @MethodSource("defences")
-  @Tag("gate")
   void anAsynchronousServerOfEquallyFastWorkersPrefersNobody(String name, String prefix) {
     String plain =
         (RUN + prefix + name + NEEDS.getOrDefault(name, "")).replace("%s", "1") + " --lr " + RATE;

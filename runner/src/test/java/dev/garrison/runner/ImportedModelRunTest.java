@@ -25,11 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A SavedModel trains in one process, and on a node that gets it from the parameter server. */
 @Tag("process")
+@Tag("gate")
 class ImportedModelRunTest {
   @TempDir private Path folder;
 
   @Test
-  @Tag("gate")
   void aNodeWithoutTheFileHasTheBitsOfOneProcess() throws IOException, InterruptedException {
     SoftmaxFunctions softmax = new SoftmaxFunctions(20, 2);
     SavedModels.write(folder.resolve("model"), List.of(softmax::gradient, softmax::evaluate));

@@ -17,9 +17,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
 class KernelFallbackTest {
   private static final String MISTUNED = "--model dev.garrison.cluster.MistunedModel ";
   private static final String SAID = "falling back to the graph as written";

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * What is on the disk at any moment is what a killed process leaves. Such moments are taken from
  * one run, while its other threads write, and each is gone on from.
  */
+@Tag("gate")
 class KilledAtAnyMomentTest {
   private static final int STEPS = 60;
   private static final int MOMENTS = Tier.choose(4, 8);

@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,6 +56,7 @@ class OptimizerRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void signumIsSignsgdOnTheWorkersMomentum() throws IOException {
     float[] signum = trained("signum", "--aggregator majority-vote --optimizer signum");
     float[] signsgd =
@@ -64,6 +66,7 @@ class OptimizerRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void theSumOfFourIsFourTimesTheMean() throws IOException {
     float[] sum =
         trained(

@@ -17,6 +17,7 @@ import dev.garrison.testing.Outcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class OwnPartsTest {
   }
 
   @Test
+  @Tag("gate")
   void aTrainerNeedsNoOtherFileAndItsRunsResume(@TempDir Path dir) {
     String[] whole = {"--max-step=200", "--checkpoint-dir=" + dir.resolve("whole")};
     String[] half = {"--until-step=100", "--checkpoint-dir=" + dir.resolve("parts")};

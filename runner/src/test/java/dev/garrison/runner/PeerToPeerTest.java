@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs without a server. */
+@Tag("gate")
 class PeerToPeerTest {
   @TempDir private Path folder;
 
@@ -84,7 +85,6 @@ class PeerToPeerTest {
   @ParameterizedTest
   @ValueSource(strings = {"mozi", "(mozi,trial-rate:0.1)", "learn"})
   @QuickCases({2, 3})
-  @Tag("gate")
   void aSlowNodeKeepsNoStepThatACheckpointLacks(String algorithm) throws IOException {
     assertResumesToTheBit(algorithm + ",pace:3=3", EIGHT);
   }
@@ -131,7 +131,6 @@ class PeerToPeerTest {
   @ParameterizedTest
   @ValueSource(strings = {"sign-flip", "dissensus,epsilon:2", "spectral"})
   @QuickCases(2)
-  @Tag("gate")
   void robustRulesStandLiars(String attack) {
     String liars =
         "--nb-workers 12 --nb-decl-byz-workers 2 --nb-real-byz-workers 2"
@@ -218,10 +217,10 @@ class PeerToPeerTest {
   }
 
   @Test
-  @Tag("gate")
   void aGraphThatIsTooThinForTheLiarsIsNamed() {
     Outcome outcome =
-        runSmall("thin", "graph:ring,algorithm:trim", EIGHT + " --nb-decl-byz-workers 1 --max-step 1");
+        runSmall(
+            "thin", "graph:ring,algorithm:trim", EIGHT + " --nb-decl-byz-workers 1 --max-step 1");
     assertTrue(
         outcome.err().contains("8 of 8 honest nodes stand fewer Byzantine neighbours"),
         outcome.err());
@@ -268,7 +267,6 @@ class PeerToPeerTest {
     "(holdout;share:0;of:(replayed;of:(class-groups;examples:64))), 2",
     "(class-groups;examples:64), 6"
   })
-  @Tag("gate")
   void replayedShardsGiveTheSameBatchesInEveryEpoch(String partition, int losses)
       throws IOException {
     Outcome outcome =
@@ -302,7 +300,6 @@ class PeerToPeerTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"consecutive", "replayed"})
-  @Tag("gate")
   void examplesThatAnInnerPartitionHoldsOutAreValidatedOn(String outer) throws IOException {
     Outcome outcome =
         runSmall(

@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes without a server that talk over the network, here each in a thread of its own. */
 @Timeout(300)
+@Tag("gate")
 class PeersTest {
   private static final int NODES = 4;
 
@@ -158,7 +159,6 @@ class PeersTest {
   }
 
   @Test
-  @Tag("gate")
   void aNodeThatHasLostItsFolderJoinsTheOthersRound() throws IOException {
     String peers = addresses();
     train("graph:ring", 40, peers, node -> true);
@@ -171,7 +171,6 @@ class PeersTest {
 
   /** One is never started, one sends garbage; the others get on with it. */
   @Test
-  @Tag("gate")
   void othersDoNotHoldUpANode() throws IOException {
     List<RunResult> results =
         train(

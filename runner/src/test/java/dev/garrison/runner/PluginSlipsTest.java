@@ -16,6 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs rules and attacks with beginners' slips, from outside the project. */
+@Tag("gate")
 class PluginSlipsTest {
   private static final String SEARCHED = " --nb-real-byz-workers 2 --attack optimal-empire";
   private static final String PEERS = "--trainer peer-to-peer,graph:complete,algorithm:";
@@ -133,7 +134,6 @@ class PluginSlipsTest {
   }
 
   @Test
-  @Tag("gate")
   void aResumeWarnsThatAGeneratorStartsAgain(@TempDir Path dir) {
     String options = "--aggregator mean,with:generator --checkpoint-dir " + dir;
     silentLoss(options);

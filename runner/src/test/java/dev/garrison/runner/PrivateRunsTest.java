@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ class PrivateRunsTest {
   @TempDir private Path folder;
 
   @Test
+  @Tag("gate")
   void theResultAndTheReportCountEveryLocalStep() throws IOException {
     Outcome run = train(PRIVACY + "--max-step 4 --local-steps 100 --local-learning-rate 0.1");
     assertEquals(0, run.status(), run.err());
@@ -38,6 +40,7 @@ class PrivateRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void aResumedRunKeepsItsNoiseAndCannotOutgrowItsEpsilon() {
     String first = "--privacy rate:0.05,epsilon:1 --max-step 4";
     assertTrue(train(first).out().matches("(?s).* epsilon=(1|0\\.999\\d*) .*"));
@@ -68,6 +71,7 @@ class PrivateRunsTest {
         "--aggregator median --trainer replicated-servers",
         "--trainer peer-to-peer"
       })
+  @Tag("gate")
   void everyTrainerAddsTheNoiseAndResumesWithTheSameBits(String options) {
     Stepper.assertResumes(BLOBS + PRIVACY + options);
     assertFalse(

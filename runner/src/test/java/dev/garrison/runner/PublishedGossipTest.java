@@ -14,10 +14,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What it takes to repeat the runs of He, Karimireddy and Jaggi 2022. */
+@Tag("gate")
 class PublishedGossipTest {
   private static final String SMALL =
       " --experiment digits,model:logistic --nb-workers 3 --max-step 6 --learning-rate ";

@@ -93,6 +93,7 @@ class RecommendedRunsTest {
       --trainer replicated-servers | winsorize | warn
       --privacy rate:0.05,epsilon:8 --batch-size 64 --partition dirichlet,alpha:5 | rules out class weights | worker-clip
       """)
+  @Tag("gate")
   void theRecipeFitsTheRunAndItsPrintedOptionsRepeatIt(String options, String said, String absent) {
     String command = DIGITS + options + " --max-step 60";
     Outcome outcome = train(command, "-");
@@ -104,6 +105,7 @@ class RecommendedRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void aPlainRateIsThePeakAndTheScheduleEndsWithTheLastEpoch() {
     Outcome outcome = train(BLOBS + "--lr 0.05 --epochs 2", "-");
     assertTrue(chosen(outcome).contains("clipping,threshold:1.5 "), outcome.out());
@@ -116,6 +118,7 @@ class RecommendedRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void anExtendedRunStillLearnsAndCanBeRepeatedInOnePiece() throws IOException {
     Outcome first = train(DIGITS + "--max-step 10", "run");
     Outcome second = train(DIGITS + "--max-step 30", "run");

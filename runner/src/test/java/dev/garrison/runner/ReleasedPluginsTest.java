@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,7 @@ class ReleasedPluginsTest {
 
   @ParameterizedTest
   @CsvFileSource(resources = "/compatibility/results.txt", delimiter = '|')
+  @Tag("gate")
   void givesTheReleasedResult(double accuracy, double loss, String options) {
     for (Path plugins : builds) {
       Outcome outcome = train(plugins, options);

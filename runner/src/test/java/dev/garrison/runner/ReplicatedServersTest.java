@@ -29,6 +29,7 @@ class ReplicatedServersTest {
   }
 
   @Test
+  @Tag("gate")
   void goesOnToTheBit() throws IOException {
     String more =
         "--trainer replicated-servers,gather:2,lying:1,attack:reverse --optimizer momentum"

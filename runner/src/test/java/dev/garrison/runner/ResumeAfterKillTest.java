@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * and what attacks and rules remember.
  */
 @Tag("process")
+@Tag("gate")
 class ResumeAfterKillTest {
   private static final int STEPS = 60;
 
@@ -187,7 +188,6 @@ class ResumeAfterKillTest {
   }
 
   @Test
-  @Tag("gate")
   void goesOnFromTheOneBeforeWhenTheLatestCheckpointIsDamaged() throws IOException {
     Path dir = folder.resolve("damaged");
     List<String> words = words(dir, "sgd", "reverse");

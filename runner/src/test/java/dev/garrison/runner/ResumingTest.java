@@ -21,10 +21,12 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same folder given again: when a run goes on there, when it is refused, what is kept. */
+@Tag("gate")
 class ResumingTest {
   @TempDir private Path folder;
 

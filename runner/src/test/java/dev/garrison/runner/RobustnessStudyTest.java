@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class RobustnessStudyTest {
   }
 
   @Test
+  @Tag("gate")
   void ranksDefencesByTheirWorstAccuracyOnHeterogeneousData() throws Exception {
     stub(
         "redteam",

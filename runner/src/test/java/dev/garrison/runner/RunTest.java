@@ -132,6 +132,7 @@ class RunTest {
   }
 
   @Test
+  @Tag("gate")
   void theNumberOfAggregationThreadsDoesNotChangeABit() throws IOException {
     String text =
         "--experiment digits,model:mlp,batch-size:8 --pre-aggregators clipping,threshold:1"
@@ -164,6 +165,7 @@ class RunTest {
   }
 
   @Test
+  @Tag("gate")
   void anotherSeedGivesOtherParameters() throws IOException {
     String text =
         "--experiment logreg --aggregator average --nb-workers 3 --max-step 3 --summary-dir -";
@@ -266,6 +268,7 @@ class RunTest {
   }
 
   @Test
+  @Tag("gate")
   void aRegressionHasALossAndNoAccuracy() {
     Outcome outcome =
         Runs.run(
@@ -281,6 +284,7 @@ class RunTest {
   }
 
   @Test
+  @Tag("gate")
   void whatASearchingAttackCostsIsReported() throws IOException {
     String text =
         "--experiment logreg --aggregator trimmed-mean --nb-workers 5 --nb-decl-byz-workers 1"
@@ -401,6 +405,7 @@ class RunTest {
   }
 
   @Test
+  @Tag("gate")
   void predictionsAreThoseThatTheAccuracyCounts() throws IOException {
     Path file = folder.resolve("new/predictions.csv");
     Outcome outcome =

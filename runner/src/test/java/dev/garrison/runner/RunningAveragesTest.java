@@ -10,6 +10,7 @@ import dev.garrison.runner.state.internal.StoredModel;
 import dev.garrison.runner.trainers.PeerModels;
 import dev.garrison.testing.Outcome;
 import java.util.Arrays;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ class RunningAveragesTest {
         "--trainer peer-to-peer",
         "--trainer peer-to-peer,algorithm:mozi --worker-clip 1"
       })
+  @Tag("gate")
   void everyTrainerFindsThoseOfOneServerAndTakesOverTrainedOnes(String trainer) {
     String command = RUN + "--nb-workers 4 " + trainer;
     assertArrayEquals(

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -45,6 +46,7 @@ class ShortFormImagesTest {
   }
 
   @Test
+  @Tag("gate")
   void seesTheEdgesOfImagesUnlessItsWeightsExpectTheMiddle() throws IOException {
     writeImages("");
     Outcome whole = train("--max-step 60 --checkpoint-dir - --export-dir @whole");

@@ -53,6 +53,7 @@ class ShortFormTest {
   }
 
   @Test
+  @Tag("gate")
   void findsARareClassAndPrintsACommandWithTheSameBits() throws Exception {
     Path dir = folder.resolve("run");
     Outcome first = train("is fraud", "--max-step", "210", "--checkpoint-dir", dir.toString());
@@ -103,6 +104,7 @@ class ShortFormTest {
         "--trainer replicated-servers | --keep-best | 5000",
         "--trainer peer-to-peer | --keep-best | --aggregator"
       })
+  @Tag("gate")
   void givenOptionsOverrideItsChoices(String options, String present, String absent) {
     String command =
         train("last", RunFiles.words(options + " --max-step 2 --checkpoint-dir -"))

@@ -16,12 +16,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Rehearsals of sites that train differently. */
+@Tag("gate")
 class SiteTrainingTest {
   private static final String LOCAL = "--local-learning-rate 0.002 --local-steps ";
 

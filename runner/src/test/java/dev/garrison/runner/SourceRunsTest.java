@@ -58,6 +58,7 @@ class SourceRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void aLargeSourceThatSwapsLabelsIsOutvotedNamedAndCanBeLeftOut() throws IOException {
     String name = "=1+<b>(\"x\", 5%";
     write(4, 2, rows(name, 900, 2, "swapped"));

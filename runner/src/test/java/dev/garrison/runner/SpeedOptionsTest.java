@@ -38,6 +38,7 @@ class SpeedOptionsTest {
   }
 
   @Test
+  @Tag("gate")
   void aLongRunFlushesAndAResumedOneKeepsItsChoice() {
     for (int steps : List.of(2, 501)) {
       train(BLOBS + "--max-step " + steps, "run" + steps);

@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ class SteeredRunsTest {
         HIDDEN + " --validation-share 0.2 --participation 6",
         HIDDEN + " --trainer asynchronous"
       })
+  @Tag("gate")
   void resumeWithTheSameBits(String attack) {
     Stepper.assertResumes(
         LEAST + "--worker-momentum 0.9 --aggregator centered-clipping,tau:auto --attack " + attack);

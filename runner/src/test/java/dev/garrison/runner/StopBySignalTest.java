@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runner in a process of its own, and signals that end it in order. */
 @Tag("process")
+@Tag("gate")
 class StopBySignalTest {
   @TempDir private Path folder;
 

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ class SuspectRunsTest {
         "median --codec rand-k",
         "median --assignment groups --pre-aggregators vote"
       })
+  @Tag("gate")
   void theLiarAloneIsNamed(String defence) {
     List<String> lines = suspects(0, "run", "--until-step 24 --aggregator " + defence + LIAR);
     assertEquals(1, lines.size(), lines::toString);
@@ -87,6 +89,7 @@ class SuspectRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void resumingAndThreadsChangeNoRecord() throws IOException {
     String options = "--aggregator median --pre-aggregators nnm" + LIAR + " --until-step ";
     suspects(0, "halves", options + "11 --aggregation-threads 1");

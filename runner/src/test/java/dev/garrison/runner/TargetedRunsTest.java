@@ -24,12 +24,14 @@ import java.util.Collections;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Targeted attacks from the command line to the run's files. */
+@Tag("gate")
 class TargetedRunsTest {
   private static final String BACKDOOR = "backdoor,columns:(noise=50),target:yes";
   private static final String ATTACK = " --nb-real-byz-workers 1 --attack ";

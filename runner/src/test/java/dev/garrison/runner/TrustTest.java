@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ class TrustTest {
   }
 
   @Test
+  @Tag("gate")
   void fltrustTrainsWhereMostWorkersSendTheReverse() {
     String attacked =
         "--experiment digits,model:mlp --nb-workers 11 --nb-decl-byz-workers 5"
@@ -41,6 +43,7 @@ class TrustTest {
   }
 
   @Test
+  @Tag("gate")
   void aResumedRunOfFltrustEndsWithTheSameBits() throws IOException {
     // The attack runs the rule twenty times a step, with the server's gradient of that step
     String text =

@@ -17,12 +17,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs in which each of four sites has its own shops, whose weights no other site changes. */
+@Tag("gate")
 class UnsharedWeightsTest {
   private static final String DELTAS = "--local-steps 20 --local-learning-rate 0.5 ";
 

@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Runs that end by a failure: what they leave, and that they go on when its cause is repaired. */
+@Tag("gate")
 class WayOutTest {
   private static final int STEPS = 40;
 
@@ -118,7 +119,6 @@ class WayOutTest {
 
   @Test
   @Tag("process")
-  @Tag("gate")
   void theLastLineSaysWhatIsLeft() throws Exception {
     String[] words =
         words(

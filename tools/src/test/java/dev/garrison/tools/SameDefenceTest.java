@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Every way to start a run on a table leads to the same recommended defence. */
+@Tag("gate")
 class SameDefenceTest {
   private static final ImmutableSet<String> CHAIN =
       Flags.names(
@@ -187,7 +188,6 @@ class SameDefenceTest {
   }
 
   @Test
-  @Tag("gate")
   void theRedTeamAttacksAFile() {
     String line =
         shortForm
@@ -198,7 +198,6 @@ class SameDefenceTest {
   }
 
   @Test
-  @Tag("gate")
   void adviceOnAFileGivesACommandThatTrains() {
     String line = shortForm + "--max-step 20 --defences median --seeds 1 --processes 1 --budget 1h";
     Outcome advice = succeeded(Outcome.of(() -> Advise.run(new StopSignal(), words(line))));

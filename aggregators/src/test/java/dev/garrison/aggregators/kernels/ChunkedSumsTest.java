@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +80,7 @@ class ChunkedSumsTest {
 
   @ParameterizedTest
   @CsvSource({"40, 40", "63, 129", "64, 1", "192, 130", "193, 131", "400, 128"})
+  @Tag("gate")
   void givesTheBitsOfEachMeanByItself(int n, int count) {
     float[][] rows = rows(n);
     rows[n - 3] = rows[2];
@@ -120,6 +122,7 @@ class ChunkedSumsTest {
 
   @ParameterizedTest
   @ValueSource(floats = {Float.MIN_VALUE, -1e-40f, -0f})
+  @Tag("gate")
   void tinyValuesAreSummedAlike(float value) {
     float[][] rows = rows(70);
     rows[9][2 * PART - 1] = value;

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ class LargestValuesTest {
   /** Each kind of vector takes another way: through the sample, to the zeros, or past both. */
   @ParameterizedTest
   @EnumSource(LongRows.class)
+  @Tag("gate")
   void longVectorsAgreeWithAStableSort(LongRows kind) {
     float[] values = kind.row(7, 40_003);
     int[] order = byFallingSize(values);
@@ -48,6 +50,7 @@ class LargestValuesTest {
 
   /** About one sample in 400 does. */
   @Test
+  @Tag("gate")
   void aSampleThatMisleadsChangesNothing() {
     int misled = 0;
     for (int seed = 0; misled < 3; seed++) {

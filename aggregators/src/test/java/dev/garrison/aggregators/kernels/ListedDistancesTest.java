@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ class ListedDistancesTest {
   /** With 91 rows there are so many pairs that the columns are taken in several stretches. */
   @ParameterizedTest
   @CsvSource({"3, 0", "3, 1", "3, 2048", "3, 2049", "5, 12345", "91, 35001"})
+  @Tag("gate")
   void allPairsHaveTheBitsOfSingleDistances(int n, int d) {
     Random random = new Random(d);
     float[][] rows = new float[n][d];

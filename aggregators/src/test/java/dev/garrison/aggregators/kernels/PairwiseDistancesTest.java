@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -184,6 +185,7 @@ class PairwiseDistancesTest {
   /** Under one formula, a pair's bits do not depend on its place among the rows. */
   @ParameterizedTest
   @ValueSource(ints = {103, 40, 41, 42, 49})
+  @Tag("gate")
   void manyRowsGiveTheBitsOfTwo(int n) {
     float[][] rows = rows(n, n, 4096 + 2048 + 96 + 5);
     rows[5][4200] = Float.NaN;

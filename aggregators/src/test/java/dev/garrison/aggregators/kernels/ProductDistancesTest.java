@@ -10,6 +10,7 @@ import dev.garrison.aggregators.Rules;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,7 @@ class ProductDistancesTest {
     "0, 1e37",
     "0, 1e-16"
   })
+  @Tag("gate")
   void hugeTinyAndNearlyEqualRowsKeepTheirDistances(double centre, double spread) {
     float[][] rows = rows(N, D, centre, spread);
     System.arraycopy(rows(8, D, 0, 1), 0, rows, 10, 8);

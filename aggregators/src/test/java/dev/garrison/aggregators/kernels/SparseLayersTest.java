@@ -7,9 +7,11 @@ import dev.garrison.core.ParameterRanges.Span;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+@Tag("gate")
 class SparseLayersTest {
   private static final int D = 50_001;
   private static final List<Span> SPANS =

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -94,6 +95,7 @@ class BatchAssignmentTest {
 
   /** Numbers of batches that q = 1, 2, 3, … colluders own at worst, found by exhaustive search. */
   @Test
+  @Tag("gate")
   void worstCasesAreThePublishedOnes() {
     assertWorst(new Groups(3), 15, 0, 1, 1, 2, 2, 3, 3, 4);
     assertWorst(new Mols(3), 15, 0, 1, 3, 5, 8, 12, 14, 17);

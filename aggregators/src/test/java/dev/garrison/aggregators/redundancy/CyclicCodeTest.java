@@ -10,6 +10,7 @@ import java.util.BitSet;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class CyclicCodeTest {
 
   @ParameterizedTest
   @CsvSource({"5,1", "7,2", "11,2", "15,3", "25,3", "45,2", "45,5"})
+  @Tag("gate")
   void findsWhoeverIsWrongOrMissing(int workers, int colluding) {
     double[][] matrix = matrix(workers, colluding);
     CyclicCode code = new CyclicCode(workers, colluding);

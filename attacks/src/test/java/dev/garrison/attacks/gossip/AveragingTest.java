@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * liars that everybody hears. No rule withstands 8, where they have as many edges as lead to the
  * other world; the paper on robust gossip has where each breaks, within one.
  */
+@Tag("gate")
 class AveragingTest {
   private static final int HONEST = 26;
   private static final int HALF = HONEST / 2;

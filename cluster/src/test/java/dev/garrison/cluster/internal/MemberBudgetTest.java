@@ -40,6 +40,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("gate")
 class MemberBudgetTest extends MemberFixture {
   private static final MemberOptions BUDGETED = MemberOptions.DEFAULTS.withBudget(BUDGET);
   private static final SampledGaussian USUAL = new SampledGaussian(RATE, 3);
@@ -196,7 +197,6 @@ class MemberBudgetTest extends MemberFixture {
 
   @Test
   @Tag("process")
-  @Tag("gate") // Starts a JVM
   @Timeout(600)
   void aKillRefundsNothingAndTheLogHoldsEveryUpdate() throws Exception {
     Path file = sites.dir.resolve("site.invite");

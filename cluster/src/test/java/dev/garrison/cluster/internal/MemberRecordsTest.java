@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
 class MemberRecordsTest extends MemberFixture {
   @Test
   void deletedRowsAreAbsentFromTheNextConnection() throws Exception {
@@ -44,7 +45,6 @@ class MemberRecordsTest extends MemberFixture {
   }
 
   @Test
-  @Tag("gate")
   void aStayingSiteOutlastsARefusedTaskAndKeepsEachModel() throws Exception {
     var unused = join(MemberOptions.DEFAULTS.staying().withLimit(SiteLimits.Limit.MIN_BATCH, 2));
     MockServer.Call call = offer(task(1).setWorkerMomentum(0.5f)).joined();

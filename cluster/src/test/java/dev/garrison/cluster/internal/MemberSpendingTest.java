@@ -16,9 +16,11 @@ import io.grpc.Status;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a member sees and decides of a run's price. At noise 3, the budget lasts for 13 steps. */
+@Tag("gate")
 class MemberSpendingTest extends MemberFixture {
   private static final MemberOptions BUDGETED = MemberOptions.DEFAULTS.withBudget(BUDGET);
 

@@ -42,6 +42,7 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tensorflow.Signature;
@@ -184,6 +185,7 @@ class SiteClientTest {
    * A task that is still valid is followed by an empty message, so every case ends in a refusal.
    */
   @Test
+  @Tag("gate")
   void fuzzedTasksAreRefusedInOneLine() throws IOException {
     serve(sites.federation.serverCredentials());
     byte[] valid = frame(ToNode.newBuilder().setTask(task().setWorkerMomentum(0.5f).setL2(0.1)));

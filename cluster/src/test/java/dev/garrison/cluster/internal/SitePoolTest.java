@@ -58,6 +58,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -137,6 +138,7 @@ class SitePoolTest {
   }
 
   @Test
+  @Tag("gate")
   void aFileThatDoesNotFitTakesNoSeatAndCanBeCorrected() throws IOException {
     Invitation other = sites.invite("other");
     assertRefused("MARKED", sites.join(other, "other", TABLE + "MARKED,1,no\n"));
@@ -160,6 +162,7 @@ class SitePoolTest {
   }
 
   @Test
+  @Tag("gate")
   void aSiteJoinsAtStep100AndItsSuccessorInheritsNothing() throws IOException {
     List<Integer> vacated = new ArrayList<>();
     pool.whenVacated(vacated::add);
@@ -180,6 +183,7 @@ class SitePoolTest {
   }
 
   @Test
+  @Tag("gate")
   void aSiteThatIsRevokedWhileTheServerIsDownStaysOutAndLeavesNoState() throws IOException {
     Future<Boolean> revoked = seated(sites.invite("other"));
     Map<Integer, List<Float>> first = step(0);

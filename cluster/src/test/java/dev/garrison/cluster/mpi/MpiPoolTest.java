@@ -27,6 +27,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Three ranks in this process, over queues in place of the library. deploy's MpiIT has the real
  * ones.
  */
+@Tag("gate")
 class MpiPoolTest extends WorkerPoolContract {
   private final PluginRegistry registry = TestRuns.registry();
   private final Map<List<Integer>, Queue<ByteBuffer>> lines = new ConcurrentHashMap<>();

@@ -61,6 +61,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real server and node. The run names a path that is not there, as on another machine. */
 @Timeout(120)
+@Tag("gate")
 class NodeFilesTest {
   /** Longer than one part. */
   private static final String TABLE =
@@ -240,7 +241,6 @@ class NodeFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"pandas.parquet", "spark", "openpyxl.xlsx"})
-  @Tag("gate")
   void parquetAndWorkbooksTravelToo(String name) {
     table = Path.of("../experiments/src/test/resources/formats", name);
     label = "city";

@@ -41,12 +41,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What a parameter server may send, changed at random, against everything behind a node's socket:
  * bytes, frames, the stream, sessions, workers. Most changed frames end their connection.
  */
+@Tag("gate")
 class NodeFuzzTest {
   private static final long SEED = Nightly.seed(20261128);
   private static final int D = 9;

@@ -32,12 +32,14 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * What a node may send, changed at random, against everything behind the socket: bytes, frames,
  * inbox, receptions, board. Worker 3's answers are never changed and must all arrive.
  */
+@Tag("gate")
 class InboxFuzzTest {
   private static final long SEED = Nightly.seed(20261120);
   private static final int D = 50;

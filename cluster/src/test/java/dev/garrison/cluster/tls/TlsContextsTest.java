@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -53,6 +54,7 @@ class TlsContextsTest {
 
   @ParameterizedTest
   @MethodSource("providers")
+  @Tag("gate")
   void nobodyElseOfTheClusterMayConnect(SslProvider provider) throws Exception {
     for (TaskId slot :
         new TaskId[] {new TaskId("ps", 1), new TaskId("workers", 0), WORKER, TaskId.CLIENT}) {
@@ -62,6 +64,7 @@ class TlsContextsTest {
 
   @ParameterizedTest
   @MethodSource("providers")
+  @Tag("gate")
   void anExpiredOrFutureCertificateMayNotConnect(SslProvider provider) throws Exception {
     Instant now = Instant.now();
     Duration hour = Duration.ofHours(1);
@@ -116,6 +119,7 @@ class TlsContextsTest {
 
   @ParameterizedTest
   @MethodSource("providers")
+  @Tag("gate")
   void theOtherEndMustBeExactlyTheExpectedSlot(SslProvider provider) throws Exception {
     assertRefusedByClient(
         "wrong certificate: it is that of workers:1, expected workers:2",

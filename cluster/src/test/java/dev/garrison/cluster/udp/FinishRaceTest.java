@@ -16,9 +16,11 @@ import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Rows are ended while their datagrams are coming. */
+@Tag("gate")
 class FinishRaceTest {
   private static final int ROUNDS = Tier.choose(120, 300);
   private static final int DATAGRAMS = 40;

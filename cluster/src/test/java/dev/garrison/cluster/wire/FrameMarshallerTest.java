@@ -22,6 +22,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 import java.util.OptionalInt;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class FrameMarshallerTest {
@@ -233,6 +234,7 @@ class FrameMarshallerTest {
   }
 
   @Test
+  @Tag("gate")
   void anyBytesBecomeAFrame() throws IOException {
     byte[][] good = {
       frame(PieceHeader.floats(4, 1, 0, 20), anyBits(20)),

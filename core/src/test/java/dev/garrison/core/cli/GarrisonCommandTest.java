@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ class GarrisonCommandTest {
   }
 
   @Test
+  @Tag("gate")
   void theOverviewNamesEveryProgramAndEachVerbStartsIt() throws Exception {
     Outcome overview = run("garrison");
     assertEquals(0, overview.status());

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -91,6 +92,7 @@ class UserJsonTest {
   }
 
   @Test
+  @Tag("gate")
   void limitsNestingAndValues() {
     assertTrue(UserJson.parse("f", "[".repeat(64) + "]".repeat(64)).isList());
     assertEquals(

@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.garrison.core.ClusterSpec;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
 class UnknownHostsTest {
   @Test
   void aHostThatIsReachedByOtherWaysOnlyIsNamed() {

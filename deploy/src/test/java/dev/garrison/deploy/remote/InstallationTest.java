@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +53,7 @@ class InstallationTest extends ScriptedHosts {
 
   @ParameterizedTest
   @ValueSource(strings = {"intact", "damaged", "writable"})
+  @Tag("gate")
   void aChangedPluginTravelsWithoutTheJarsThatTheHostCanTrust(String state) throws Exception {
     Files.write(folder.resolve("a.jar"), new byte[3 << 20]);
     plugins = List.of(Files.writeString(folder.resolve("mine.jar"), "first"));
@@ -134,6 +136,7 @@ class InstallationTest extends ScriptedHosts {
 
   @ParameterizedTest
   @ValueSource(strings = {"lib/a.jar", "SHA256SUMS", "bin/launch"})
+  @Tag("gate")
   void aDamagedInstallationIsReplaced(String damaged) throws Exception {
     assertEquals(1, start(node(FIRST, "a")).size());
     close();
@@ -148,6 +151,7 @@ class InstallationTest extends ScriptedHosts {
 
   @ParameterizedTest
   @ValueSource(strings = {"lib/another.jar", "plugins/0/Average.class", ".hidden"})
+  @Tag("gate")
   void anInstallationWithAFileMoreIsReplaced(String extra) throws Exception {
     assertEquals(1, start(node(FIRST, "a")).size());
     close();

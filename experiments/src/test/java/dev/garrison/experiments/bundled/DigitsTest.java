@@ -11,6 +11,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.models.Cnn;
 import java.net.URISyntaxException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class DigitsTest {
@@ -22,6 +23,7 @@ class DigitsTest {
   }
 
   @Test
+  @Tag("gate")
   void hasTheDrawnDigits() throws URISyntaxException {
     try (Experiments experiments = new Experiments()) {
       Experiment digits = experiments.create("digits,model:for-images");

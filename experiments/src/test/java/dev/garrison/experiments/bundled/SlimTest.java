@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SlimTest {
@@ -109,6 +110,7 @@ class SlimTest {
 
   /** With all weights 0 the loss is ln 10 whatever the labels; its slope is not. */
   @Test
+  @Tag("gate")
   void smoothedLabelsPullLess() {
     Experiment plain = experiments.create("slim-lenet-digits,batch-size:4");
     Experiment smooth = experiments.create("slim-lenet-digits,batch-size:4,label-smoothing:0.5");

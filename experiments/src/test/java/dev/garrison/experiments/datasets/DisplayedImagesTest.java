@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -114,6 +115,7 @@ class DisplayedImagesTest {
   }
 
   @Test
+  @Tag("gate")
   void orientationsAndTransparencyGiveTheDisplayedImage() throws IOException {
     BufferedImage shown = Pictures.picture(WIDTH, HEIGHT, 1);
     shown.setRGB(4, 4, 0xffffff);

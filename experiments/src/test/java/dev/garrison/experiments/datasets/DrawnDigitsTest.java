@@ -39,6 +39,7 @@ class DrawnDigitsTest {
   }
 
   @Test
+  @Tag("gate")
   void imagesNeverChange() {
     // Whoever changes the drawing on purpose measures the models' accuracy anew, then this.
     assertEquals(
@@ -50,11 +51,13 @@ class DrawnDigitsTest {
   }
 
   @Test
+  @Tag("gate")
   void drawingAgainGivesTheSameImages() {
     assertEquals(sha256(DATA.test()), sha256(DrawnDigits.draw().test()));
   }
 
   @Test
+  @Tag("gate")
   void noTestImageIsATrainingImage() {
     Set<HashCode> images = new HashSet<>();
     for (Dataset data : new Dataset[] {DATA.train(), DATA.test()}) {

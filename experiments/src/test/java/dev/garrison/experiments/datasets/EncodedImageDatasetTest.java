@@ -25,10 +25,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Images on their way from files to batches. */
+@Tag("gate")
 class EncodedImageDatasetTest {
   private static final int SIDE = 32;
   private static final DataShape SHAPE = new DataShape(ImmutableList.of(SIDE, SIDE, 3), 2);

@@ -39,6 +39,7 @@ import java.util.function.Consumer;
 import org.apache.parquet.format.CompressionCodec;
 import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.KeyValue;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -287,6 +288,7 @@ class FileMetadataTest {
   }
 
   @Test
+  @Tag("gate")
   void aParquetRowHasTheLimitOfALineInTheColumnsThatAreUsed() throws IOException {
     Path file =
         TypedFiles.parquet(

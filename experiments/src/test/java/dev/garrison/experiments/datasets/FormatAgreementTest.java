@@ -47,11 +47,13 @@ import org.apache.parquet.format.TimeType;
 import org.apache.parquet.format.TimeUnit;
 import org.apache.parquet.format.TimestampType;
 import org.apache.parquet.format.Type;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** One table with a column of every type, in every format and in each unit that the format has. */
+@Tag("gate")
 class FormatAgreementTest {
   private static final int ROWS = 60;
   private static final double SERIAL_OF_1970 = 25_569;

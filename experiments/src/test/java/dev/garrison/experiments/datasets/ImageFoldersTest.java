@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -161,6 +162,7 @@ class ImageFoldersTest {
   }
 
   @Test
+  @Tag("gate")
   void equalImagesStayOnOneSideOfBothSplits() throws IOException {
     for (int k = 0; k < 30; k++) {
       write(k % 2 + "/first-" + k + ".png", png(k));

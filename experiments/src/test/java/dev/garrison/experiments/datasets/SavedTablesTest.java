@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,7 @@ class SavedTablesTest {
       id-column-1300.csv       | drop:id        | id-column-1300 |
       codes.csv                | category:rooms | codes |
       """)
+  @Tag("gate")
   void givesTheExamplesOfItsTwin(String name, String arguments, String twin, String note)
       throws IOException {
     CsvTable table = Tables.read(file(name), arguments);

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class TableDoubtsTest {
     "who,n%dx",
     "tag,%d"
   })
+  @Tag("gate")
   void aKeyIsNamedUntilTheSplitFollowsIt(String name, String key) {
     Path file = visits(name, key);
     TableFindings found = findings(file, "");

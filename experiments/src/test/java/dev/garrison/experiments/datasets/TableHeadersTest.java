@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.util.Random;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ class TableHeadersTest {
   }
 
   @Test
+  @Tag("gate")
   void randomTablesWithoutAHeaderLoseNoRow() {
     Random random = new Random(1);
     for (int trial = 0; trial < 40; trial++) {

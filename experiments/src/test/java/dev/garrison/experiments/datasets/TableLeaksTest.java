@@ -20,6 +20,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class TableLeaksTest {
   }
 
   @Test
+  @Tag("gate")
   void eachOfTwentyUnpredictableTablesHasItsCauseNamed() throws IOException {
     List<String> missed = new ArrayList<>();
     for (int seed = 1; seed <= SEEDS; seed++) {
@@ -53,6 +55,7 @@ class TableLeaksTest {
   }
 
   @Test
+  @Tag("gate")
   void noneOfTwentyCleanTablesRaisesADoubt() throws IOException {
     List<String> alarms = new ArrayList<>();
     for (int seed = 1; seed <= SEEDS; seed++) {
@@ -70,6 +73,7 @@ class TableLeaksTest {
   }
 
   @Test
+  @Tag("gate")
   void copiesAreCountedByWhatTheModelSees() throws IOException {
     Tables.assertSays("600 of 900 rows repeat", findings(table("tripled"), "").doubts());
     assertEquals(List.of(), findings(table("tripled"), "split:hash").doubts());
@@ -80,6 +84,7 @@ class TableLeaksTest {
   }
 
   @Test
+  @Tag("gate")
   void aTestFileThatRepeatsTrainingRowsIsNamed() throws IOException {
     Path train = table("noise");
     List<String> lines = Files.readAllLines(train);
@@ -90,6 +95,7 @@ class TableLeaksTest {
   }
 
   @Test
+  @Tag("gate")
   void copiesBesideATestFileStayTogetherInValidation() throws IOException {
     String test = "test-file:" + table("noise");
     assertTrue(findings(table("tripled"), test).review().partsCopies());

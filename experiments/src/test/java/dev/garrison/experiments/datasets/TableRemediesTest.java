@@ -23,6 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -145,6 +146,7 @@ class TableRemediesTest {
   }
 
   @Test
+  @Tag("gate")
   void forSeveralColumnsAtOnce() {
     follow(threeColumns(60, k -> k % 61 == 5 ? "w" + k : k % 9), "", "expected a number", 3);
     follow(
@@ -213,6 +215,7 @@ class TableRemediesTest {
   }
 
   @Test
+  @Tag("gate")
   void forScoresThatAreTooGood() throws IOException {
     Path copies = invented("numbered copies");
     for (String given : List.of("", "split:hash", "split:random", "split-by:id")) {

@@ -79,6 +79,7 @@ class TableSpellingsTest {
       ?,red,a~6,red,b                       | missing:mean | 6 1 6 1
       5   1 a~ 6 2  b                       | | 5 1 6 2
       """)
+  @Tag("gate")
   void cellsBecomeTheseInputs(String text, String arguments, String inputs) {
     float[] expected =
         Floats.toArray(Splitter.on(' ').splitToStream(inputs).map(Float::valueOf).toList());
@@ -152,6 +153,7 @@ class TableSpellingsTest {
   }
 
   @Test
+  @Tag("gate")
   void tooManyClassesAreRefused() {
     String rows =
         IntStream.rangeClosed(0, TableLimits.CLASSES)
@@ -174,6 +176,7 @@ class TableSpellingsTest {
   }
 
   @Test
+  @Tag("gate")
   void limitsAreRefused() {
     Tables.assertRefuses(
         "limit of 100000 columns",

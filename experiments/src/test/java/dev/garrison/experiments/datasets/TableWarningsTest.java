@@ -22,6 +22,7 @@ import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -108,6 +109,7 @@ class TableWarningsTest {
   }
 
   @Test
+  @Tag("gate")
   void moreColumnsWithOneFaultAddNoLineOnAnyPath() throws IOException {
     List<IntFunction<Object>> faults =
         List.of(

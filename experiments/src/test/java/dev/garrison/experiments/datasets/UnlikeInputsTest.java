@@ -19,6 +19,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.ToDoubleFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,7 @@ class UnlikeInputsTest {
     "gain,0,0,is constant",
     "flag,0,1,is constant"
   })
+  @Tag("gate")
   void predictionsAndTestFilesNameTheColumn(
       String shape, double factor, double shift, String finding) {
     Path changed = table(shape, 2, 500, value -> factor * value + shift);
@@ -93,6 +95,7 @@ class UnlikeInputsTest {
   }
 
   @Test
+  @Tag("gate")
   void laterRowsOfTheSameKindSeldomGetAWarning() {
     List<String> warnings = new ArrayList<>();
     for (String shape : SHAPES.keySet()) {

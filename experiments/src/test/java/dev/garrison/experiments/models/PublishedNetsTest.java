@@ -104,6 +104,7 @@ class PublishedNetsTest {
     "densenet121, 32"
   })
   @QuickCases({1, 5})
+  @Tag("gate")
   void slopesAreThoseOfTheLoss(String spec, int side) {
     Batch batch = new Samples(images(side), 4, 5).batch();
     Model model = PublishedNet.model(spec);
@@ -157,6 +158,7 @@ class PublishedNetsTest {
   @ParameterizedTest
   @CsvSource({"'inception_v2,keep:1,weight-decay:0', 64", "resnet32, 32"})
   @QuickCases(2)
+  @Tag("gate")
   void withTheAveragesOfABatchItsLossIsThatOfTraining(String spec, int side) {
     Samples samples = new Samples(images(side), 8, 5);
     try (Replica replica =

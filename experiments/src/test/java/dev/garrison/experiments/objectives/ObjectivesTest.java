@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -57,6 +58,7 @@ class ObjectivesTest {
 
   @ParameterizedTest
   @MethodSource("losses")
+  @Tag("gate")
   void slopesAreThoseOfTheLoss(String spec, double[] expected) {
     Objective objective = objective(spec);
     float[] slopes = run(objective, true);

@@ -6,8 +6,10 @@ import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.state.internal.InitialWeights;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
 class RunnerOptionsTest {
   private static final String LEAST =
       "--aggregator=average --nb-workers=7 --checkpoint-dir=runs/walk";

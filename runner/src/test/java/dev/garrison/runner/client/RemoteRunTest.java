@@ -28,6 +28,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -122,6 +123,7 @@ class RemoteRunTest {
   }
 
   @Test
+  @Tag("gate")
   void theWrongClustersCredentialsNameTheirFolder() throws Exception {
     CredentialStore right = store(2);
     try (RunServer server = server(Optional.of(right.issue(SERVER)))) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.commons.cli.Option;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class SwitchesTest {
   }
 
   @Test
+  @Tag("gate")
   void overwriteFalseResumesTheRun(@TempDir Path dir) {
     OptionValues run = RUN.with("checkpoint-dir", dir);
     assertEquals(2, Training.run(RunConfig.of(run)).step());

@@ -66,6 +66,7 @@ class FolderLockTest {
 
   @Test
   @Tag("process")
+  @Tag("gate")
   void aRefusalInThisProcessDoesNotLetAnotherIn() throws IOException, InterruptedException {
     try (FolderLock lock = FolderLock.tryLock(folder).orElseThrow()) {
       assertTrue(FolderLock.tryLock(folder).isEmpty());
@@ -76,6 +77,7 @@ class FolderLockTest {
 
   @Test
   @Tag("process")
+  @Tag("gate")
   void aProcessThatIsKilledLeavesTheFolderFree() throws IOException, InterruptedException {
     Process other = start();
     BufferedReader lines = other.inputReader(UTF_8);

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -41,6 +42,7 @@ class ServerGraphTest {
    */
   @Test
   @EnabledOnOs(OS.LINUX)
+  @Tag("gate")
   void keepsNoCopyOfTheGradientBetweenSteps() throws IOException {
     float[] vector = new float[50_000_000];
     try (ServerGraph server = new ServerGraph(new Sgd(), vector.length, 1)) {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ class CheckpointDamageTest {
   }
 
   @Test
+  @Tag("gate")
   void noticesEveryFlippedByteOfTheData() throws IOException {
     byte[] good = Files.readAllBytes(NEW.data(folder));
     for (int i = 0; i < good.length; i++) {
@@ -39,6 +41,7 @@ class CheckpointDamageTest {
   }
 
   @Test
+  @Tag("gate")
   void noticesFlippedBytesOfTheIndexThatMatter() throws IOException {
     byte[] good = Files.readAllBytes(NEW.index(folder));
     int unhurt = 0;

@@ -33,6 +33,7 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -59,6 +60,7 @@ class FitTest {
   }
 
   @Test
+  @Tag("gate")
   void anObjectTrainsResumesAndPredictsFromItsFolder() {
     RunConfig config = config().runDir(folder).build();
     Training.fit(config, line(3)).close();

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class InitFromTest {
   }
 
   @Test
+  @Tag("gate")
   void startsFromARunOrItsExportAndResumesWithoutThem() throws IOException {
     Path export = folder.resolve("export");
     RunResult first = Training.run(run("first").option("export-dir", export.toString()).build());

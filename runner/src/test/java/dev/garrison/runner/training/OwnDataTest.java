@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,6 +69,7 @@ class OwnDataTest {
   }
 
   @Test
+  @Tag("gate")
   void arraysResumeAndNewOnesKeepTheInitialModelsScaling() {
     RunConfigBuilder stored = settings().data(rows.data()).runDir(folder);
     Training.fit(stored).close();

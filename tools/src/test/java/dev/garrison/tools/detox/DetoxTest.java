@@ -89,6 +89,7 @@ class DetoxTest {
   }
 
   @Test
+  @Tag("gate")
   void goesOnFromTheLatestCheckpointOnly() throws IOException {
     assertEquals(0, run("--max-steps 4").status());
     Outcome earlier = run("--max-steps 6 --checkpoint-step 2");

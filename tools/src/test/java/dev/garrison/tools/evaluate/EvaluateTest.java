@@ -27,6 +27,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -104,6 +105,7 @@ class EvaluateTest {
 
   /** With running averages, without which the loss would be another. */
   @Test
+  @Tag("gate")
   void followsARunFromBeforeItBeginsToItsEnd() throws Exception {
     Path dir = folder.resolve("later");
     try (Printed printed = new Printed()) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
 class ChosenTriggersTest {
   private static final String LEAST =
       "--model jvm-logistic --aggregator average --nb-workers 5 --f 2 --lr 0.3 --max-step 80 --evaluation-delta 80 --processes 1 --no-control ";
@@ -73,7 +74,6 @@ class ChosenTriggersTest {
   }
 
   @Test
-  @Tag("gate")
   void anEnsembleIsJudgedByEachTriggersCeiling() throws IOException {
     String options = table() + " --trainer ensemble --attacks ";
     assertTrue(run(0, "r", options + "chosen-columns").out().contains("ceiling"));
@@ -109,7 +109,6 @@ class ChosenTriggersTest {
   }
 
   @Test
-  @Tag("gate")
   void aResumedRedTeamChoosesTheSameAndOnlyThenRaisesItsFormat() throws IOException {
     String attacks = table() + " --attacks none";
     run(0, "resumed", attacks);
@@ -121,7 +120,6 @@ class ChosenTriggersTest {
   }
 
   @Test
-  @Tag("gate")
   void theReportedArgumentsRepeatTheSuccessAndTheBaseline() {
     run(0, "r", "--dataset digits --attacks chosen-blend");
     Detail found = detail("r", "chosen-blend");

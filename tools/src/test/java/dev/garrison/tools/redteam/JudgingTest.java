@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole red teams on data that one accuracy does not describe. */
+@Tag("gate")
 class JudgingTest {
   @TempDir private Path folder;
 
@@ -97,7 +98,6 @@ class JudgingTest {
             name -> name.replaceFirst(".*: ", "")));
   }
 
-  @Tag("gate")
   @Test
   void theSiteThatADefenceHurtsStandsBesideThePlainAverage() throws IOException {
     Outcome outcome =
@@ -116,7 +116,6 @@ class JudgingTest {
         "reverse: defence");
   }
 
-  @Tag("gate")
   @Test
   void attackersWithoutAnAttackAreSaidToBeIgnored() throws IOException {
     assertHas(
@@ -125,7 +124,6 @@ class JudgingTest {
         "warn: --byzantine-ids: ignored");
   }
 
-  @Tag("gate")
   @Test
   void theScoresOfPersonalModelsAreCalledSo() throws IOException {
     assertHas(

@@ -4,8 +4,10 @@ import dev.garrison.runner.EveryOption;
 import dev.garrison.runner.cli.CommandLineOptions;
 import dev.garrison.runner.config.RunConfig;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("gate")
 class RedTeamOptionsTest {
   /**
    * Whoever adds an option to the runner adds a line, or refuses it in {@link RedTeamOptions};

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Whole red teams, small ones. */
+@Tag("gate")
 class RedTeamTest {
   private static final String DEFENCE =
       "--experiment logreg --nb-workers 7 --nb-decl-byz-workers 2"
@@ -163,7 +164,6 @@ class RedTeamTest {
   }
 
   @Test
-  @Tag("gate")
   void goesOnWhereItWasKilled() throws IOException {
     String team = "--aggregator median --processes 1 --attacks none,reverse,random --seeds 2";
     assertEquals(0, run(team), said());
@@ -189,7 +189,6 @@ class RedTeamTest {
   }
 
   @Test
-  @Tag("gate")
   void theSameCommandIsDoneAtOnceAndMoreSeedsAreAddedToWhatIsThere() throws IOException {
     String team = "--aggregator median --processes 1 --attacks none,zero";
     assertEquals(0, run(team), said());
@@ -299,7 +298,6 @@ class RedTeamTest {
 
   @Test
   @Tag("process")
-  @Tag("gate")
   void memoryThatRunsOutInARunNamesTheRunAndTheRemedy() throws IOException {
     String own = " --plugins " + OwnAttack.compile(folder);
     for (String processes : List.of("1", "2")) {
@@ -317,7 +315,6 @@ class RedTeamTest {
 
   @Test
   @Tag("process")
-  @Tag("gate")
   void aProcessThatDiesNamesTheRun() throws IOException {
     String own = " --plugins " + OwnAttack.compile(folder);
     assertEquals(
@@ -342,7 +339,6 @@ class RedTeamTest {
   }
 
   @Test
-  @Tag("gate")
   void trustedWorkersNeverAttack() {
     assertEquals(2, run("--aggregator monna --attacks none,nan"));
     assertTrue(said().contains("declare one, like --trusted-workers 0"), said());

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("gate")
 class TargetsTest {
   private static final String LEAST =
       "--dataset blobs,features:8,classes:8 --model jvm-logistic --aggregator average --nb-workers 5 --f 2 --lr 0.1 --max-step 30 --processes 1 ";
@@ -72,7 +73,6 @@ class TargetsTest {
   }
 
   @Test
-  @Tag("gate")
   void theGateDoesNotPassWithoutAnAttack() {
     assertTrue(
         run(2, "--attacks zero --max-attack-success 1")
@@ -136,7 +136,6 @@ class TargetsTest {
   }
 
   @Test
-  @Tag("gate")
   void theVerdictNamesTheSetWhatItLacksAndTheAttackersKnowledge() throws IOException {
     String out = run(0, "--attacks standard-1").out();
     String page = Files.readString(folder.resolve("redteam.html"));

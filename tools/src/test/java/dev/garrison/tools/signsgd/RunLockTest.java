@@ -35,6 +35,7 @@ class RunLockTest {
 
   @Test
   @Tag("process")
+  @Tag("gate")
   void anotherProcessKeepsItUntilItIsGone() throws Exception {
     Path folder = results.resolve("run");
     Process holder =

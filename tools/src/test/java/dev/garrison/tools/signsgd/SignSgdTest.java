@@ -78,6 +78,7 @@ class SignSgdTest {
   }
 
   @Test
+  @Tag("gate")
   void savesLossAndAccuracyOfEveryEpoch() throws IOException {
     Outcome outcome = run(SMALL + " --lr 0.001 --momentum 0.9 -b 1 -i 1 -s 7");
     assertEquals(0, outcome.status(), outcome.err());
@@ -148,6 +149,7 @@ class SignSgdTest {
   }
 
   @Test
+  @Tag("gate")
   void savesWhatIsAskedForOnly() throws IOException {
     assertEquals(0, run(SMALL + " --loss False -o distsgd").status());
     assertEquals(List.of("acc.csv"), csvFiles(only()));
@@ -180,6 +182,7 @@ class SignSgdTest {
   }
 
   @Test
+  @Tag("gate")
   void aFinishedRunIsNotOverwrittenUnlessAskedFor() throws IOException {
     Outcome first = run(SMALL + " --keep");
     assertEquals(0, first.status(), first.err());
@@ -203,6 +206,7 @@ class SignSgdTest {
   }
 
   @Test
+  @Tag("gate")
   void aRunThatWasStoppedAtOnceIsMadeWhole() throws IOException {
     StopSignal stop = new StopSignal();
     stop.ask();
@@ -217,6 +221,7 @@ class SignSgdTest {
 
   /** As versions without checkpoints have left it. */
   @Test
+  @Tag("gate")
   void aRunThatCannotGoOnIsNotOverwrittenUnlessAskedFor() throws IOException {
     StopSignal stop = new StopSignal();
     stop.ask();
@@ -254,6 +259,7 @@ class SignSgdTest {
   }
 
   @Test
+  @Tag("gate")
   void aRunThatAnotherProcessMakesIsLeftAlone() throws IOException {
     assertEquals(0, run(SMALL).status());
     Path dir = only();
@@ -335,6 +341,7 @@ class SignSgdTest {
   }
 
   @Test
+  @Tag("gate")
   void aFolderOfSomebodyElsesIsNotTouched() throws IOException {
     assertEquals(0, run(SMALL).status());
     Path dir = only();

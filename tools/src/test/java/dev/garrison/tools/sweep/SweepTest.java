@@ -30,6 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("process")
+@Tag("gate")
 class SweepTest {
   @TempDir private Path folder;
 
@@ -74,7 +75,6 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
-  @Tag("gate")
   void repeatsOnlyWhatAnEditTouchesAndOutlivesAFailure() throws IOException {
     String[] words =
         words(
@@ -279,7 +279,6 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   }
 
   @Test
-  @Tag("gate")
   void tuningAcceptsEvaluationsByEpochsAlone() throws IOException {
     String grid =
         "'max-step': 2, aggregator: median, 'evaluation-epoch': 1, 'evaluation-period': -1,"

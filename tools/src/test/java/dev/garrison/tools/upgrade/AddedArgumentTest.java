@@ -153,6 +153,7 @@ class AddedArgumentTest {
   }
 
   @Test
+  @Tag("gate")
   void theServersTestDataInheritAnEarlierValue() throws IOException {
     String table = "csv,file:" + Files.writeString(folder.resolve("t.csv"), "x,y\n1,a\n2,b\n4,a\n");
     Path schema = folder.resolve("schema.json");

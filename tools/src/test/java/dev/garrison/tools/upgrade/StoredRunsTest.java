@@ -105,6 +105,7 @@ class StoredRunsTest {
   @ParameterizedTest
   @ValueSource(strings = {"7340539/bucketing", "977222c0/stateful", "92ac3638/table"})
   @Timeout(300)
+  @Tag("gate")
   void isReadUnchangedAndResumesUnderItsCommand(String name) throws IOException {
     StoredFolder run = StoredFolder.copy(name, folder);
     // These two print four decimals
@@ -127,6 +128,7 @@ class StoredRunsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"92ac3638/rehearsal", "b80da6d9/server", "b80da6d9/rehearsal"})
+  @Tag("gate")
   void aRunWithRecordedProposalsOrSitesHasAPageAndResumes(String name) throws IOException {
     StoredFolder run = StoredFolder.copy(name, folder);
     assertTrue(RunPage.of(run.dir()).orElseThrow().toString().contains("Ended at step 2"));
@@ -192,6 +194,7 @@ class StoredRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void aRunOfAKerasExportIsRepeatedAndResumes() throws IOException {
     StoredFolder run = StoredFolder.copy("92ac3638/keras", folder);
     // The result line has four decimals
@@ -228,6 +231,7 @@ class StoredRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void aCorrectionIsAnnouncedOnceAndTheEarlierArgumentStays() throws IOException {
     StoredFolder run = StoredFolder.copy("7340539/optimal-empire", folder);
     assertTrue(
@@ -247,6 +251,7 @@ class StoredRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void aSearchAgainstStateIsAnnounced() throws IOException {
     StoredFolder run = StoredFolder.copy("977222c0/server", folder);
     for (Outcome outcome :
@@ -387,6 +392,7 @@ class StoredRunsTest {
   }
 
   @Test
+  @Tag("gate")
   void aRunKeepsItsKernelsUnlessTheyAreChangedOnPurpose() throws IOException {
     StoredFolder run = StoredFolder.copy("977222c0/top-k", folder);
     assertTrue(

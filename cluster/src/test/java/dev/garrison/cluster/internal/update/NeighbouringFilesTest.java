@@ -36,12 +36,14 @@ import java.util.stream.Stream;
 import org.hipparchus.util.MathArrays;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Two exports, with and without one row or patient, give sums that differ by at most C. */
+@Tag("gate")
 class NeighbouringFilesTest {
   private static final long SEED = Boolean.getBoolean("garrison.nightly") ? System.nanoTime() : 1;
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -59,6 +60,7 @@ class NpzFileTest {
   }
 
   @Test
+  @Tag("gate")
   void bothOrdersGiveTheSameRowsForAnyShape() throws IOException {
     Random random = new Random(1);
     for (int trial = 0; trial < 30; trial++) {

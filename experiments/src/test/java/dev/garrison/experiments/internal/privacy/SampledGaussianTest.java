@@ -11,6 +11,7 @@ import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.util.List;
 import java.util.OptionalInt;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SampledGaussianTest {
   @Test
+  @Tag("gate")
   void epsilonLiesBetweenTheTwoAccountantsOfDpAccounting() throws IOException {
     List<String> lines = Resources.readLines(Resources.getResource("privacy/epsilons.csv"), UTF_8);
     assertEquals(201, lines.size());
@@ -31,6 +33,7 @@ class SampledGaussianTest {
   }
 
   @Test
+  @Tag("gate")
   void theIntegralEqualsTheBinomialSumUpToTheBounds() {
     for (double q : new double[] {1e-6, 1e-3, 0.3, Math.nextDown(1.0)}) {
       for (double sigma : new double[] {0.1, 0.37, 1, 9, 1e4}) {
@@ -54,6 +57,7 @@ class SampledGaussianTest {
 
   @ParameterizedTest
   @CsvSource({"0.05, 400, 3", "1, 1, 0.01", "0.001, 2000, 40"})
+  @Tag("gate")
   void theSolvedNoiseIsTheLeastThatAnAccountAdmits(double rate, int steps, double epsilon) {
     SampledGaussian solved =
         new SampledGaussian(rate, SampledGaussian.noiseFor(rate, steps, epsilon, 1e-5));

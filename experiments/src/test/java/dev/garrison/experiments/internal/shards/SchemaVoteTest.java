@@ -31,6 +31,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,6 +132,7 @@ class SchemaVoteTest {
         "named labels"
       })
   @QuickCases({1, 5, 7})
+  @Tag("gate")
   void twoBadFilesOfSevenAreOutvotedAndNamedInAFolderAndOnHosts(String how) throws IOException {
     Schema clean = ManifestMaker.of(write("label:y")).schema();
     spoil(how, 0);
@@ -150,6 +152,7 @@ class SchemaVoteTest {
 
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2, 3})
+  @Tag("gate")
   void shardsThatAreSortedByAnyColumnKeepThePooledSchema(int by) throws IOException {
     rows.sort(
         by == 0
@@ -190,6 +193,7 @@ class SchemaVoteTest {
   }
 
   @Test
+  @Tag("gate")
   void moreThanAThirdAreNamedButOutvotedOnlyOnRequest() throws IOException {
     Schema clean = ManifestMaker.of(write("label:y")).schema();
     IntStream.range(0, 3).forEach(k -> spoil("metres", k));

@@ -37,6 +37,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -144,6 +145,7 @@ class ShardedExamplesTest {
   }
 
   @Test
+  @Tag("gate")
   void theSchemaHasAClassOfOneRowInTheLastFile() throws IOException {
     write("d/1.csv", 0, 40_000, 40_009);
     write("d/2.csv", 40_000, 40_010, 40_009);

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -58,6 +59,7 @@ class PrivateExamplesTest extends SiteTables {
   }
 
   @Test
+  @Tag("gate")
   void aPatientIsOneUnitOnOneSideAndMovesNoOther() throws IOException {
     for (int from = 0; from < 40; from += 4) {
       Set<Set<String>> with = groups(read(visits(from), PATIENT));
@@ -91,6 +93,7 @@ class PrivateExamplesTest extends SiteTables {
   }
 
   @Test
+  @Tag("gate")
   void noSchemaLearnsFromARefusalWhetherAPatientIsThere() throws IOException {
     String age = "{name: age, kind: number, mean: 50, deviation: %s}";
     String ill = "{name: ill, kind: class, classes: [no, yes]}";

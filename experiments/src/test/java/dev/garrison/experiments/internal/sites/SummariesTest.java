@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SummariesTest extends SiteTables {
@@ -101,6 +102,7 @@ class SummariesTest extends SiteTables {
   }
 
   @Test
+  @Tag("gate")
   void colludingSummariesInventNothingRemoveNothingAndKeepTheScalingInRange() throws IOException {
     double[] hostile = {0, 1e-300, 1, 50, 1e100};
     for (int seed = 0; seed < 100; seed++) {

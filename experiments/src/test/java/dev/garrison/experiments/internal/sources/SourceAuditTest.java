@@ -25,6 +25,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,6 +61,7 @@ class SourceAuditTest {
     "0,swapped,SWAPPED_LABELS",
     "0,constant,CONSTANT_LABELS"
   })
+  @Tag("gate")
   void aSourceWithMostRowsIsNamedAndSteersNeitherTaskNorScaling(
       int classes, String fault, Diagnosis expected) throws IOException {
     Dataset train = read(4, classes, rows("bad", 900, classes, fault));
@@ -83,6 +85,7 @@ class SourceAuditTest {
     "0,harder",
     "0,stricter"
   })
+  @Tag("gate")
   void aSourceThatOnlyDiffersIsNotFaulty(int classes, String difference) throws IOException {
     assertEquals(
         List.of(),
@@ -91,6 +94,7 @@ class SourceAuditTest {
 
   @ParameterizedTest
   @CsvSource({"2,1,2,swapped", "3,2,2,swapped", "3,2,2,random", "30,20,0,cents", "30,20,2,swapped"})
+  @Tag("gate")
   void anyMinorityIsNamedAndSharesAWorker(int honest, int bad, int classes, String fault)
       throws IOException {
     List<String> names = IntStream.range(10, 10 + bad).mapToObj(k -> "bad" + k).toList();
@@ -115,6 +119,7 @@ class SourceAuditTest {
     "2,harder,false",
     "4,stricter,false"
   })
+  @Tag("gate")
   void tinySourcesTogetherJudgeALargeOne(int classes, String difference, boolean faulty)
       throws IOException {
     List<String> all = new ArrayList<>(rows("large", 2000, classes, difference));

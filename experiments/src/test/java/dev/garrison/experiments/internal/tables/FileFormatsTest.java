@@ -28,6 +28,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -95,6 +96,7 @@ class FileFormatsTest {
         "openpyxl.xlsx",
         "report.xlsx"
       })
+  @Tag("gate")
   void aTableGivesTheExamplesOfItsCsv(String name) {
     CsvTable text = read("members.csv", "label:renewed,calendar:true");
     CsvTable other = read(name, "label:renewed,calendar:true");

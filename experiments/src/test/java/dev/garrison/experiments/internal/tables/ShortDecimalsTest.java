@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class ShortDecimalsTest {
   @Test
+  @Tag("gate")
   void givesTheBitsOfJavasParser() {
     Random random = new Random(1);
     int read = 0;

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +69,7 @@ class TunedGraphTest {
     "4, 16, 16, 3, 8, 3, 1, SAME, false",
     "1, 5, 5, 64, 64, 1, 1, VALID, false"
   })
+  @Tag("gate")
   void convolutionsAndTheirGradientsStayTheSame(
       int batch,
       int height,
@@ -137,6 +139,7 @@ class TunedGraphTest {
    */
   @ParameterizedTest
   @MethodSource("seeds")
+  @Tag("gate")
   void randomConvolutionsAndTheirGradientsStayTheSame(int seed) {
     SplittableRandom draws = new SplittableRandom(seed);
     // Kernels go wrong where sizes are 1, so every third case has one channel and one output column

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -71,6 +72,7 @@ class CertificateTest {
 
   @ParameterizedTest
   @ValueSource(ints = {2, 3, 4})
+  @Tag("gate")
   void everyFormulaAgreesWithAnEnumerationInBothDirections(int count) {
     List<Double> classes = IntStream.range(0, count).asDoubleStream().boxed().toList();
     for (int k = 1; k <= 7; k++) {

@@ -137,6 +137,7 @@ class ExchangeTest {
 
   @ParameterizedTest
   @MethodSource("methods")
+  @Tag("gate")
   void findsTheMinimumOfTheSum(DualMethod method) {
     for (float model : run(new DualExchange(NETWORK, method, STEPS, 1), 4000)) {
       assertEquals(optimum(), model, 1e-3);

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,6 +57,7 @@ class HealingTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"gossip", "pdmm", "admm"})
+  @Tag("gate")
   void aRingOfThreeEndsWithinAPointOfTheUndisturbedRun(String algorithm) {
     VirtualRing calm = new VirtualRing(3, algorithm).train(node -> {});
     assertEquals("", calm.nodes.get(0).tally.line());

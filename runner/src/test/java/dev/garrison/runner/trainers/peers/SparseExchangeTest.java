@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -91,6 +92,7 @@ class SparseExchangeTest {
 
   @ParameterizedTest
   @MethodSource("codecs")
+  @Tag("gate")
   void dualsStillFindTheMinimumOfTheSum(SparseCodec codec) {
     Network network = network(3);
     Exchange exchange =

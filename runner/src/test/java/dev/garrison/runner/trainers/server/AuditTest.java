@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -71,6 +72,7 @@ class AuditTest {
    * percentile of the steps until it is found is ln(0.01) / ln(0.99²) = 230.
    */
   @Test
+  @Tag("gate")
   void findsABrokenMachineInThePredictedTimeAndAccusesNobodyElse() {
     int found = 0;
     for (long seed = 0; seed < 100; seed++) {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
 class AdviseTest {
   private static final String DATA =
       "--dataset blobs,features:4,classes:3 --model jvm-logistic --max-step 10 ";
@@ -54,7 +55,6 @@ class AdviseTest {
   }
 
   @Test
-  @Tag("gate")
   void theRecommendationRacesWithItsOwnSchedule() {
     Outcome advice =
         advise(
@@ -118,7 +118,6 @@ class AdviseTest {
   }
 
   @Test
-  @Tag("gate")
   void imbalancedDataGetACommandThatFindsTheRareClass(@TempDir Path folder) throws IOException {
     Outcome advice = advise(0, rare(folder));
     assertTrue(advice.err().contains("warn: the classes are imbalanced"), advice.err());
@@ -133,7 +132,6 @@ class AdviseTest {
   }
 
   @Test
-  @Tag("gate")
   void aUselessModelIsNotAdvised(@TempDir Path folder) throws IOException {
     Outcome advice =
         advise(1, rare(folder) + " --class-weights none --worker-momentum 0 --batch-size 4");
@@ -143,7 +141,6 @@ class AdviseTest {
   }
 
   @Test
-  @Tag("gate")
   void sitesGetWeightedDefencesAndTheirCosts(@TempDir Path folder) throws IOException {
     String out =
         advise(0, UnevenData.sites(folder) + " --seeds 1 --budget 1h --metric worst-site-accuracy")
@@ -165,7 +162,6 @@ class AdviseTest {
   }
 
   @Test
-  @Tag("gate")
   void aRegressionIsRankedByItsLeastError() {
     String out =
         advise(
@@ -240,7 +236,6 @@ class AdviseTest {
   }
 
   @Test
-  @Tag("gate")
   void aDefenceThatSkippedMostStepsGetsTheWorstScore() {
     assertLinesMatch(
         List.of("defence .*", "median .*", "krum +0.0 .* silent .*", ">>>>"),

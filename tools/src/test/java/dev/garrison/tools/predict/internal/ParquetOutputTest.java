@@ -124,6 +124,7 @@ class ParquetOutputTest {
   }
 
   @Test
+  @Tag("gate")
   void manyRowGroupsKeepTextNullsAndBooleans() throws IOException {
     Path file = folder.resolve("large.parquet");
     IntFunction<List<Object>> row =

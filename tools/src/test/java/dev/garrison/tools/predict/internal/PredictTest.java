@@ -29,6 +29,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tensorflow.Result;
@@ -288,6 +289,7 @@ class PredictTest {
   }
 
   @Test
+  @Tag("gate")
   void aRegressionAnswersInTheLabelsUnitsEvenWithoutItsSchema() throws IOException {
     Path train = houses(folder.resolve("train.csv"), 90);
     Path dir = folder.resolve("run");
@@ -323,6 +325,7 @@ class PredictTest {
   }
 
   @Test
+  @Tag("gate")
   void imagesOfAnySizeGiveTheRunsScore() throws IOException {
     Random random = new Random(1);
     List<String> truth = List.of("cat", "cat", "cat", "dog", "dog", "dog");

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,7 @@ class VoteClassesTest {
   }
 
   @Test
+  @Tag("gate")
   void aCertifiedAnswerIsThatOfTheHonestModelsWhateverClassesTheyList() {
     Random random = new Random(1);
     int certified = 0;

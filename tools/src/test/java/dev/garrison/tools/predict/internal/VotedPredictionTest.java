@@ -108,6 +108,7 @@ class VotedPredictionTest {
   }
 
   @Test
+  @Tag("gate")
   void anEnsemblePredictsAsItsRunScoredAndLeavesUncertifiedAnswersEmpty() throws IOException {
     Map<String, Double> scores = ensemble("label:kind,drop:price", 5);
     Outcome vote = predict("@run --keep town");
@@ -232,6 +233,7 @@ class VotedPredictionTest {
   }
 
   @Test
+  @Tag("gate")
   void aClassThatTheVoteLacksCountsAsWrongAndAnEmptyLabelIsLeftOut() throws IOException {
     Map<String, Double> scores = ensemble("label:kind,drop:price", 5);
     Files.writeString(
@@ -316,6 +318,7 @@ class VotedPredictionTest {
   }
 
   @Test
+  @Tag("gate")
   void findsWhereAModelCameFromInItsRunAndItsHome() throws IOException {
     ensemble("label:kind,drop:price", 3);
     Schema schema = Schema.read(file(0, Schema.FILE_NAME));

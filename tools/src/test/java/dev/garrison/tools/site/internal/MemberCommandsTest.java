@@ -47,6 +47,7 @@ class MemberCommandsTest extends SiteCommands {
   }
 
   @Test
+  @Tag("gate")
   void aMemberPredictsComparesAndKeepsAModelWithoutSendingAnything() throws Exception {
     Files.writeString(
         dir.resolve("tests.csv"),
@@ -94,6 +95,7 @@ class MemberCommandsTest extends SiteCommands {
   }
 
   @Test
+  @Tag("gate")
   void aRegressionIsReportedInTheLabelsUnit() throws Exception {
     schema("csv,file:@a.csv,label:x,task:regression");
     federate("--model linear-regression", TABLE);
@@ -105,6 +107,7 @@ class MemberCommandsTest extends SiteCommands {
   }
 
   @Test
+  @Tag("gate")
   void stayingSitesServeTwoPrivateRunsFromOneBudgetAndEndWithSuccess() throws Exception {
     String data = TABLE + " --stay --privacy-budget epsilon:3,delta:1e-5";
     List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, data)).toList();

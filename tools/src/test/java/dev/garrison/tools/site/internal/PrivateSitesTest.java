@@ -29,6 +29,7 @@ class PrivateSitesTest extends ThreePlaces {
   }
 
   @Test
+  @Tag("gate")
   void realSitesSpendExactlyTheRunsEpsilonAndFollowNoSeed() throws Exception {
     List<?> real = atSites(RUN, " --privacy-budget epsilon:3,delta:1e-5");
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Balancing that Garrison chose is undone wherever a model is scored or used. */
+@Tag("gate")
 class ProbabilitiesTest extends SiteCommands {
   private static final String TASK =
       " --model jvm-logistic --nb-workers 3 --f 1 --max-step 100 --no-progress --evaluation-delta -1 --summary-delta -1 --summary-period -1 ";
@@ -102,7 +103,6 @@ class ProbabilitiesTest extends SiteCommands {
   }
 
   @Test
-  @Tag("gate")
   void theUsersOwnBalancingTrainsAlikeAndStaysBalanced() throws Exception {
     run(SKEWED + TASK + "--checkpoint-dir @chosen");
     run(SKEWED + TASK + "--checkpoint-dir @own --class-weights balanced");
@@ -115,7 +115,6 @@ class ProbabilitiesTest extends SiteCommands {
   }
 
   @Test
-  @Tag("gate")
   void neitherAResumeNorAStartFromTheModelShiftsTwice() throws Exception {
     String options =
         SKEWED
@@ -142,7 +141,6 @@ class ProbabilitiesTest extends SiteCommands {
   }
 
   @Test
-  @Tag("gate")
   void aRunAndItsRehearsalNoteThatSmallSitesOutvoteALargeOne() throws Exception {
     write("c", 4, 2, 2);
     String options = "--model jvm-logistic --f 1 --until-step 2";
@@ -169,7 +167,6 @@ class ProbabilitiesTest extends SiteCommands {
   }
 
   @Test
-  @Tag("gate")
   void eachSiteFitsItsOwnBiasAsItsRehearsalDoes() throws Exception {
     write("c", UNUSUAL);
     String options = "--model jvm-logistic --f 1 --until-step 20";
@@ -184,7 +181,6 @@ class ProbabilitiesTest extends SiteCommands {
   }
 
   @Test
-  @Tag("gate")
   void aSiteThatLimitsItsUpdatesFitsOnlyTheModelThatItKeeps() throws Exception {
     String options = "--model jvm-logistic --f 1 --until-step 20";
     List<Future<Integer>> sites =
@@ -197,7 +193,6 @@ class ProbabilitiesTest extends SiteCommands {
   }
 
   @Test
-  @Tag("gate")
   void aMembersCountsReachNoOtherModelOfAnEnsemble() throws Exception {
     String options = SITES + " --test-data csv,file:@test.csv --trainer ensemble";
     run(options + TASK + "--checkpoint-dir @run --export-dir @before");

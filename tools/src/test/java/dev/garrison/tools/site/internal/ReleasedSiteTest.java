@@ -25,6 +25,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("process")
 @Tag("extras")
+@Tag("gate")
 class ReleasedSiteTest extends SiteCommands {
   private static final String UNTIL =
       "--model jvm-logistic --aggregator median --f 1 --worker-momentum 0.5 --until-step ";

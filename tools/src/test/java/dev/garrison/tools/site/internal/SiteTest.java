@@ -38,6 +38,7 @@ class SiteTest extends SiteCommands {
   }
 
   @Test
+  @Tag("gate")
   void sitesTrainAgainstALiarAsTheirRehearsalDoesAndKeepTheirCells() throws Exception {
     String options =
         "--model jvm-logistic --f 1 --aggregator cge --worker-momentum 0.5 --until-step 20 --evaluation-delta 20";
@@ -86,6 +87,7 @@ class SiteTest extends SiteCommands {
         "--aggregator median --f 1 --pre-aggregators server-momentum --codec rand-k",
         "--aggregator fltrust --test-data csv,file:@a.csv,test-share:0.5 --trusted-examples 10"
       })
+  @Tag("gate")
   void aRehearsalHasTheSameBits(String options) throws Exception {
     federate(options + " --until-step 5", TABLE);
     assertRehearsalIsTheSame(options + " --until-step 5", TABLE);

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("gate")
 class SiteValidationTest extends SiteCommands {
   private static final String RUN =
       "--model jvm-logistic --aggregator median --f 1 --keep-best --validation-delta 4 ";
@@ -54,7 +55,6 @@ class SiteValidationTest extends SiteCommands {
   }
 
   @Test
-  @Tag("gate")
   void aResumedFederationDeliversTheModelThatItsRehearsalKeeps() throws Exception {
     String until =
         RUN + "--validation-share 0.4 --class-weights balanced --early-stopping 20 --until-step ";
@@ -79,7 +79,6 @@ class SiteValidationTest extends SiteCommands {
   }
 
   @Test
-  @Tag("gate")
   void sitesWithABudgetGetTheBestModelByTheServersFileAndSendNoScore() throws Exception {
     RunOutcome real =
         federate(

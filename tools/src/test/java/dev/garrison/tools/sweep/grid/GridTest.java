@@ -124,6 +124,7 @@ class GridTest {
   }
 
   @Test
+  @Tag("gate")
   void everyPublishedGridConfiguresRuns() throws IOException {
     assertGridsConfigureRuns(Path.of("../examples/published"));
   }
@@ -138,6 +139,7 @@ class GridTest {
 
   @ParameterizedTest
   @CsvSource({"recommendation.json, 2346", "recipes.json, 444", "falling-rate.json, 111"})
+  @Tag("gate")
   void theRecommendationStudiesHaveTheRunsThatTheManualCounts(String name, int runs) {
     Grid grid = Grid.read(Path.of("../examples/recommendation", name), false, false);
     assertEquals(runs, grid.cells().size() * grid.seeds().size());

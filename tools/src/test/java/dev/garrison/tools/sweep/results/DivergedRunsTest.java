@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Choices and tables where runs collapse or diverge. The runs are made in this process. */
+@Tag("gate")
 class DivergedRunsTest {
   private static final String LINREG = "experiment: linreg, aggregator: average, 'nb-workers': 3, ";
   @TempDir private Path folder;

@@ -10,10 +10,12 @@ import dev.garrison.runner.cli.Request;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Checks which edits give a sweep's run another identity. */
+@Tag("gate")
 class UserCodeInSweepsTest {
   @TempDir private Path folder;
 
