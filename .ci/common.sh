@@ -32,10 +32,18 @@ jar_of() {
   mvn -B -q -N dependency:copy "-Dartifact=$1" "-DoutputDirectory=$folder" >&2 && compgen -G "$folder/*.jar"
 }
 
-# python_with NAME REQUIREMENT...: makes a virtual environment with them, and prints its Python
-python_with() {
-  local folder=$cache/$1
+# python_with NAME REQUIREMENT...: makes a virtual environment with them, and prints its Python. It installs with uv,
+# which unpacks a package once for all environments. A requirement may also be an option of "uv pip install".
+python_with() (
+  folder=$cache/$1 uv=$cache/uv-0.14.0/bin/uv
   shift
-  [ -x "$folder/bin/pip" ] || python3 -m venv "$folder" >&2 || return
-  "$folder/bin/pip" install -q --disable-pip-version-check --no-compile "$@" >&2 && echo "$folder/bin/python"
-}
+  export UV_CACHE_DIR=$cache/uv-cache UV_SYSTEM_CERTS=1 UV_HTTP_TIMEOUT=180 UV_PYTHON_DOWNLOADS=never
+  {
+    flock 9 || exit
+    if [ ! -x "$uv" ]; then
+      python3 -m venv "${uv%/bin/uv}" && "${uv%/uv}/pip" install -q --disable-pip-version-check uv==0.14.0 || exit
+    fi
+    [ -x "$folder/bin/python" ] || "$uv" venv -q --clear --no-project --python python3 "$folder" || exit
+  } 9>"$cache/uv.lock" >&2
+  "$uv" pip install -q --python "$folder/bin/python" "$@" >&2 && echo "$folder/bin/python"
+)
