@@ -1,16 +1,16 @@
 """A pytest plugin for a release's own tests: those in accepted-differences.txt have to fail.
 
-It leaves out the tests that the next release, or today's tree, repeats. .ci/python unpacks the
-releases side by side, each in a folder named after its commit.
+If today's test of the same name has the mark `quick`, only those cases and the listed ones run.
 """
 
+import ast
+from fnmatch import fnmatchcase
+from functools import cache
 from pathlib import Path
 
 import pytest
-from repeated_tests import repeated_tests
 
 RELEASE = Path(__file__).parents[1] / "release"
-HAS_REPEATED = pytest.StashKey[bool]()
 
 
 def rows(name: str, separator: str) -> list[list[str]]:
@@ -22,21 +22,21 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption("--release", help="the commit whose tests these are")
 
 
-def deselect_repeated(config: pytest.Config, items: list[pytest.Item]) -> None:
-    trees = [config.rootpath.with_name(commit) for commit, _ in rows("releases.txt", " ")]
-    successor = [*trees, RELEASE.parent][trees.index(config.rootpath) + 1]
-    files = {item.path.name for item in items}
-    names = {file: repeated_tests(config.rootpath, successor, file) for file in files}
-    repeated = [item for item in items if item.name.partition("[")[0] in names[item.path.name]]
-    config.hook.pytest_deselected(items=repeated)
-    items[:] = [item for item in items if item not in repeated]
-    config.stash[HAS_REPEATED] = bool(repeated)
+@cache
+def quick_patterns(file_name: str, test: str) -> list[str]:
+    """Returns the arguments of the mark `quick` on today's test. All cases match if it has none."""
+    file = RELEASE.parent / "python/tests" / file_name
+    for node in ast.parse(file.read_text()).body if file.is_file() else []:
+        if isinstance(node, ast.FunctionDef) and node.name == test:
+            for mark in node.decorator_list:
+                if isinstance(mark, ast.Call) and ast.unparse(mark.func) == "pytest.mark.quick":
+                    return [ast.literal_eval(pattern) for pattern in mark.args]
+    return ["*"]
 
 
-def pytest_sessionfinish(session: pytest.Session, exitstatus: int) -> None:
-    has_repeated = session.config.stash.get(HAS_REPEATED, False)
-    if has_repeated and exitstatus == pytest.ExitCode.NO_TESTS_COLLECTED:
-        session.exitstatus = pytest.ExitCode.OK
+def is_quick(item: pytest.Item) -> bool:
+    test, _, case = item.name.removesuffix("]").partition("[")
+    return any(fnmatchcase(case, pattern) for pattern in quick_patterns(item.path.name, test))
 
 
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
@@ -49,4 +49,18 @@ def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item
             # Such a test would fail only by its timeout
             hangs = reason.startswith("private: it waits for")
             item.add_marker(pytest.mark.xfail(reason=reason, strict=True, run=not hangs))
-    deselect_repeated(config, items)
+    deselect_further_cases(config, items)
+
+
+def deselect_further_cases(config: pytest.Config, items: list[pytest.Item]) -> None:
+    # A test whose cases have other ids today runs whole.
+    matched = {item.nodeid.partition("[")[0] for item in items if is_quick(item)}
+    further = [
+        item
+        for item in items
+        if item.nodeid.partition("[")[0] in matched
+        and not is_quick(item)
+        and not item.get_closest_marker("xfail")
+    ]
+    config.hook.pytest_deselected(items=further)
+    items[:] = [item for item in items if item not in further]

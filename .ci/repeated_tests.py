@@ -1,93 +1,133 @@
-"""Finds the tests of a release that the next tree has too, so that one run stands for both.
+"""repeated_tests.py OLD NEW FILE...: prints the tests in a release's files that NEW does not repeat.
 
-A test is repeated if its code, the rest of its module, the helpers that those import and the files
-that they name are all unchanged.
+NEW repeats a test if it has the same code, with the definitions that the test uses, and with the
+examples and the pages' code blocks that those name. Marks do not count. Neither do conftest.py and
+the fixtures that use no name of the package, since they only set the stage.
 """
 
 import ast
 import re
-from collections.abc import Iterable, Iterator
+import sys
+from collections.abc import Iterator
+from functools import cache
 from pathlib import Path
 
 TESTS = Path("python/tests")
-# These come from the release. Its tests find all other folders in today's tree.
-OWN_FOLDERS = "docs", "examples", "python"
+MARK = re.compile(r"(pytest\.mark\.)?(long|quick|versioned|timeout)\b")
+# The name under which a module's statements are listed if they affect all its tests
+ALWAYS = ""
 
 
-def repeated_tests(old: Path, new: Path, file_name: str) -> set[str]:
-    """Returns the names of the file's test functions that are the same in both trees."""
-    if not (new / TESTS / file_name).is_file():
-        return set()
-    source = (old / TESTS / file_name).read_text()
-    tests, support = split(source)
-    new_tests, new_support = split((new / TESTS / file_name).read_text())
-    words = set(re.findall(r"\w+", source))
-    if list(relevant(support, words)) != list(relevant(new_support, words)):
-        return set()
-    if not same_inputs(old, new, [*support, ast.parse("import conftest")]):
-        return set()
-    unchanged = {ast.dump(test) for test in new_tests}
-    return {t.name for t in tests if ast.dump(t) in unchanged and same_inputs(old, new, [t])}
+def unrepeated_tests(old: Path, new: Path, file_name: str) -> list[str]:
+    """Returns the names of the file's test functions that are missing or different in `new`."""
+    module = Path(file_name).stem
+    tests = [name for name in definitions(old, module) if name.startswith("test_")]
+    changed = [name for name in tests if not code(old, module, name) <= code(new, module, name)]
+    # A test that builds a release checks that earlier one, as today's tests do.
+    return [name for name in changed if ".ci/released" not in "".join(code(old, module, name))]
 
 
-def split(source: str) -> tuple[list[ast.FunctionDef], list[ast.stmt]]:
-    """Returns a module's tests and its other statements. A test that others call is a helper."""
-    module = ast.parse(source)
-    used = {node.id for node in ast.walk(module) if isinstance(node, ast.Name)}
-    functions = [node for node in module.body if isinstance(node, ast.FunctionDef)]
-    tests = [f for f in functions if f.name.startswith("test_") and f.name not in used]
-    return tests, [node for node in module.body if node not in tests]
-
-
-def relevant(support: list[ast.stmt], words: set[str]) -> Iterator[str]:
-    """Yields the statements, without the imports and plain definitions of names not in words."""
-    for node in support:
-        if isinstance(node, ast.Import | ast.ImportFrom):
-            for alias in node.names:
-                if (alias.asname or alias.name).partition(".")[0] in words | {"*"}:
-                    yield f"{getattr(node, 'module', '')} {ast.dump(alias)}"
-        elif (
-            not isinstance(node, ast.FunctionDef | ast.ClassDef)
-            or node.decorator_list
-            or node.name in words
-            or node.name.startswith(("setup", "teardown", "pytest_"))
-        ):
-            yield ast.dump(node)
-
-
-def same_inputs(old: Path, new: Path, code: Iterable[ast.AST]) -> bool:
-    """Returns whether all that the code imports or names, even indirectly, is the same in both."""
-    pending = list(code)
-    seen: set[str] = set()
+def code(tree: Path, module: str, test: str) -> set[str]:
+    """Returns the text of the test, and of all that it uses, even indirectly."""
+    found: set[str] = set()
+    pending = [(module, test), (module, ALWAYS)]
+    seen = set(pending)
     while pending:
-        for pattern in set(named_paths(pending.pop())) - seen:
-            seen.add(pattern)
-            files = contents(old, pattern)
-            if files != contents(new, pattern):
-                return False
-            pending += [ast.parse(text) for path, text in files.items() if path.suffix == ".py"]
-    return True
+        module, name = pending.pop()
+        for statement in definitions(tree, module).get(name, []):
+            found |= texts(tree, module, statement)
+            pending += uses(tree, module, statement) - seen
+            seen.update(pending)
+    return found
 
 
-def named_paths(code: ast.AST) -> Iterator[str]:
-    """Yields a glob pattern for each import or string that may name a file of the release."""
-    # A single word names a folder only as part of a path, as in HOME / "docs"
-    operands = {node.right for node in ast.walk(code) if isinstance(node, ast.BinOp)}
-    for node in ast.walk(code):
+@cache
+def definitions(tree: Path, module: str) -> dict[str, list[ast.stmt]]:
+    """Returns a module's statements by the names that they bind. Empty outside the tests."""
+    file = tree / TESTS / f"{module}.py"
+    found: dict[str, list[ast.stmt]] = {}
+    if module != "conftest" and file.is_file():
+        for statement in ast.parse(file.read_text()).body:
+            for name, part in bindings(statement):
+                found.setdefault(name, []).append(part)
+    return found
+
+
+def bindings(node: ast.stmt) -> Iterator[tuple[str, ast.stmt]]:
+    """Yields each name that the statement binds, with the part that does so, without marks."""
+    if isinstance(node, ast.ImportFrom):
+        for alias in node.names:
+            yield alias.asname or alias.name, ast.ImportFrom(node.module, [alias], node.level)
+    elif isinstance(node, ast.Import):
+        for alias in node.names:
+            yield (alias.asname or alias.name).partition(".")[0], ast.Import([alias])
+    elif isinstance(node, ast.FunctionDef | ast.ClassDef):
+        node.decorator_list = [d for d in node.decorator_list if not MARK.match(ast.unparse(d))]
+        yield ALWAYS if has_decorator(node, "autouse") else node.name, node
+    elif isinstance(node, ast.Assign):
+        names = (name for target in node.targets for name in ast.walk(target))
+        yield from ((name.id, node) for name in names if isinstance(name, ast.Name))
+    elif not (isinstance(node, ast.Expr) and isinstance(node.value, ast.Constant)):
+        yield ALWAYS, node
+
+
+def has_decorator(node: ast.stmt, word: str) -> bool:
+    return any(word in ast.unparse(d) for d in getattr(node, "decorator_list", []))
+
+
+@cache
+def uses(tree: Path, module: str, statement: ast.stmt) -> set[tuple[str, str]]:
+    """Returns the module and name of each definition that the statement may refer to."""
+    found = set()
+    for node in ast.walk(statement):
         if isinstance(node, ast.ImportFrom):
-            yield f"{TESTS}/{node.module}.py"
+            found |= {(str(node.module), name) for name in [ALWAYS, *(a.name for a in node.names)]}
         elif isinstance(node, ast.Import):
-            yield from (f"{TESTS}/{alias.name}.py" for alias in node.names)
-        elif isinstance(node, ast.Constant) and isinstance(text := node.value, str):
-            # A string may be the source of a child process
-            yield from (f"{TESTS}/{n}.py" for n in re.findall(r"(?:import|from) (\w+)", text))
-            if re.fullmatch(r"\w[\w./*-]{0,200}", text) and "**" not in text:
-                yield f"{TESTS}/{text}"
-                if text.partition("/")[0] in OWN_FOLDERS and ("/" in text or node in operands):
-                    yield text
+            found |= {(a.name, name) for a in node.names for name in definitions(tree, a.name)}
+        elif isinstance(node, ast.Name):
+            found.add((module, node.id))
+        elif isinstance(node, ast.arg):
+            found.add((module, node.arg))
+    # A string may name a fixture or a global
+    return found | {(module, text) for text in strings(statement)}
 
 
-def contents(tree: Path, pattern: str) -> dict[Path, bytes]:
-    """Reads the files that match, and those in the folders that match."""
-    paths = (path for match in tree.glob(pattern) for path in [match, *match.rglob("*")])
-    return {path.relative_to(tree): path.read_bytes() for path in paths if path.is_file()}
+@cache
+def texts(tree: Path, module: str, statement: ast.stmt) -> set[str]:
+    """Returns what is compared of a statement: its own text, and that of the files that it names."""
+    if isinstance(statement, ast.Import | ast.ImportFrom):
+        return {ast.unparse(statement)} if imports_package(statement) else set()
+    found = {text for name in strings(statement) for text in file_texts(tree, name)}
+    bound = definitions(tree, module)
+    used = (node for _, name in uses(tree, module, statement) for node in bound.get(name, []))
+    if not has_decorator(statement, "fixture") or any(map(imports_package, used)):
+        found.add(ast.unparse(statement))
+    return found
+
+
+def imports_package(node: ast.stmt) -> bool:
+    is_import = isinstance(node, ast.Import | ast.ImportFrom)
+    return is_import and ast.unparse(node).split()[1].partition(".")[0] == "garrison"
+
+
+def strings(statement: ast.stmt) -> set[str]:
+    constants = (node.value for node in ast.walk(statement) if isinstance(node, ast.Constant))
+    return {value for value in constants if isinstance(value, str)}
+
+
+def file_texts(tree: Path, name: str) -> Iterator[str]:
+    """Yields the code blocks of a page of that name, or the files of such an example or input."""
+    if re.fullmatch(r"(docs/)?[\w-]+\.md", name):
+        for page in tree.glob(f"docs/{Path(name).name}"):
+            yield from re.findall("```.*?```", page.read_text(), re.DOTALL)
+    elif re.fullmatch(r"(examples|python/tests)/[\w./-]+", name):
+        for file in tree / name, *(tree / name).rglob("*"):
+            if file.is_file() and file.suffix != ".md":
+                yield file.read_text("latin-1")
+
+
+if __name__ == "__main__":
+    old_tree, new_tree = map(Path, sys.argv[1:3])
+    for file_name in sys.argv[3:]:
+        for test_name in unrepeated_tests(old_tree, new_tree, file_name):
+            print(f"{old_tree / TESTS / file_name}::{test_name}")

@@ -1,66 +1,80 @@
-"""A release's test is left out only if nothing that it depends on has changed."""
+"""A release's test is left out only if the next tree has all of it."""
 
 import runpy
 import tempfile
 import unittest
 from pathlib import Path
 
-repeated_tests = runpy.run_path(Path(__file__).parents[1] / "repeated_tests.py")["repeated_tests"]
+SCRIPT = runpy.run_path(Path(__file__).parents[1] / "repeated_tests.py")
 
-MODULE = "python/tests/test_it.py"
+MODULE, HELPER = "python/tests/test_it.py", "python/tests/helper.py"
 FILES = {
-    MODULE: """from helper import train
+    MODULE: """from conftest import start
+from garrison import Rule, Site
+from helper import train
 LIMIT = 1
-def check(): return True
-def test_a(): assert train() and check()
-def test_b(): assert read("docs/page.md", "Main.java")
+def check(): return LIMIT
+@fixture
+def folder(): return make("one")
+@fixture
+def site(folder): return Site(folder)
+def test_a(): assert train() and check() and Rule("median")
+def test_b(site): assert start("docs/page.md")
+def test_c(): assert build(".ci/released", LIMIT)
 """,
-    "python/tests/conftest.py": "",
-    "python/tests/helper.py": "import inner",
-    "python/tests/inner.py": "run(HOME / 'examples' / app, 'python')",
-    "python/tests/Main.java": "",
-    "examples/app/data.csv": "",
-    "docs/page.md": "",
-    "docs/other.md": "",
+    HELPER: """import inner
+def train(): return inner.run()
+def unused(): pass
+""",
+    "python/tests/inner.py": "def run(): return open('examples/app')",
+    "python/tests/conftest.py": "def start(): pass",
+    "examples/app/main.py": "print(1)",
+    "docs/page.md": "Prose.\n```python\nfit()\n```\n",
 }
-BOTH = {"test_a", "test_b"}
 
 
-def repeated_after(changed, text):
+def unrepeated_after(name, before, after):
+    """Returns the last letters of the tests that run. If `after` is None, the file is deleted."""
+    assert before in FILES[name]
+    changed = None if after is None else FILES[name].replace(before, after)
     with tempfile.TemporaryDirectory() as folder:
         old, new = Path(folder, "old"), Path(folder, "new")
-        for tree, files in (old, FILES), (new, FILES | {changed: text}):
-            for name, content in files.items():
-                (tree / name).parent.mkdir(parents=True, exist_ok=True)
-                if content is not None:
-                    (tree / name).write_text(content)
-        return repeated_tests(old, new, "test_it.py")
+        for tree, files in (old, FILES), (new, FILES | {name: changed}):
+            for path, text in files.items():
+                (tree / path).parent.mkdir(parents=True, exist_ok=True)
+                if text is not None:
+                    (tree / path).write_text(text)
+        return "".join(test[-1] for test in SCRIPT["unrepeated_tests"](old, new, "test_it.py"))
 
 
 class RepeatedTestsTest(unittest.TestCase):
-    def test_a_changed_or_removed_file_keeps_the_tests_that_use_it(self):
-        expected = {
-            "docs/other.md": BOTH,
-            "docs/page.md": {"test_a"},
-            "python/tests/Main.java": {"test_a"},
-        }
-        for name in FILES:
-            for text in "changed", None:
-                with self.subTest(name=name, text=text):
-                    self.assertEqual(expected.get(name, set()), repeated_after(name, text))
-
-    def test_changed_code_keeps_the_tests_that_it_can_affect(self):
-        for before, after, expected in [
-            ("LIMIT", "import os\ndef added(): pass\ndef test_c(): added()\nLIMIT", BOTH),
-            (" and check()", "", {"test_b"}),
-            ("def test_a", "@skip\ndef test_a", {"test_b"}),
-            ("= 1", "= 2", set()),
-            ("True", "False", set()),
-            ("from helper", "from moved", set()),
-            ("LIMIT", "pytestmark = skip\nLIMIT", set()),
-            ("LIMIT", "@fixture(autouse=True)\ndef patch(): pass\nLIMIT", set()),
-            ("LIMIT", "def setup_module(): pass\nLIMIT", set()),
+    def test_a_change_keeps_the_tests_that_use_the_changed_code(self):
+        for name, before, after, expected in [
+            (MODULE, "", None, "ab"),
+            (MODULE, "test_a", "test_renamed", "a"),
+            (MODULE, '"median"', '"median", f=1', "a"),
+            (MODULE, "def test_a", "@skip\ndef test_a", "a"),
+            (MODULE, "= 1", "= 2", "a"),
+            (MODULE, "from garrison import", "from garrison.moved import", "ab"),
+            (MODULE, "Site(folder)", "Site(home=folder)", "b"),
+            (HELPER, "inner.run()", "inner.run(2)", "a"),
+            (HELPER, "", None, "a"),
+            ("python/tests/inner.py", "open", "read", "a"),
+            ("examples/app/main.py", "1", "2", "a"),
+            ("docs/page.md", "fit()", "train()", "b"),
+            ("docs/page.md", "", None, "b"),
         ]:
-            with self.subTest(after=after):
-                text = FILES[MODULE].replace(before, after)
-                self.assertEqual(expected, repeated_after(MODULE, text))
+            with self.subTest(name=name, after=after):
+                self.assertEqual(expected, unrepeated_after(name, before, after))
+
+    def test_marks_prose_additions_and_setup_do_not_count(self):
+        for name, before, after in [
+            (MODULE, "def test_a", "@pytest.mark.long\n@pytest.mark.quick('x')\ndef test_a"),
+            (MODULE, "LIMIT = 1", "import os\ndef test_new(): pass\nLIMIT = 1  # A comment"),
+            (MODULE, '"one"', '"two"'),
+            (HELPER, "pass", "return 1"),
+            ("python/tests/conftest.py", "pass", "return 1"),
+            ("docs/page.md", "Prose.", "Other prose.\n```console\n$ new\n```"),
+        ]:
+            with self.subTest(name=name, after=after):
+                self.assertEqual("", unrepeated_after(name, before, after))

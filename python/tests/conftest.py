@@ -1,3 +1,4 @@
+import gc
 import math
 import os
 import re
@@ -6,6 +7,7 @@ import socket
 import subprocess
 import time
 from contextlib import ExitStack, suppress
+from fnmatch import fnmatchcase
 from pathlib import Path
 from socketserver import ThreadingTCPServer
 from threading import Thread
@@ -19,8 +21,46 @@ os.environ.update(
 for variable in [name for name in os.environ if name.lower().endswith("_proxy")]:
     del os.environ[variable]
 os.environ.update(OMP_NUM_THREADS="1")
+# In a scheduler's job, bin/launch uses a class archive but starts no process to make one, which
+# would outlive the test. .ci/python has the archives made first.
+os.environ.update(_CONDOR_JOB_AD="none")
 
 HOME = Path(__file__).parents[2]
+BRIEF_JVM = {"GARRISON_JAVA_OPTS": "-XX:TieredStopAtLevel=1"}
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_collection():
+    """Hides the imported libraries from the garbage collector, which would scan them often."""
+    gc.disable()
+    try:
+        return (yield)
+    finally:
+        gc.freeze()
+        gc.enable()
+
+
+def pytest_itemcollected(item):
+    """Applies the patterns of the marks `quick` and `versioned` to a case's id."""
+    case = item.name.partition("[")[2].removesuffix("]")
+    for mark in [mark for mark in item.own_markers if mark.name in ("quick", "versioned")]:
+        if mark.args and not any(fnmatchcase(case, pattern) for pattern in mark.args):
+            item.own_markers.remove(mark)
+            if mark.name == "quick":
+                item.add_marker("long")
+
+
+@pytest.fixture(autouse=True)
+def collect_trainers_between_tests(request):
+    """Keeps the garbage collector from running within a test of Lightning.
+
+    A site examines all optimizers of its process, even those of discarded trainers. It fails with a
+    ReferenceError if such a trainer is collected just then.
+    """
+    if "lightning" in vars(request.module):
+        gc.disable()
+        request.addfinalizer(gc.enable)
+        request.addfinalizer(gc.collect)
 
 
 def free_port():
@@ -75,7 +115,10 @@ class Federation:
 
     def garrison(self, words, release=None):
         program = Path(release or self.release, "bin/garrison")
-        brief = {**os.environ, "GARRISON_JAVA_OPTS": "-Xshare:auto -XX:TieredStopAtLevel=1"}
+        brief = os.environ | BRIEF_JVM
+        if program != HOME / "bin/garrison":
+            # Release 0.2.0 would make a class archive in any job
+            brief["GARRISON_JAVA_OPTS"] += " -Xshare:auto"
         return self.start(program, *words.split(), cwd=self.folder, env=brief)
 
     def invite(self, name, federation="fed", address=None):
@@ -90,6 +133,9 @@ class Federation:
     def train(self, options, rate=1):
         experiment = f"{self.experiment} --step-timeout none"
         options = f"--lr {rate} {options}"
+        # A run with a folder spends much of its time on charts
+        if "--checkpoint-dir" not in options and self.release == HOME:
+            options += " --checkpoint-dir -"
         return self.garrison(f"train --sites fed --listen {self.address} {experiment} {options}")
 
     def listen(self, options, rate=1):
@@ -163,4 +209,4 @@ def simulations(tmp_path, monkeypatch):
     """Has simulate use this clone, and write to the test's own folder."""
     monkeypatch.chdir(tmp_path)
     monkeypatch.setenv("GARRISON_HOME", str(HOME))
-    monkeypatch.setenv("GARRISON_JAVA_OPTS", "-Xshare:auto -XX:TieredStopAtLevel=1")
+    monkeypatch.setenv("GARRISON_JAVA_OPTS", BRIEF_JVM["GARRISON_JAVA_OPTS"])

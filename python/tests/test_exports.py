@@ -5,6 +5,7 @@ import runpy
 import subprocess
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
+from functools import cache
 from pathlib import Path
 
 import peft
@@ -68,9 +69,16 @@ class Server:
             self.jvm = None
 
 
-@pytest.fixture(scope="module")
+@cache
+def shared_server(base):
+    """Each module that imports `real` gets its own copy of that fixture, but the same server."""
+    (base / "federation").mkdir()
+    return Server(base / "federation")
+
+
+@pytest.fixture(scope="session")
 def real(tmp_path_factory):
-    yield (server := Server(tmp_path_factory.mktemp("federation")))
+    yield (server := shared_server(tmp_path_factory.getbasetemp()))
     server.stop()
 
 
@@ -105,6 +113,7 @@ def assert_adapters_give(expected, kind, *folders):
         torch.testing.assert_close(outputs(kind, loaded), expected)
 
 
+@pytest.mark.quick("bert", "resnet")
 @pytest.mark.parametrize("kind", [*TEXT, *IMAGES])
 def test_the_example_exports_what_was_scored_beside_a_liar(kind, real, monkeypatch, caplog):
     def test(classifier, examples):
@@ -141,6 +150,7 @@ def test_the_example_refuses_other_labels_and_predicts_with_the_exports(real, ca
     example("predict out good --labels sorted.txt", 2)
 
 
+@pytest.mark.quick("t5-*")
 @pytest.mark.parametrize(
     "kind, options, lacking",
     [
@@ -158,6 +168,7 @@ def test_an_adapter_gains_what_peft_leaves_out(kind, options, lacking, real, cap
     assert_adapters_give(outputs(kind, model), kind, "own")
 
 
+@pytest.mark.quick("roberta")
 @pytest.mark.parametrize("kind", ["roberta", "vit", "dinov2"])
 def test_an_adapter_gains_the_base_weights_that_a_run_changes(kind, real):
     save(
@@ -169,6 +180,7 @@ def test_an_adapter_gains_the_base_weights_that_a_run_changes(kind, real):
     assert_adapters_give(outputs(kind, model), kind, "out")
 
 
+@pytest.mark.quick("vit")
 @pytest.mark.parametrize("kind", ["t5", "vit"])
 def test_a_whole_model_loads_with_its_labels(kind, real):
     save(model := plain(kind), "initial", labels=LABELS)

@@ -37,6 +37,7 @@ def halved(weights):
     return weights * 0.5 + 0.125
 
 
+@pytest.mark.quick("*-changed weights", "schedule-*", "hf-*")
 @pytest.mark.parametrize("change", [None, halved], ids=["only site", "changed weights"])
 @pytest.mark.parametrize(
     "name", [pytest.param(one, marks=[] if one in QUICK else pytest.mark.long) for one in SCRIPTS]

@@ -35,6 +35,7 @@ def run(start, tmp_path):
     return run
 
 
+@pytest.mark.quick("disable")
 @pytest.mark.parametrize("before", ["disable", "enable"])
 def test_survives_whatever_replaces_the_signal_handlers(before, run):
     run(f"""

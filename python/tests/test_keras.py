@@ -71,6 +71,8 @@ def flat(variables):
     return np.concatenate([v.numpy().ravel() for v in variables])
 
 
+@pytest.mark.versioned("conv_dropout", "lstm", "attention", "random_flip", "masked", "subclass")
+@pytest.mark.quick("batchnorm")
 @pytest.mark.filterwarnings("ignore:the model was trained on standardized")
 @pytest.mark.parametrize("name", [name for name in MODELS if name != "constraint"])
 def test_a_step_equals_that_of_keras_and_scores_the_same_there(name, train, tmp_path):
@@ -118,6 +120,8 @@ def arrays(folder, x, y):
     return f"npz,file:{folder}/data.npz"
 
 
+@pytest.mark.versioned("unet_any_size")
+@pytest.mark.quick("multilabel")
 @pytest.mark.parametrize("name", SHAPED)
 def test_the_model_decides_the_shape_of_its_targets(name, train, tmp_path):
     keras.utils.set_random_seed(1)
@@ -151,6 +155,7 @@ def test_the_model_decides_the_shape_of_its_targets(name, train, tmp_path):
     np.testing.assert_allclose(predicted, said.reshape(32, -1), atol=1e-5)
 
 
+@pytest.mark.long
 def test_targets_of_another_shape_or_range_are_refused(train, tmp_path):
     make, loss, _ = SHAPED["unet_binary"]
     export(compiled(make(), loss), tmp_path / "model")
@@ -166,6 +171,8 @@ def test_targets_of_another_shape_or_range_are_refused(train, tmp_path):
     assert "takes 3 targets per example" in train(tmp_path / "model", table, tmp_path, status=2)
 
 
+@pytest.mark.long
+@pytest.mark.versioned
 def test_statistics_are_the_batchs_whatever_the_momentum(train, tmp_path):
     data, _, x, _ = examples("images", tmp_path)
     first, second = L.BatchNormalization(momentum=0.6), L.BatchNormalization(momentum=0.9997)
@@ -178,6 +185,8 @@ def test_statistics_are_the_batchs_whatever_the_momentum(train, tmp_path):
     np.testing.assert_allclose(second.moving_variance.numpy(), variance / (variance + 1e-3), 1e-4)
 
 
+@pytest.mark.long
+@pytest.mark.versioned
 def test_only_the_exported_model_takes_the_weights(train, tmp_path):
     def net(width):
         return seq((4,), L.Dense(width, trainable=False), L.Dense(1))
@@ -232,6 +241,8 @@ REFUSED = {
 }
 
 
+@pytest.mark.long
+@pytest.mark.versioned
 @pytest.mark.parametrize("cause", REFUSED)
 def test_refuses_by_name_and_writes_nothing(cause, tmp_path):
     with pytest.raises(GarrisonError, match=cause) as refusal:
@@ -240,6 +251,8 @@ def test_refuses_by_name_and_writes_nothing(cause, tmp_path):
     assert not list(tmp_path.iterdir())
 
 
+@pytest.mark.long
+@pytest.mark.versioned
 def test_the_runner_names_the_command_that_exports(train, tmp_path, capsys):
     model, data = build("one_hot"), examples("images", tmp_path)[0]
     model.save(tmp_path / "net.keras")
@@ -254,6 +267,7 @@ def test_the_runner_names_the_command_that_exports(train, tmp_path, capsys):
     assert capsys.readouterr().err.count("\n") == 1
 
 
+@pytest.mark.long
 def test_the_example_trains(train, tmp_path, monkeypatch):
     monkeypatch.setattr("sys.argv", ["export.py", f"{tmp_path}/model"])
     runpy.run_path(str(HOME / "examples/keras/export.py"), run_name="__main__")

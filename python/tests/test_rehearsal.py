@@ -10,7 +10,7 @@ from pathlib import Path
 import numpy as np
 import pytest
 import torch
-from conftest import HOME, finish, read_until, result
+from conftest import BRIEF_JVM, HOME, finish, read_until, result
 from safetensors.numpy import load_file
 
 import garrison
@@ -157,10 +157,9 @@ torch.distributed.destroy_process_group()
 def rehearse(tmp_path, start):
     def rehearse(script, options, launcher="", release=HOME, **variables):
         (tmp_path / "train.py").write_text(script)
-        brief = {"GARRISON_JAVA_OPTS": "-Xshare:auto -XX:TieredStopAtLevel=1"}
         command = f"site rehearse {options} --".split() + [sys.executable, *launcher.split()]
         command.append("train.py")
-        environment = {**os.environ, **brief, **variables}
+        environment = {**os.environ, **BRIEF_JVM, **variables}
         # A shell's background jobs ignore SIGINT, and their children would inherit that
         before = signal.signal(signal.SIGINT, signal.default_int_handler)
         try:

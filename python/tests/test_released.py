@@ -4,24 +4,20 @@ import csv
 import json
 import pickle
 import shutil
-import subprocess
 import sys
 from importlib.util import find_spec
-from pathlib import Path
 
 import numpy as np
 import pytest
 from clients import JavaClient
 from conftest import HOME, finish, result
+from release_trees import RELEASES, build, package
 from safetensors.numpy import load_file, save_file
 
 from garrison import GarrisonError, Outcome, Site
 from garrison._moved import MOVED
 from garrison._sites.privacy.ledger import open_ledger
 
-RELEASES = [
-    line.split()[0] for line in (HOME / "release/releases.txt").read_text().splitlines()[1:]
-]
 WITHOUT_LIMITS = "92ac3638"
 
 OLD_SITE = """
@@ -36,30 +32,22 @@ print("final", site.tensors["w"][-1])
 """
 
 
-def build(commit):
-    """The folder of a whole release."""
-    return Path(subprocess.check_output([HOME / ".ci/released", commit], text=True).strip())
-
-
-@pytest.fixture(params=RELEASES)
-def built(request):
-    return build(request.param)
-
-
-def test_a_released_site_trains_beside_one_of_today(built, federation, start, tmp_path):
-    train_in_python(built, federation, start, tmp_path)
+def test_the_sites_of_all_releases_train_beside_one_of_today(federation, start, tmp_path):
+    train_in_python(RELEASES, federation, start, tmp_path)
 
 
 @pytest.mark.long
 @pytest.mark.parametrize("old_server", [False, True])
+@pytest.mark.parametrize("commit", [RELEASES[0], RELEASES[-1]])
 def test_old_and_new_sites_of_both_languages_share_a_federation(
-    old_server, built, federation, start, tmp_path
+    old_server, commit, federation, start, tmp_path
 ):
     """One run for each language, since either the server or the sites bring the model's code."""
+    built = build(commit)
     federation.release = built if old_server else HOME
-    train_in_python(built, federation, start, tmp_path)
+    train_in_python([commit], federation, start, tmp_path)
     federation.experiment, rows = JavaClient(federation).experiment, "csv,file:rows.csv"
-    for name in "old", "new":
+    for name in f"old-{commit}", "new":
         federation.revoke(name)
     sites = []
     for name, release in ("old-java", built), ("new-java", HOME):
@@ -101,11 +89,12 @@ def test_0_3_0_refuses_stated_labels_and_fetches_a_model_without(federation, sta
 
 
 @pytest.mark.long
-def test_a_released_run_of_tensors_resumes_with_its_momentum(built, federation, tmp_path):
+@pytest.mark.parametrize("commit", RELEASES)
+def test_a_released_run_of_tensors_resumes_with_its_momentum(commit, federation, tmp_path):
     initial = {"w": np.zeros(3, "f4"), "frozen": np.ones(2, "f8"), "count": np.array(0)}
     metadata = {"format": "pt", "garrison.state": '["frozen", "count"]'}
     save_file(initial, tmp_path / "initial.safetensors", metadata)
-    federation.release = built
+    federation.release = built = build(commit)
     member = federation.invite("only")
     options = "--aggregator average --nb-workers 1 --worker-momentum 0.5 --checkpoint-dir run"
     for release, step in (built, 2), (HOME, 3):
@@ -140,32 +129,42 @@ def checksum(run):
     return list(csv.DictReader((run / "metrics.csv").read_text().splitlines()))[-1]["checksum"]
 
 
-def test_a_released_site_refuses_a_home_with_limits(server, start):
+def test_a_released_site_refuses_a_home_with_limits(server, start, tmp_path):
     server.site(max_steps=1)
-    sources = build(WITHOUT_LIMITS) / "python/src"
+    sources = package(WITHOUT_LIMITS, tmp_path)
     released = start(sys.executable, "-c", OLD_SITE, sources, server.invitation, server.home)
     assert "GarrisonError" in finish(released, 1) and not server.keys
 
 
-def train_in_python(built, federation, start, tmp_path):
+def train_in_python(commits, federation, start, tmp_path):
     initial = {"w": np.zeros(70_000, "f4"), "n.running_mean": np.zeros(3, "f4")}
     save_file(initial, tmp_path / "initial.safetensors")
-    old, new = federation.invite("old"), federation.invite("new")
+    where = f"--federation fed --address {federation.address}"
+    finish(federation.garrison(f"site invite new {' '.join(f'old-{c}' for c in commits)} {where}"))
+    n = len(commits) + 1
     server = federation.listen(
-        "--aggregator average --nb-workers 2 --min-sites 2 --worker-momentum 0.5 --max-step 3"
+        f"--aggregator average --nb-workers {n} --min-sites {n} --worker-momentum 0.5 --max-step 3"
         " --export-dir out"
     )
-    released = start(sys.executable, "-c", OLD_SITE, built / "python/src", *old)
-    for round in Site(*new, max_wait=0):
-        round.send({name: tensor + 4 for name, tensor in round.tensors.items()}, 0.5)
-    # The mean update is 8, of which momentum passes 4, 6 and 7
-    assert "final 17.0" in finish(released)
+    released = []
+    for commit in commits:
+        member = tmp_path / f"old-{commit}.invite", tmp_path / f"old-{commit}"
+        released.append(start(sys.executable, "-c", OLD_SITE, package(commit, tmp_path), *member))
+    # The others add 12, so the mean update is 8, of which momentum passes 4, 6 and 7
+    change = 8 - 4 * len(commits)
+    for round in Site(tmp_path / "new.invite", tmp_path / "new", max_wait=0):
+        round.send({name: tensor + change for name, tensor in round.tensors.items()}, 0.5)
+    for site in released:
+        assert "final 17.0" in finish(site)
     assert float(result(finish(server))["loss"]) == 2
     trained = load_file(tmp_path / "out/model.safetensors")
-    assert (set(trained["w"]), set(trained["n.running_mean"])) == ({17}, {24})
+    # The statistics move by the median update
+    statistic = 3 * np.median([change] + [12] * len(commits))
+    assert (set(trained["w"]), set(trained["n.running_mean"])) == ({17}, {statistic})
     np.testing.assert_equal(load_file(tmp_path / "new/model.safetensors"), trained)
 
 
+@pytest.mark.quick("_bridge/rule.py-seed*", "_sites/round.py-*")
 @pytest.mark.parametrize(
     "file, before, after, named",
     [
@@ -180,7 +179,7 @@ def train_in_python(built, federation, start, tmp_path):
     ],
 )
 def test_the_api_check_notices_a_removal(file, before, after, named, start, tmp_path):
-    released = build(RELEASES[-1]) / "python/src"
+    released = package(RELEASES[-1], tmp_path)
     source = shutil.copytree(released, tmp_path / "src") / "garrison" / file
     source.write_text(source.read_text().replace(before, after))
     check = start(sys.executable, HOME / ".ci/python_api.py", released, tmp_path / "src")

@@ -6,15 +6,16 @@ import sys
 
 import pytest
 from conftest import HOME
+from release_trees import RELEASES, package
 
 PROGRAMS = sorted(HOME.glob("python/tests/releases/*/*.py"))
 
 
+@pytest.mark.quick(f"{RELEASES[-1]}-*")
 @pytest.mark.parametrize("program", PROGRAMS, ids=lambda file: f"{file.parent.name}-{file.stem}")
 def test_a_program_prints_what_it_prints_under_its_release(program, tmp_path):
     def printed(**variables):
         command, environment = [sys.executable, program], os.environ | variables
         return subprocess.check_output(command, cwd=tmp_path, env=environment, text=True)
 
-    release = subprocess.check_output([HOME / ".ci/released", program.parent.name], text=True)
-    assert printed() == printed(PYTHONPATH=f"{release.strip()}/python/src") != ""
+    assert printed() == printed(PYTHONPATH=str(package(program.parent.name, tmp_path))) != ""

@@ -207,6 +207,7 @@ def test_an_object_ends_with_the_records_of_the_real_steps_and_gives_the_same_ru
     assert torch.equal(*(flat(model.parameters()) for model in models))
 
 
+@pytest.mark.quick("given0-*")
 @pytest.mark.parametrize(
     "given, steps, warnings",
     [({}, 3, 1), ({"update_objects": True}, 3, 0), ({"update_objects": False}, 1, 0)],
@@ -259,6 +260,7 @@ def test_a_releases_simulation_with_an_object_resumes(commit, warnings, counted,
     assert train("parts", 5) == (warnings, counted, weights)
 
 
+@pytest.mark.long
 def test_triggers_and_models_get_a_plain_tuple_as_a_list():
     class TwoInputs(nn.Linear):
         def forward(self, parts):
@@ -279,6 +281,7 @@ def test_triggers_and_models_get_a_plain_tuple_as_a_list():
     assert "attack-success" in run.result
 
 
+@pytest.mark.quick("given0-*", "given1-*")
 @pytest.mark.parametrize(
     "given, accepted, expected, warning",
     [

@@ -101,6 +101,8 @@ def largest_move(draws, learner, clip):
     return np.max(moves)
 
 
+# These seeds draw each kind of first layer, and both losses
+@pytest.mark.quick("[016]-*")
 @pytest.mark.parametrize("batched", [True, False])
 @pytest.mark.parametrize("hostile", [huge, cancelling, overflowing])
 @pytest.mark.parametrize("seed", range(8))

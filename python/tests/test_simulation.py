@@ -392,6 +392,7 @@ def test_a_run_without_a_folder_has_an_outcome_that_clears_nobody():
     assert (outcome.step, outcome.verdict, outcome.suspects) == (1, "useless", None)
 
 
+@pytest.mark.long
 def test_f_alone_selects_the_recommended_defence(capfd):
     run = simulate(net(), SETS, cross_entropy, test=TEST, f=1, attack="huge", max_step=40)
     assert run.history[-1]["accuracy"] > 0.9

@@ -189,6 +189,8 @@ def test_a_table_that_does_not_fit_the_model_is_refused_by_name(pipeline, new):
         model.transform(new.selectExpr("*", "1 AS Probability"))
 
 
+@pytest.mark.long
+@pytest.mark.versioned
 def test_a_model_passes_through_a_pipeline_of_java(spark, pipeline, new, tmp_path):
     model, jvm = pipeline.stages[-1], spark.sparkContext._jvm
     stages = jvm.java.util.ArrayList()
@@ -297,6 +299,7 @@ def test_an_estimator_is_saved_with_its_options(spark, tmp_path):
     assert loaded.getOrDefault("options") == {"max_step": 5, "keep_best": True}
 
 
+@pytest.mark.versioned
 @pytest.mark.long
 def test_a_new_application_loads_the_pipeline(saved, pipeline, new, tmp_path):
     program = f"""
@@ -358,6 +361,7 @@ def test_the_guide_gives_a_model_that_beats_a_constant_answer(spark, tmp_path):
     assert sorted(names["model"].suspects) == ["Brook", "Elmham"]
 
 
+@pytest.mark.versioned
 @pytest.mark.long
 def test_a_search_fits_in_parallel_and_a_run_resumes(spark, tmp_path):
     # Classes 1, 2 and 3, of which the first row's comes last

@@ -127,6 +127,7 @@ def steps(run):
     return 0
 
 
+@pytest.mark.versioned
 def test_both_calls_outlast_an_executor_and_a_liar(cluster, spark, train, tmp_path):
     estimator = GarrisonClassifier(
         labelCol="churn",
@@ -195,6 +196,7 @@ def test_a_bad_branch_is_named_and_outvoted_despite_a_lost_executor(cluster, spa
     assert "does not cover a fault of that host" in warnings
 
 
+@pytest.mark.versioned
 @pytest.mark.parametrize("way", ["jobs", "keyboard"])
 def test_a_cancelled_fit_leaves_no_process(way, spark, tmp_path):
     def cancel():

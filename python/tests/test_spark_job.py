@@ -44,6 +44,7 @@ def spark_home(monkeypatch):
     monkeypatch.setenv("SPARK_HOME", pyspark.__path__[0])
 
 
+@pytest.mark.versioned
 def test_a_saved_table_is_found_and_doubts_come_before_training(tmp_path):
     rows = "SELECT sin(id) x, id % 5 y FROM range(50)"
     create = {
@@ -62,6 +63,7 @@ def test_a_saved_table_is_found_and_doubts_come_before_training(tmp_path):
     assert "warn: 2 nodes need as many task slots, and Spark has 1" in said
 
 
+@pytest.mark.versioned
 def test_a_script_that_needs_no_catalogue_leaves_none(tmp_path):
     said = submit(tmp_path, {"spark.garrison.sql": "SELECT id AS x, 1 AS y FROM range(9)"})
     assert "error: Spark's table has 9 rows" in said

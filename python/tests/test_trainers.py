@@ -29,6 +29,7 @@ def join(server, caplog):
     assert not any("the script changed" in one.getMessage() for one in caplog.get_records("call"))
 
 
+@pytest.mark.quick("LightningScript")
 def test_ten_rounds_of_four_steps_are_forty_steps_alone(script, federation):
     alone, member = script().alone(), script()
     save(member.model, federation.folder / "initial.safetensors")
@@ -47,6 +48,7 @@ def test_ten_rounds_of_four_steps_are_forty_steps_alone(script, federation):
     assert float(shown["median-site-f1"]) == 0.5
 
 
+@pytest.mark.quick("TransformersScript-first epoch", "LightningScript-between epochs")
 @pytest.mark.parametrize("rounds", [1, 3, 4], ids=["first epoch", "between epochs", "third epoch"])
 def test_a_restart_changes_nothing(script, join, rounds):
     join(whole := script(adam=True), [{"run": "b" * 32}, *range(10), "final"])
@@ -72,6 +74,7 @@ def test_the_progress_of_release_0_4_0_is_taken_up(script, join, server):
     torch.testing.assert_close(rest.net.state_dict(), whole.net.state_dict(), atol=5e-3, rtol=0)
 
 
+@pytest.mark.quick("TransformersScript")
 def test_the_schedule_follows_missed_and_repeated_rounds_and_the_data_go_on(script, join):
     alone, member = script().alone(), script()
     before, after = [2, 3, 6, 7, 8, 9], [4, 5, 6, 7, 8, 9, 9]
@@ -80,6 +83,7 @@ def test_the_schedule_follows_missed_and_repeated_rounds_and_the_data_go_on(scri
     assert member.net.seen[: len(alone.net.seen)] == alone.net.seen
 
 
+@pytest.mark.quick("TransformersScript-43-*", "LightningScript-4-*")
 @pytest.mark.parametrize("steps, options", [(43, {}), (4, {"local_steps": 4})])
 def test_the_length_is_the_scripts_or_that_of_the_local_steps(script, join, server, steps, options):
     join(member := script(steps=steps), [{}, *range(10), "final"], **options)

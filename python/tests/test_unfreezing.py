@@ -102,6 +102,7 @@ def test_an_asynchronous_run_unfreezes_and_another_starts_from_it(run, federatio
     assert_exported(tmp_path / "out", body=2, steps=5)
 
 
+@pytest.mark.long
 @pytest.mark.usefixtures("run")
 def test_a_step_that_the_only_site_sits_out_is_skipped(federation):
     site, steps = Site(*federation.invite("zurich"), net(), max_wait=0), []
