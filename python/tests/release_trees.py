@@ -12,11 +12,13 @@ RELEASES = [
 
 def build(commit):
     """Returns the folder of a whole release. The gate builds only the latest."""
-    return Path(subprocess.check_output([HOME / ".ci/released", commit], text=True).strip())
+    return _folder(commit)
 
 
-def package(commit, folder):
-    """Unpacks a release's Python package, which needs no build. Returns its entry of sys.path."""
-    archive = ["git", "-C", HOME, "archive", f"--prefix={commit}/", f"{commit}:python/src"]
-    subprocess.run(["tar", "-x", "-C", folder], input=subprocess.check_output(archive), check=True)
-    return folder / commit
+def package(commit):
+    """Returns the folder that holds a release's Python package, which needs no build."""
+    return _folder("--sources", commit) / "python/src"
+
+
+def _folder(*words):
+    return Path(subprocess.check_output([HOME / ".ci/released", *words], text=True).strip())

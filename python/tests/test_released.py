@@ -129,9 +129,9 @@ def checksum(run):
     return list(csv.DictReader((run / "metrics.csv").read_text().splitlines()))[-1]["checksum"]
 
 
-def test_a_released_site_refuses_a_home_with_limits(server, start, tmp_path):
+def test_a_released_site_refuses_a_home_with_limits(server, start):
     server.site(max_steps=1)
-    sources = package(WITHOUT_LIMITS, tmp_path)
+    sources = package(WITHOUT_LIMITS)
     released = start(sys.executable, "-c", OLD_SITE, sources, server.invitation, server.home)
     assert "GarrisonError" in finish(released, 1) and not server.keys
 
@@ -149,7 +149,7 @@ def train_in_python(commits, federation, start, tmp_path):
     released = []
     for commit in commits:
         member = tmp_path / f"old-{commit}.invite", tmp_path / f"old-{commit}"
-        released.append(start(sys.executable, "-c", OLD_SITE, package(commit, tmp_path), *member))
+        released.append(start(sys.executable, "-c", OLD_SITE, package(commit), *member))
     # The others add 12, so the mean update is 8, of which momentum passes 4, 6 and 7
     change = 8 - 4 * len(commits)
     for round in Site(tmp_path / "new.invite", tmp_path / "new", max_wait=0):
@@ -179,7 +179,7 @@ def train_in_python(commits, federation, start, tmp_path):
     ],
 )
 def test_the_api_check_notices_a_removal(file, before, after, named, start, tmp_path):
-    released = package(RELEASES[-1], tmp_path)
+    released = package(RELEASES[-1])
     source = shutil.copytree(released, tmp_path / "src") / "garrison" / file
     source.write_text(source.read_text().replace(before, after))
     check = start(sys.executable, HOME / ".ci/python_api.py", released, tmp_path / "src")

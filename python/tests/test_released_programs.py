@@ -18,4 +18,4 @@ def test_a_program_prints_what_it_prints_under_its_release(program, tmp_path):
         command, environment = [sys.executable, program], os.environ | variables
         return subprocess.check_output(command, cwd=tmp_path, env=environment, text=True)
 
-    assert printed() == printed(PYTHONPATH=str(package(program.parent.name, tmp_path))) != ""
+    assert printed() == printed(PYTHONPATH=str(package(program.parent.name))) != ""
