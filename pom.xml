@@ -88,7 +88,7 @@
     <garrison.test.loader>-Dorg.bytedeco.javacpp.platform.extension=-cpu</garrison.test.loader>
     <garrison.test.agent/>
     <!-- Most tests end before the optimizing compiler would pay. Without it there are no vector
-         kernels, so the modules that test those, and the profile "full", clear this -->
+         kernels. The modules that test those clear this, as do those with long loops in the full tier -->
     <garrison.test.jit>-XX:TieredStopAtLevel=1</garrison.test.jit>
     <!-- The options with which .ci/processors imitates another processor -->
     <garrison.test.processor/>
@@ -696,7 +696,6 @@
       <properties>
         <garrison.full>true</garrison.full>
         <garrison.test.excluded>nothing</garrison.test.excluded>
-        <garrison.test.jit/>
       </properties>
     </profile>
     <profile>

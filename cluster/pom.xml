@@ -95,4 +95,14 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <!-- The fuzz loops run long enough for the optimizing compiler -->
+        <garrison.test.jit/>
+      </properties>
+    </profile>
+  </profiles>
 </project>

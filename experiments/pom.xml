@@ -89,4 +89,14 @@
       <artifactId>garrison-test-fixtures</artifactId>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <profile>
+      <id>full</id>
+      <properties>
+        <!-- The oracles of whole nets run long enough for the optimizing compiler -->
+        <garrison.test.jit/>
+      </properties>
+    </profile>
+  </profiles>
 </project>

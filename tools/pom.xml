@@ -95,10 +95,6 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <configuration>
-          <!-- The many brief processes of sweeps inherit these options; OwnJvm.BRIEF says why -->
-          <argLine>${garrison.test.jvm} -Djava.awt.headless=true -XX:TieredStopAtLevel=1</argLine>
-        </configuration>
       </plugin>
       <plugin>
         <!-- No jar of an older library stays behind -->

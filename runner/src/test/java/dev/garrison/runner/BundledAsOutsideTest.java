@@ -14,6 +14,7 @@ import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.internal.check.PluginChecks;
+import dev.garrison.testing.Nightly;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,7 +76,7 @@ class BundledAsOutsideTest {
   @ParameterizedTest
   @MethodSource("runs")
   void thereIsNoAlarmAndNoBitChanges(String options) {
-    for (int seed = 1; seed <= 5; seed++) {
+    for (int seed = 1; seed <= Nightly.tries(1); seed++) {
       String command =
           "--dataset blobs,features:6,classes:3 --model jvm-logistic --nb-workers 15 --f 2 --lr 0.1 --seed %d %s"
               .formatted(seed, options);
