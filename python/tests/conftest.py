@@ -50,19 +50,6 @@ def pytest_itemcollected(item):
                 item.add_marker("long")
 
 
-@pytest.fixture(autouse=True)
-def collect_trainers_between_tests(request):
-    """Keeps the garbage collector from running within a test of Lightning.
-
-    A site examines all optimizers of its process, even those of discarded trainers. It fails with a
-    ReferenceError if such a trainer is collected just then.
-    """
-    if "lightning" in vars(request.module):
-        gc.disable()
-        request.addfinalizer(gc.enable)
-        request.addfinalizer(gc.collect)
-
-
 def free_port():
     with socket.create_server(("127.0.0.1", 0)) as listener:
         return listener.getsockname()[1]

@@ -1,10 +1,12 @@
 """An optimizer's own copy of the weights is noticed, and ordinary optimizers are left alone."""
 
+import weakref
 from types import SimpleNamespace
 
 import pytest
 import torch
 
+from garrison._sites.model.optimizer_tensors import tensors_of
 from garrison._sites.model.weight_copies import WeightCopies
 from garrison.torch import get_tensors, set_tensors
 
@@ -93,3 +95,10 @@ def test_ordinary_state_is_no_copy(caplog, name):
     assert not warnings_of(
         lambda net: kind([{"params": [w]} for w in net.parameters()], **options), caplog
     )
+
+
+def test_a_proxy_of_a_collected_trainer_is_passed_over():
+    optimizer = torch.optim.SGD([torch.ones(3, requires_grad=True)], 0.1)
+    # Nothing else refers to this module, so it is gone at once
+    optimizer.trainer = weakref.proxy(torch.nn.Identity())
+    assert [held.key for held in tensors_of(optimizer)] == ["params"]

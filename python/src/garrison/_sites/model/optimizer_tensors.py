@@ -50,15 +50,16 @@ def tensors_of(holder: Any) -> Iterator[Held]:
     is_optimizer = _is_optimizer(type(holder))
 
     def walk(value: Any, key: str, depth: int) -> Iterator[Held]:
+        # Goes by type(value), since isinstance raises on a weak proxy whose object is gone
         if is_plain(value):
             yield Held(key, value)
         elif is_optimizer and _is_shareable(value):
             yield Held(key, sys.modules["torch"].from_numpy(value))
-        elif depth and isinstance(value, dict):
+        elif depth and issubclass(type(value), dict):
             for name, part in list(value.items()):
                 is_field = isinstance(name, str) and name.isidentifier()
                 yield from walk(part, name if is_field else key, depth - 1)
-        elif depth and isinstance(value, list | tuple):
+        elif depth and issubclass(type(value), list | tuple):
             for part in list(value):
                 yield from walk(part, key, depth - 1)
         elif depth and is_optimizer and _is_helper(type(value), holder):
