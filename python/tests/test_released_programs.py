@@ -9,9 +9,11 @@ from conftest import HOME
 from release_trees import RELEASES, package
 
 PROGRAMS = sorted(HOME.glob("python/tests/releases/*/*.py"))
+# The latest release that has such a program
+LATEST = max((program.parent.name for program in PROGRAMS), key=RELEASES.index)
 
 
-@pytest.mark.quick(f"{RELEASES[-1]}-*")
+@pytest.mark.quick(f"{LATEST}-*")
 @pytest.mark.parametrize("program", PROGRAMS, ids=lambda file: f"{file.parent.name}-{file.stem}")
 def test_a_program_prints_what_it_prints_under_its_release(program, tmp_path):
     def printed(**variables):
