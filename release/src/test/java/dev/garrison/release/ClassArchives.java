@@ -40,6 +40,7 @@ record ClassArchives(Path folder) {
   private static void addOption(ProcessBuilder shell, String option) {
     // The JVM's warnings about archives would be in the standard output, which is compared
     String options = option + " -Xlog:cds*=off";
-    shell.environment().merge("GARRISON_JAVA_OPTS", options, (old, added) -> old + " " + added);
+    // Without the tests' own options, so that a page has the compilers and kernels of its reader
+    shell.environment().put("GARRISON_JAVA_OPTS", "-Xshare:auto " + options);
   }
 }
