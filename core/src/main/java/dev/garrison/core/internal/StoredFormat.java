@@ -44,10 +44,10 @@ public enum StoredFormat {
   /** A server's {@code status.json}. */
   STATUS(1),
   /**
-   * A schema's JSON. Annotations need version 2, marks or filled merged cells 3, and stretched
-   * images or text columns 4.
+   * A schema's JSON. Annotations need version 2, marks or filled merged cells 3, stretched images
+   * or text columns 4, and a revision of the encoding of text 5.
    */
-  SCHEMA(4),
+  SCHEMA(5),
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
   SITES(1),
   /** A run's {@code outcome.json}. One without sources is written as version 1. */

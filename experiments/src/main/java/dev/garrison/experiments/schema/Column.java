@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.internal.sparse.TextHashing;
 
 /** A column of a table that is an input. Immutable. */
 public sealed interface Column {
@@ -91,10 +92,20 @@ public sealed interface Column {
    *
    * @param name of the column
    * @param width the number of hash buckets
+   * @param revision the version of the rules that split a text into words
    */
-  record Text(String name, int width) implements Sparse {
-    /** Checks the number of buckets. */
+  record Text(String name, int width, int revision) implements Sparse {
+    /** Creates a column of revision 1, like a schema that names none. */
+    public Text(String name, int width) {
+      this(name, width, 1);
+    }
+
+    /** Checks the revision and the number of buckets. */
     public Text {
+      if (revision < 1 || revision > TextHashing.REVISION) {
+        throw new IllegalArgumentException(
+            "revision: expected 1 to %d, got %d".formatted(TextHashing.REVISION, revision));
+      }
       if (width < 1 || width > TableLimits.INPUTS) {
         throw new IllegalArgumentException(
             "buckets: expected 1 to %d, got %d".formatted(TableLimits.INPUTS, width));

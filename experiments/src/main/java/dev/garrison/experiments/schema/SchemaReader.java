@@ -163,9 +163,11 @@ final class SchemaReader {
       }
       case "vector" -> vector(name, json);
       case "text" -> {
-        json.allowOnly("name", "kind", "buckets");
+        json.allowOnly("name", "kind", "buckets", "revision");
         yield new Column.Text(
-            name, json.find("buckets").map(UserJson::integer).orElse(TextHashing.DEFAULT_BUCKETS));
+            name,
+            json.find("buckets").map(UserJson::integer).orElse(TextHashing.DEFAULT_BUCKETS),
+            json.find("revision").map(UserJson::integer).orElse(1));
       }
       default -> throw json.get("kind").expected("number, date, category or text");
     };

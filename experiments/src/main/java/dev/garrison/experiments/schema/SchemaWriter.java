@@ -20,6 +20,7 @@ final class SchemaWriter {
   private static final int FILLS_MERGED = 3;
   private static final int STRETCHED_IMAGES = 4;
   private static final int TEXT_COLUMNS = 4;
+  private static final int TEXT_REVISION_2 = 5;
 
   private final DoubleFunction<String> numbers;
 
@@ -73,7 +74,7 @@ final class SchemaWriter {
     if (inputs instanceof ImageInputs image && image.resize() == ImageInputs.Resize.STRETCH) {
       return STRETCHED_IMAGES;
     } else if (inputs instanceof TableInputs table && !table.textColumns().isEmpty()) {
-      return TEXT_COLUMNS;
+      return table.hasTextOfRevision(2) ? TEXT_REVISION_2 : TEXT_COLUMNS;
     }
     return 1;
   }
@@ -137,8 +138,10 @@ final class SchemaWriter {
           "vector",
           member("size", vector.size()) + ", " + member("elements", elements));
     }
-    if (column instanceof Column.Text) {
-      return named(column.name(), "text", member("buckets", column.width()));
+    if (column instanceof Column.Text text) {
+      // Revision 1 is not written, so that stored schemas keep their digests
+      String revision = text.revision() == 1 ? "" : ", " + member("revision", text.revision());
+      return named(column.name(), "text", member("buckets", column.width()) + revision);
     }
     List<String> categories = ((Column.Categorical) column).categories();
     return named(

@@ -73,7 +73,8 @@ final class Tables {
             text("source"),
             text("exclude-sources"),
             text("text"),
-            text("text-buckets").stream().mapToInt(Integer::parseInt).findFirst()));
+            text("text-buckets").stream().mapToInt(Integer::parseInt).findFirst(),
+            text("text-revision").stream().mapToInt(Integer::parseInt).findFirst()));
   }
 
   /** A new file, with a line end for each tilde. */

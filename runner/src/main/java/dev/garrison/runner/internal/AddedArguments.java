@@ -12,6 +12,8 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.bundled.Csv;
+import dev.garrison.experiments.internal.sparse.TextHashing;
 import dev.garrison.runner.options.internal.Flags;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
@@ -160,13 +162,24 @@ public final class AddedArguments {
   }
 
   private static PluginSpec withEarlier(PluginDescription plugin, PluginSpec spec, boolean nested) {
+    Map<String, String> earlier = earlier(plugin.type());
+    if (plugin.type() == Csv.class && !mayEncodeText(spec)) {
+      earlier.remove(TextHashing.REVISION_ARGUMENT);
+    }
     return withMissing(
         spec,
         Maps.filterEntries(
-            earlier(plugin.type()),
+            earlier,
             arg ->
                 !nested
                     || !NESTED_IN_FORMAT_2.contains(name(plugin, arg.getKey(), arg.getValue()))));
+  }
+
+  /** Returns whether a stored run may have read text without a schema. Others need no revision. */
+  private static boolean mayEncodeText(PluginSpec table) {
+    Map<String, String> given = PluginTree.withoutUnset(table).args();
+    boolean findsText = table.args().containsKey("text") && "drop".equals(given.get("identifiers"));
+    return !given.containsKey("schema") && (given.containsKey("text") || findsText);
   }
 
   private static PluginSpec withMissing(PluginSpec spec, Map<String, String> values) {

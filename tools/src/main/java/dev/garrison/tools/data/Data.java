@@ -140,6 +140,7 @@ public final class Data {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+    SharedSchemas.noteTextRevision(schema);
     System.out.print("\nschema written to " + file + "\n");
   }
 }

@@ -74,9 +74,11 @@ record DataRequest(
                 arguments.operand(
                     0, NAME, "say which data, like mnist; bin/runner --list shows all"))
             : Optional.empty();
+    Optional<PluginSpec> data = name.map(PluginSpec::parse);
+    boolean sharesSchema = manifest.isPresent() || arguments.has("write-schema");
     return Optional.of(
         new DataRequest(
-            name.map(PluginSpec::parse),
+            sharesSchema ? data.map(SharedSchemas::withTextRevision) : data,
             arguments.has("check"),
             arguments.path("write-schema"),
             manifest,

@@ -126,8 +126,8 @@ class StoredResultsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"b80da6d9/merged.json", "93f77dac/merged.json"})
-  void aSummaryGivesTheSchemaThatItsReleaseMade(String name) throws IOException {
+  @ValueSource(strings = {"b80da6d9/merged.json", "93f77dac/merged.json", "93f77dac/schema.json"})
+  void aSummaryOrATableGivesTheSchemaThatItsReleaseMade(String name) throws IOException {
     StoredFolder schema = StoredFolder.copy(name, folder);
     Files.delete(schema.dir());
     schema.again(0);

@@ -160,8 +160,9 @@ public final class ExampleEncoder implements AutoCloseable {
       } else if (column instanceof Column.SparseVector) {
         throw new UserException(
             "column \"%s\" %s".formatted(column.name(), VectorEncoder.ONLY_ON_SPARK));
-      } else if (column instanceof Column.Text) {
-        TextHashing.encode(Objects.toString(cell, ""), column.width()).writeTo(encoded, at);
+      } else if (column instanceof Column.Text text) {
+        TextHashing.encode(Objects.toString(cell, ""), text.width(), text.revision())
+            .writeTo(encoded, at);
       } else if (annotations.constantWords().contains(column.name())) {
         encoded[at] = 1;
       } else if (cell != null) {

@@ -21,13 +21,20 @@ public final class TextHashing {
    */
   public static final int NORM = 4;
 
+  /** The latest revision of the encoding, which a new run uses. */
+  public static final int REVISION = 2;
+
+  /** The reader's argument that chooses a revision. */
+  public static final String REVISION_ARGUMENT = "text-revision";
+
   private TextHashing() {}
 
   /** Returns the buckets that a text's tokens fall into, all with the same value. */
-  public static SparseCell encode(String text, int buckets) {
+  public static SparseCell encode(String text, int buckets, int revision) {
     BitSet used = new BitSet();
     Tokenizer.split(
         text,
+        revision,
         token ->
             used.set(
                 Integer.remainderUnsigned(

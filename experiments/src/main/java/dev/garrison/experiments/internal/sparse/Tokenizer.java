@@ -3,6 +3,8 @@ package dev.garrison.experiments.internal.sparse;
 import dev.garrison.core.internal.Internal;
 import java.text.Normalizer;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /** Splits a text into words without a dictionary. Stored models depend on these tokens. */
 @Internal
@@ -11,6 +13,13 @@ public final class Tokenizer {
 
   /** The characters that count as one word, where a script has no spaces. */
   private static final int UNSPACED_WORD_LENGTH = 2;
+
+  private static final int ZERO_WIDTH_SPACE = 0x200B;
+  private static final int GRAPHEME_JOINER = 0x034F;
+
+  /** The keycap, and the emoji that Unicode counts as punctuation or as mathematical signs. */
+  private static final String OTHER_EMOJI =
+      "\u20E3\u2194\u25FB\u25FC\u25FD\u25FE\u2934\u2935\u3030\u303D";
 
   private enum CharType {
     SEPARATOR(0),
@@ -31,18 +40,29 @@ public final class Tokenizer {
 
   private Tokenizer() {}
 
-  /** Passes each token to a consumer, in lower case and Unicode's form NFKC. */
-  static void split(String text, Consumer<String> tokens) {
+  /** Passes each token to a consumer, case-folded and in Unicode's form NFKC. */
+  static void split(String text, int revision, Consumer<String> tokens) {
+    if (revision == 1) {
+      IntStream points = Normalizer.normalize(text, Normalizer.Form.NFKC).codePoints();
+      split(points.map(Tokenizer::foldCase).toArray(), Tokenizer::typeOf, tokens);
+      return;
+    }
+    StringBuilder visible = new StringBuilder(text.length());
+    text.codePoints().filter(point -> !isInvisible(point)).forEach(visible::appendCodePoint);
     int[] points =
-        Normalizer.normalize(text, Normalizer.Form.NFKC)
+        Unicode13.normalize(visible.toString(), Normalizer.Form.NFKC)
             .codePoints()
-            .map(point -> Character.toLowerCase(Character.toUpperCase(point)))
+            .map(point -> Unicode13.has(point) ? foldCase(point) : point)
             .toArray();
+    split(points, Tokenizer::typeInRevision2, tokens);
+  }
+
+  private static void split(int[] points, IntFunction<CharType> types, Consumer<String> tokens) {
     int start = 0;
     while (start < points.length) {
-      CharType type = typeOf(points[start]);
+      CharType type = types.apply(points[start]);
       int end = start + 1;
-      while (end < points.length && typeOf(points[end]) == type) {
+      while (end < points.length && types.apply(points[end]) == type) {
         end++;
       }
       if (type == CharType.LETTER) {
@@ -79,8 +99,31 @@ public final class Tokenizer {
     return false;
   }
 
-  /** Emoji and ideographs are told by their blocks, since each new JDK knows more of them. */
+  /** Goes through upper case, so that a word in capitals equals one with a final sigma. */
+  private static int foldCase(int point) {
+    return Character.toLowerCase(Character.toUpperCase(point));
+  }
+
+  /** Returns whether a character only affects how a word is drawn, like a soft hyphen. */
+  private static boolean isInvisible(int point) {
+    boolean isFormat = Unicode13.has(point) && Character.getType(point) == Character.FORMAT;
+    boolean selectsGlyph =
+        in(point, 0x180B, 0x180D) || in(point, 0xFE00, 0xFE0D) || in(point, 0xE0100, 0xE01EF);
+    return (isFormat && point != ZERO_WIDTH_SPACE) || selectsGlyph || point == GRAPHEME_JOINER;
+  }
+
+  private static CharType typeInRevision2(int point) {
+    int category = Unicode13.has(point) ? Character.getType(point) : Character.UNASSIGNED;
+    boolean isSymbol = category == Character.OTHER_SYMBOL || OTHER_EMOJI.indexOf(point) >= 0;
+    return isSymbol ? CharType.SYMBOL : typeOf(point, category);
+  }
+
   private static CharType typeOf(int point) {
+    return typeOf(point, Character.getType(point));
+  }
+
+  /** Tries blocks first, since Unicode keeps adding emoji and ideographs to them. */
+  private static CharType typeOf(int point, int category) {
     if (point == '?' || point == '!' || in(point, 0x2600, 0x27BF) || in(point, 0x1F000, 0x1FAFF)) {
       return CharType.SYMBOL;
     } else if (in(point, 0x3040, 0x9FFF)
@@ -95,7 +138,7 @@ public final class Tokenizer {
       // A variation selector follows an emoji, and would otherwise join the next word
       return CharType.SEPARATOR;
     }
-    return switch (Character.getType(point)) {
+    return switch (category) {
       case Character.CURRENCY_SYMBOL -> CharType.SYMBOL;
       case Character.NON_SPACING_MARK, Character.COMBINING_SPACING_MARK, Character.UNASSIGNED ->
           CharType.LETTER;

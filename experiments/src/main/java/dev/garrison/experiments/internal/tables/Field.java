@@ -35,7 +35,7 @@ final class Field {
 
   private Optional<DatePart> part = Optional.empty();
   private Optional<Mistake> mistake = Optional.empty();
-  private int buckets;
+  private Optional<Column.Text> textColumn = Optional.empty();
   private long emptyTexts;
   private Optional<VectorEncoder> vectors = Optional.empty();
   private Optional<SparseCell> lastText = Optional.empty();
@@ -93,7 +93,7 @@ final class Field {
             Optional.empty(),
             file.vocabulary(List.of()),
             learns);
-    field.buckets = column.width();
+    field.textColumn = Optional.of(column);
     return field;
   }
 
@@ -112,8 +112,8 @@ final class Field {
     return field;
   }
 
-  int buckets() {
-    return buckets;
+  Column.Text textColumn() {
+    return textColumn.orElseThrow();
   }
 
   /** Returns the inputs of the text that was read last. */
@@ -179,7 +179,9 @@ final class Field {
       }
       return lastText().digest();
     } else if (kind == Kind.TEXT) {
-      lastText = Optional.of(TextHashing.encode(vocabulary.key(cell(row)), buckets));
+      String text = vocabulary.key(cell(row));
+      lastText =
+          Optional.of(TextHashing.encode(text, textColumn().width(), textColumn().revision()));
       emptyTexts += lastText().indices().length == 0 ? 1 : 0;
       return lastText().digest();
     } else if (parser.isPresent()) {

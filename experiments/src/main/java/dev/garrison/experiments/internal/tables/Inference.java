@@ -136,6 +136,12 @@ final class Inference {
     if (options.textBuckets().isPresent() && !declared.containsValue(Kind.TEXT)) {
       notes.info("no input column holds text, so text-buckets is ignored");
     }
+    // Revision 1 gets no note, since Garrison itself adds it for stored runs and shared schemas
+    if (options.textRevision().orElse(1) > 1 && !declared.containsValue(Kind.TEXT)) {
+      notes.info("no input column holds text, so text-revision is ignored");
+    } else if (options.textRevision().orElse(1) > 1 && summarizes) {
+      notes.warn("a summary ignores text-revision; set \"revision\" in the merged schema");
+    }
     if (options.calendar()) {
       all.addAll(dateParts(all));
     }
@@ -629,7 +635,8 @@ final class Inference {
     if (kind == Kind.TEXT) {
       file.checkFlat(k);
       int buckets = options.textBuckets().orElse(TextHashing.DEFAULT_BUCKETS);
-      return Field.ofText(file, k, new Column.Text(names.get(k), buckets), true);
+      int revision = options.textRevision().orElse(TextHashing.REVISION);
+      return Field.ofText(file, k, new Column.Text(names.get(k), buckets, revision), true);
     } else if (kind != Kind.CATEGORY) {
       return Field.ofValues(
           k,

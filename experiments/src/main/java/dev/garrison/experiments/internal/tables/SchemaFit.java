@@ -111,7 +111,7 @@ final class SchemaFit {
     if (field.isMark()) {
       return new Column.Categorical(field.name(), ImmutableList.of(MissingMarks.CATEGORY));
     } else if (field.kind() == Kind.TEXT) {
-      return new Column.Text(field.name(), field.buckets());
+      return field.textColumn();
     }
     double[] values = values(k);
     if (field.kind() != Kind.CATEGORY) {

@@ -41,7 +41,7 @@ final class Summarizer {
       if (values.length < minCount) {
         columns.add(ColumnSummary.withheld(field.name()));
       } else if (field.kind() == Kind.TEXT) {
-        if (field.buckets() != TextHashing.DEFAULT_BUCKETS) {
+        if (field.textColumn().width() != TextHashing.DEFAULT_BUCKETS) {
           notes.warn("a summary ignores text-buckets; set \"buckets\" in the merged schema");
         }
         columns.add(ColumnSummary.ofText(field.name(), values.length));

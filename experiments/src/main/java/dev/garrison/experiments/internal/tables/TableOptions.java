@@ -24,6 +24,7 @@ import java.util.OptionalInt;
  * @param excludeSources the sources whose rows are left out
  * @param text the columns of free text
  * @param textBuckets the number of inputs that each of them becomes
+ * @param textRevision the revision of their encoding
  */
 public record TableOptions(
     @Arg(
@@ -90,7 +91,16 @@ public record TableOptions(
             min = 1,
             max = TableLimits.INPUTS,
             help = "inputs that each column of text becomes; unset: " + TextHashing.DEFAULT_BUCKETS)
-        OptionalInt textBuckets) {
+        OptionalInt textBuckets,
+    @Internal
+        @Arg(
+            name = TextHashing.REVISION_ARGUMENT,
+            earlier = "1",
+            min = 1,
+            max = TextHashing.REVISION,
+            help =
+                "of the encoding of text; 1 misses some emoji, and splits words at invisible characters; unset: the schema's, or else 2, but 1 in the files that garrison data writes")
+        OptionalInt textRevision) {
   /** Every argument's default. */
   public static final TableOptions DEFAULTS =
       new TableOptions(
@@ -104,6 +114,7 @@ public record TableOptions(
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          OptionalInt.empty(),
           OptionalInt.empty());
 
   /** How test rows are chosen. */
@@ -129,6 +140,40 @@ public record TableOptions(
       throw new UserException(
           "csv: exclude-sources needs the sources' column; name it with --source");
     }
+  }
+
+  /**
+   * Creates options that name no revision of the encoding of text.
+   *
+   * @deprecated use the constructor that takes one
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public TableOptions(
+      Optional<Method> split,
+      Optional<String> splitBy,
+      boolean calendar,
+      Identifiers identifiers,
+      Optional<Path> mapping,
+      int revision,
+      Optional<String> sheet,
+      Optional<String> source,
+      Optional<String> excludeSources,
+      Optional<String> text,
+      OptionalInt textBuckets) {
+    this(
+        split,
+        splitBy,
+        calendar,
+        identifiers,
+        mapping,
+        revision,
+        sheet,
+        source,
+        excludeSources,
+        text,
+        textBuckets,
+        OptionalInt.empty());
   }
 
   /**
@@ -201,7 +246,8 @@ public record TableOptions(
         source,
         excludeSources,
         text,
-        textBuckets);
+        textBuckets,
+        textRevision);
   }
 
   boolean is(Method method) {

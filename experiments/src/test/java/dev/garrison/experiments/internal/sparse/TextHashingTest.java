@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class TextHashingTest {
   @Test
   void bucketsAreThoseOfScikitLearnsMurmurHash() {
-    SparseCell cell = TextHashing.encode("My CAFE\u0301, my 卡?", 4096);
+    SparseCell cell = TextHashing.encode("My CAFE\u0301, my 卡?", 4096, 1);
     assertArrayEquals(new int[] {682, 687, 2054, 3848}, cell.indices());
     assertArrayEquals(new float[] {2, 2, 2, 2}, cell.values());
   }
@@ -33,7 +33,7 @@ class TextHashingTest {
       })
   void everyScriptGivesTokens(String text, String expected) {
     List<String> tokens = new ArrayList<>();
-    Tokenizer.split(text, tokens::add);
+    Tokenizer.split(text, 1, tokens::add);
     assertEquals(expected, String.join(" ", tokens));
   }
 
@@ -55,7 +55,7 @@ class TextHashingTest {
     for (int length = 0; length < 300; length++) {
       String text = new String(random.ints(length, 0, 0x21000).toArray(), 0, length);
       float[] inputs = new float[1 + random.nextInt(500)];
-      SparseCell cell = TextHashing.encode(text, inputs.length);
+      SparseCell cell = TextHashing.encode(text, inputs.length, 1 + length % 2);
       cell.writeTo(inputs, 0);
       double squares = Floats.asList(inputs).stream().mapToDouble(value -> value * value).sum();
       assertEquals(Double.isNaN(cell.digest()) ? 0 : 16, squares, 1e-4);

@@ -30,6 +30,7 @@ class TableCacheTest {
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
+          OptionalInt.empty(),
           OptionalInt.empty());
 
   @TempDir private Path folder;

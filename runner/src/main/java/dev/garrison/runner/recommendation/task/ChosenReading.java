@@ -52,8 +52,9 @@ final class ChosenReading {
     if (earlier.isPresent()) {
       Set<String> keys =
           splits(spec)
-              ? Set.of("revision", "task", "text", "text-buckets")
-              : Set.of("revision", "task", "text", "text-buckets", "split", "split-by");
+              ? Set.of("revision", "task", "text", "text-buckets", "text-revision")
+              : Set.of(
+                  "revision", "task", "text", "text-buckets", "text-revision", "split", "split-by");
       Maps.filterKeys(earlier.get().data().args(), keys::contains).forEach(args::putIfAbsent);
       return CodeColumns.inherit(
           new PluginSpec(spec.name(), ImmutableMap.copyOf(args)), earlier.get().data());

@@ -101,8 +101,15 @@ public final class SchemaChanges {
         if (!column.equals(other)) {
           add(Harm.LAYOUT, subject + " has other elements, or scales them otherwise");
         }
-      } else if (column instanceof Column.Text && other instanceof Column.Text) {
-        if (!column.equals(other)) {
+      } else if (column instanceof Column.Text old && other instanceof Column.Text text) {
+        if (old.revision() != text.revision()) {
+          // Most words keep their buckets, so training can adapt, as to another scale
+          add(
+              Harm.INPUT_SCALE,
+              "%s has text-revision:%d instead of %d"
+                  .formatted(subject, text.revision(), old.revision()));
+        }
+        if (old.width() != text.width()) {
           add(
               Harm.LAYOUT,
               "%s has %d buckets instead of %d".formatted(subject, other.width(), column.width()));
