@@ -15,6 +15,7 @@
     </license>
   </licenses>
 
+  <!-- The launcher, the checks and the tests read this list. A module comes after all that it depends on -->
   <modules>
     <module>test-fixtures</module>
     <module>core</module>

@@ -21,6 +21,19 @@ for commit in "$released" "$linted_since"; do
   git cat-file -e "$commit" || fail "commit $commit is not in this clone; run git fetch --unshallow"
 done
 
+# modules TREE: prints the modules that the parent pom lists
+modules() {
+  sed -n 's,.*<module>\(.*\)</module>.*,\1,p' "$1/pom.xml"
+}
+
+# product_modules TREE: prints those with classes that users get
+product_modules() {
+  local module
+  for module in $(modules "$1"); do
+    [[ $module = test-fixtures || ! -d $1/$module/src/main/java ]] || echo "$module"
+  done
+}
+
 need_build() {
   [ -f release/target/classpath.txt ] || fail "the project is not built; run mvn -B package -DskipTests"
 }

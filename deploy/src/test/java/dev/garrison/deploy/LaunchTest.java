@@ -50,10 +50,6 @@ class LaunchTest {
   @Test
   void oneBuildServesTrainingPredictingAndDeploying() throws Exception {
     List<String> modules = List.of("tools", "deploy");
-    for (String module : modules) {
-      Files.createDirectories(home.resolve(module + "/src/main"));
-      Files.createFile(home.resolve(module + "/pom.xml"));
-    }
     tree.script(
         "tools/bin/mvn",
         """

@@ -3,6 +3,7 @@ package dev.garrison.deploy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.garrison.testing.Modules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,9 +25,8 @@ record SourceTree(Path home) {
         List.of("runner", "launch", "build", "jvm/system.options", "jvm/compiler.options")) {
       Files.copy(Path.of("../bin", script), home.resolve("bin").resolve(script));
     }
-    Files.createFile(home.resolve("pom.xml"));
-    for (String module :
-        List.of("core", "aggregators", "attacks", "experiments", "netty", "cluster", "runner")) {
+    Files.copy(Path.of("../pom.xml"), home.resolve("pom.xml"));
+    for (String module : Modules.of(home)) {
       Files.createDirectories(home.resolve(module).resolve("src/main"));
       Files.createFile(home.resolve(module).resolve("pom.xml"));
     }

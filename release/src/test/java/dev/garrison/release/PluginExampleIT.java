@@ -3,7 +3,9 @@ package dev.garrison.release;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Iterables;
 import com.google.common.io.MoreFiles;
+import dev.garrison.testing.Modules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,9 +67,7 @@ class PluginExampleIT {
   private static void install(Path repository) throws IOException {
     String version = Desk.all("<version>(.*)</version>", Desk.read("pom.xml")).get(0);
     Path group = Files.createDirectories(repository.resolve("dev/garrison"));
-    for (String module :
-        List.of(
-            "", "core", "aggregators", "attacks", "experiments", "netty", "cluster", "runner")) {
+    for (String module : Iterables.concat(List.of(""), Modules.of(Desk.ROOT))) {
       String artifact =
           module.isEmpty()
               ? "garrison"
