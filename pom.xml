@@ -21,6 +21,7 @@
     <module>core</module>
     <module>aggregators</module>
     <module>attacks</module>
+    <module>data</module>
     <module>experiments</module>
     <module>netty</module>
     <module>cluster</module>
@@ -165,6 +166,11 @@
       </dependency>
       <dependency>
         <groupId>dev.garrison</groupId>
+        <artifactId>garrison-data</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.garrison</groupId>
         <artifactId>garrison-experiments</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -181,6 +187,13 @@
       <dependency>
         <groupId>dev.garrison</groupId>
         <artifactId>garrison-experiments</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.garrison</groupId>
+        <artifactId>garrison-data</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>

@@ -17,6 +17,10 @@
       <artifactId>garrison-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-data</artifactId>
+    </dependency>
+    <dependency>
       <!-- For its vector kernels: pixels to floats, and the gradients of jvm-logistic -->
       <groupId>dev.garrison</groupId>
       <artifactId>garrison-aggregators</artifactId>
@@ -33,30 +37,6 @@
     <dependency>
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-compress</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-csv</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.parquet</groupId>
-      <artifactId>parquet-column</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.parquet</groupId>
-      <artifactId>parquet-format-structures</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.airlift</groupId>
-      <artifactId>aircompressor</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.brotli</groupId>
-      <artifactId>dec</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.dhatim</groupId>
-      <artifactId>fastexcel-reader</artifactId>
     </dependency>
     <dependency>
       <groupId>org.hipparchus</groupId>
@@ -87,6 +67,11 @@
     <dependency>
       <groupId>dev.garrison</groupId>
       <artifactId>garrison-test-fixtures</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-data</artifactId>
+      <type>test-jar</type>
     </dependency>
   </dependencies>
 

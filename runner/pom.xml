@@ -95,6 +95,11 @@
     </dependency>
     <dependency>
       <groupId>dev.garrison</groupId>
+      <artifactId>garrison-data</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
       <artifactId>garrison-experiments</artifactId>
       <type>test-jar</type>
     </dependency>

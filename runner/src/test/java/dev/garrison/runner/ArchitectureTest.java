@@ -102,19 +102,6 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
-  /** Tables can then be read without the native library. Indirect dependencies count too. */
-  @Test
-  void theReadersOfDataNeedNoTensorFlow() {
-    noClasses()
-        .that()
-        .haveNameMatching(
-            "dev\\.garrison\\.experiments\\.(schema|internal\\.(cells|drift|folders|leaks|notes|output|parquet|sparse|splits|tables|votes|workbooks))\\..*")
-        .should()
-        .transitivelyDependOnClassesThat()
-        .resideInAPackage("org.tensorflow..")
-        .check(CLASSES);
-  }
-
   @Test
   void graphsBeginInOnePlace() {
     noClasses()

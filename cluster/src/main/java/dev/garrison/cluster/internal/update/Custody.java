@@ -4,7 +4,7 @@ import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.core.Seed;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.internal.privacy.SamplingUnits;
+import dev.garrison.experiments.internal.splits.SamplingUnits;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;

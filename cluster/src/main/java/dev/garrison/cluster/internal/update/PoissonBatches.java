@@ -5,7 +5,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.internal.privacy.SamplingUnits;
+import dev.garrison.experiments.internal.splits.SamplingUnits;
 import java.util.Arrays;
 import java.util.function.ObjIntConsumer;
 import java.util.random.RandomGenerator;

@@ -4,7 +4,7 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
-import dev.garrison.experiments.internal.privacy.SamplingUnits;
+import dev.garrison.experiments.internal.splits.SamplingUnits;
 
 /**
  * Takes each example independently of all others, as the privacy accountant assumes.

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
-import dev.garrison.experiments.internal.privacy.SamplingUnits;
 import dev.garrison.experiments.internal.sites.PrivateExamples;
+import dev.garrison.experiments.internal.splits.SamplingUnits;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 

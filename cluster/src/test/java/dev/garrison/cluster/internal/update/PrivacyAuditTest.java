@@ -3,7 +3,7 @@ package dev.garrison.cluster.internal.update;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
-import dev.garrison.experiments.internal.privacy.SamplingUnits;
+import dev.garrison.experiments.internal.splits.SamplingUnits;
 import dev.garrison.experiments.models.JvmLogistic;
 import java.time.Duration;
 import java.util.List;

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.images;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.folders.ImageNames;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,12 +23,11 @@ import java.util.stream.Stream;
  * @param skipped the others
  */
 public record ImageListing(List<String> images, List<String> skipped) {
-  private static final Pattern IMAGE = Pattern.compile("(?i)\\.(jpe?g|jpe|jfif|png)$");
   private static final Pattern USUAL = Pattern.compile("(?i)\\.(jpe?g|png)$");
 
   /** Whether a file is named like a JPEG or PNG image. */
   public static boolean isImage(String name) {
-    return IMAGE.matcher(name).find();
+    return ImageNames.matches(name);
   }
 
   /** Returns whether a name begins with a dot, or is the folder that macOS adds to ZIP archives. */
@@ -48,7 +48,7 @@ public record ImageListing(List<String> images, List<String> skipped) {
         entries(folder, whole, new HashSet<>()).stream()
             .map(file -> folder.relativize(file).toString())
             .sorted()
-            .collect(Collectors.partitioningBy((whole ? IMAGE : USUAL).asPredicate()));
+            .collect(Collectors.partitioningBy((whole ? ImageNames.ENDING : USUAL).asPredicate()));
     return new ImageListing(files.get(true), files.get(false));
   }
 

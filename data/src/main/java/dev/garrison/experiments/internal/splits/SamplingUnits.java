@@ -1,4 +1,4 @@
-package dev.garrison.experiments.internal.privacy;
+package dev.garrison.experiments.internal.splits;
 
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The Python package is tested with the same vectors. */
 class PersonKeysTest {
   private static List<UserJson> vectors(String kind) {
-    return UserJson.read(Path.of("src/test/resources/person-keys.json")).get(kind).items();
+    // The releases' Python tests read this file in the same place.
+    return UserJson.read(Path.of("../experiments/src/test/resources/person-keys.json"))
+        .get(kind)
+        .items();
   }
 
   @ParameterizedTest

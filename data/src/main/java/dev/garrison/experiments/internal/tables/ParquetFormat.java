@@ -2,8 +2,8 @@ package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.folders.ImageNames;
 import dev.garrison.experiments.internal.folders.PartFiles;
-import dev.garrison.experiments.internal.images.ImageListing;
 import dev.garrison.experiments.internal.parquet.ParquetTable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -27,7 +27,7 @@ final class ParquetFormat implements FileFormat {
     try (Stream<Path> all = PartFiles.walk(path)) {
       for (Iterator<Path> files = all.iterator(); files.hasNext(); ) {
         Path file = files.next();
-        if (ImageListing.isImage(file.toString())) {
+        if (ImageNames.matches(file.toString())) {
           return false;
         }
         found = found || isNamedSo(file) || recognizes(file);
