@@ -26,6 +26,7 @@
     <module>netty</module>
     <module>cluster</module>
     <module>runner</module>
+    <module>compare</module>
     <module>tools</module>
     <module>deploy</module>
     <module>spark</module>
@@ -182,6 +183,11 @@
       <dependency>
         <groupId>dev.garrison</groupId>
         <artifactId>garrison-runner</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.garrison</groupId>
+        <artifactId>garrison-compare</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -35,6 +35,18 @@
     <!-- Their programs have to be built first -->
     <dependency>
       <groupId>dev.garrison</groupId>
+      <artifactId>garrison-compare</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
       <artifactId>garrison-tools</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>
@@ -138,6 +150,12 @@
       </dependencyManagement>
       <!-- With their libraries, whose licences the tarball lists -->
       <dependencies>
+        <dependency>
+          <groupId>dev.garrison</groupId>
+          <artifactId>garrison-compare</artifactId>
+          <version>${project.version}</version>
+          <scope>runtime</scope>
+        </dependency>
         <dependency>
           <groupId>dev.garrison</groupId>
           <artifactId>garrison-tools</artifactId>

@@ -9,7 +9,7 @@
 
   <artifactId>garrison-tools</artifactId>
   <name>Garrison tools</name>
-  <description>Programs around the runner: sweeps, replay, red team, study of signSGD, figures</description>
+  <description>Programs around the runner: prediction, sites, replay, figures, DETOX, signSGD and ECL-ISVR</description>
 
   <properties>
     <garrison.test.failsafe>process</garrison.test.failsafe>
@@ -33,6 +33,10 @@
     <dependency>
       <groupId>dev.garrison</groupId>
       <artifactId>garrison-runner</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-compare</artifactId>
     </dependency>
     <dependency>
       <groupId>com.google.guava</groupId>
@@ -71,22 +75,6 @@
     <dependency>
       <groupId>dev.garrison</groupId>
       <artifactId>garrison-test-fixtures</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.xerial</groupId>
-      <artifactId>sqlite-jdbc</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm-commons</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.commons</groupId>
-      <artifactId>commons-statistics-distribution</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>de.rototor.pdfbox</groupId>
-      <artifactId>graphics2d</artifactId>
     </dependency>
   </dependencies>
 
@@ -135,6 +123,19 @@
               <includeGroupIds>io.prometheus,org.xerial,org.ow2.asm,org.apache.commons,commons-logging,org.apache.pdfbox,de.rototor.pdfbox</includeGroupIds>
               <!-- The runner has them -->
               <excludeArtifactIds>commons-compress,commons-csv,commons-lang3</excludeArtifactIds>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- The launcher starts its programs with the class path of the tools -->
+            <id>compare</id>
+            <phase>package</phase>
+            <goals>
+              <goal>copy-dependencies</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${project.build.directory}/lib</outputDirectory>
+              <includeScope>runtime</includeScope>
+              <includeArtifactIds>garrison-compare</includeArtifactIds>
             </configuration>
           </execution>
           <execution>

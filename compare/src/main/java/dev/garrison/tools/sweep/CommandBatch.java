@@ -13,7 +13,6 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.internal.batch.Batch;
 import dev.garrison.tools.internal.batch.BatchProgress;
 import dev.garrison.tools.redteam.RedTeam;
-import dev.garrison.tools.signsgd.SignSgd;
 import dev.garrison.tools.sweep.store.Engine;
 import dev.garrison.tools.sweep.store.Manifest;
 import dev.garrison.tools.sweep.store.StoredRun;
@@ -23,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,7 +36,7 @@ import java.util.function.ToIntBiFunction;
  */
 final class CommandBatch implements Batch.Listener {
   private static final ImmutableMap<String, ToIntBiFunction<StopSignal, String[]>> PROGRAMS =
-      ImmutableMap.of("redteam", RedTeam::run, "signsgd", SignSgd::run);
+      programs();
 
   private final Path file;
   private final List<List<String>> lines;
@@ -53,6 +53,14 @@ final class CommandBatch implements Batch.Listener {
           file + ": expected lines of a name, redteam or signsgd, and options, between tabs");
     }
     this.progress = new BatchProgress(lines.size(), 0, true);
+  }
+
+  private static ImmutableMap<String, ToIntBiFunction<StopSignal, String[]>> programs() {
+    ImmutableMap.Builder<String, ToIntBiFunction<StopSignal, String[]>> programs =
+        ImmutableMap.builder();
+    ServiceLoader.load(BatchProgram.class, BatchProgram.class.getClassLoader())
+        .forEach(program -> programs.put(program.name(), program::run));
+    return programs.put("redteam", RedTeam::run).buildOrThrow();
   }
 
   /** A worker for runs and commands. */
