@@ -50,7 +50,10 @@ class ArchitectureTest {
   void trainingKnowsNoTransport() {
     noClasses()
         .that()
-        .resideInAnyPackage("dev.garrison.runner.training..", "dev.garrison.runner.trainers..")
+        .resideInAnyPackage(
+            "dev.garrison.runner.diagnostics..",
+            "dev.garrison.runner.training..",
+            "dev.garrison.runner.trainers..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage(
@@ -73,6 +76,7 @@ class ArchitectureTest {
         .resideInAnyPackage(
             "dev.garrison.cluster..",
             "dev.garrison.runner.config..",
+            "dev.garrison.runner.diagnostics..",
             "dev.garrison.runner.training..",
             "dev.garrison.runner.trainers..",
             "dev.garrison.runner.transport..",

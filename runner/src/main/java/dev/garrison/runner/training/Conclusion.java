@@ -3,6 +3,8 @@ package dev.garrison.runner.training;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.runner.diagnostics.RowOwners;
+import dev.garrison.runner.diagnostics.UnusedRows;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.PrivacyClaim;

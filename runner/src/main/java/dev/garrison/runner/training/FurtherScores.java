@@ -12,6 +12,7 @@ import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.validation.ServerValidation;
+import dev.garrison.runner.diagnostics.SourceReview;
 import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.Scorecard;

@@ -7,6 +7,8 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Devices;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.diagnostics.Cautions;
+import dev.garrison.runner.diagnostics.OtherReadings;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;

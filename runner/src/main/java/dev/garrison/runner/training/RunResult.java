@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
+import dev.garrison.runner.diagnostics.WorkersTable;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.PrivacyClaim;
 import dev.garrison.runner.internal.scores.ScoreLines;

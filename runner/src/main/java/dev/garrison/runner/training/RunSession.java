@@ -8,6 +8,8 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.diagnostics.SlowDefenceNotice;
+import dev.garrison.runner.diagnostics.UnusedRows;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.DurableFiles;
@@ -178,7 +180,8 @@ final class RunSession {
     end.ifPresent(Moment::close);
     // A red team or a sweep has controls of its own
     if (isComplete() && degradation.isEmpty() && run.observer.isEmpty()) {
-      run.sources.ifPresent(review -> attempts.go(() -> review.compare(run.verdict.card())));
+      run.sources.ifPresent(
+          review -> attempts.go(() -> review.compare(run.verdict.card(), RunStart::newTrainer)));
     }
     // Last: whoever follows the run from elsewhere takes this for its end.
     attempts.go(this::conclude);

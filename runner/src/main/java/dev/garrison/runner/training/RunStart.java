@@ -19,6 +19,18 @@ final class RunStart {
 
   private RunStart() {}
 
+  /** Opens the trainer of a run without class correction, and gives it its initial weights. */
+  static Trainer newTrainer(TrainerParts parts) {
+    Trainer trainer = RunPlugins.trainer(parts);
+    try {
+      initialize(trainer, parts, BiasShift.NONE);
+      return trainer;
+    } catch (RuntimeException | Error e) {
+      trainer.close();
+      throw e;
+    }
+  }
+
   /**
    * Gives a new run its initial weights.
    *

@@ -1,8 +1,9 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
 import com.google.common.base.Joiner;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.records.WorkerTotals;
@@ -19,7 +20,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Counts the training examples that a cluster's absent workers kept from the model. */
-final class UnusedRows {
+@Internal
+public final class UnusedRows {
   private static final int MOST_NAMED = 10;
 
   /** A larger share of unused rows gets a warning. */
@@ -31,7 +33,7 @@ final class UnusedRows {
    * The share of the rows that went unused. Those that were often left out count by the share of
    * the steps that their most reliable worker missed. Takes the arguments of {@link #of}.
    */
-  static double share(
+  public static double share(
       Collection<Assignment> assignments,
       List<WorkerTotals> workers,
       ToIntFunction<int[]> count,
@@ -59,7 +61,7 @@ final class UnusedRows {
         : 0;
   }
 
-  static Optional<String> warning(double share) {
+  public static Optional<String> warning(double share) {
     return share > LARGE
         ? Optional.of(
             percent(share)
@@ -68,7 +70,7 @@ final class UnusedRows {
   }
 
   /** Judges a share by the user's limit, if there is one. */
-  static Optional<Degradation> beyondLimit(OptionValues options, double share) {
+  public static Optional<Degradation> beyondLimit(OptionValues options, double share) {
     return HostFlags.MAX_UNUSED_SHARE
         .find(options)
         .filter(limit -> share > limit)
@@ -90,7 +92,7 @@ final class UnusedRows {
    * @param count the number of rows in some of the assignments' entries
    * @param synchronous whether a worker that is there proposes at every step
    */
-  static List<String> of(
+  public static List<String> of(
       Collection<Assignment> assignments,
       List<WorkerTotals> workers,
       ToIntFunction<int[]> count,

@@ -1,4 +1,4 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
 import com.google.common.collect.Sets;
 import dev.garrison.core.OptionValues;
@@ -6,7 +6,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.experiments.partitions.AllExamples;
 import dev.garrison.experiments.partitions.ClassBalanced;
 import dev.garrison.runner.config.RunConfig;
@@ -22,6 +21,7 @@ import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.InProcess;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Trains a run's model again without its defence: one worker draws from all rows, with the same
@@ -51,22 +51,29 @@ final class PooledControl {
   private PooledControl() {}
 
   /** Returns the scores on each set, or none after a signal or a failure, which becomes a note. */
-  static List<Scores> scores(TrainerParts run, long steps, List<Dataset> tests) {
+  static List<Scores> scores(
+      TrainerParts run,
+      long steps,
+      List<Dataset> tests,
+      Function<TrainerParts, Trainer> newTrainer) {
     try {
-      return Quietly.get(() -> train(run, steps, tests));
+      return Quietly.get(() -> train(run, steps, tests, newTrainer));
     } catch (DivergedException | UserException e) {
       run.notes().put("pooled training", "it has no score: " + e.getMessage());
       return List.of();
     }
   }
 
-  private static List<Scores> train(TrainerParts run, long steps, List<Dataset> tests) {
+  private static List<Scores> train(
+      TrainerParts run,
+      long steps,
+      List<Dataset> tests,
+      Function<TrainerParts, Trainer> newTrainer) {
     RunConfig config = config(run.config(), steps);
     try (TrainerParts parts =
             new TrainerParts(
                 run.registry(), config, new InProcess(config), new StopSignal(), experiment(run));
-        Trainer trainer = RunPlugins.trainer(parts)) {
-      RunStart.initialize(trainer, parts, BiasShift.NONE);
+        Trainer trainer = newTrainer.apply(parts)) {
       trainer.endsAt(steps);
       while (trainer.step() < steps) {
         if (run.stop().isAsked()) {

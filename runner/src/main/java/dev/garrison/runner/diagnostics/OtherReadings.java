@@ -1,5 +1,6 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.SavedRun;
@@ -10,11 +11,12 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the parts of a command that an earlier release ran with another meaning. */
-final class OtherReadings {
+@Internal
+public final class OtherReadings {
   private OtherReadings() {}
 
   /** A warning for each, which names both readings. */
-  static List<String> of(RunConfig config) {
+  public static List<String> of(RunConfig config) {
     List<String> warnings = new ArrayList<>();
     if (ServerRate.isImplied(config.options())) {
       warnings.add(

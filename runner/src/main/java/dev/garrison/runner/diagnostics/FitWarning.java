@@ -1,4 +1,4 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.Batch;

@@ -1,7 +1,8 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
 import com.google.gson.JsonObject;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.ShardedDataset;
@@ -23,13 +24,14 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Says whose rows the workers have, or that they are nobody's in particular. */
-final class RowOwners {
+@Internal
+public final class RowOwners {
   private static final int MAX_NAMES = 3;
 
   private RowOwners() {}
 
   /** Returns the files or the largest sources of each worker, for findings about it. */
-  static Map<Integer, String> byWorker(Dataset train, Trainer trainer) {
+  public static Map<Integer, String> byWorker(Dataset train, Trainer trainer) {
     Map<Integer, String> names = new TreeMap<>();
     if (train instanceof ShardedDataset shards) {
       trainer
@@ -82,7 +84,7 @@ final class RowOwners {
   /**
    * Returns a clause for a run that mixes the user's rows, since its defence cannot cover bad ones.
    */
-  static Optional<String> mixedRowsNote(TrainerParts parts, JsonObject identity) {
+  public static Optional<String> mixedRowsNote(TrainerParts parts, JsonObject identity) {
     RunConfig config = parts.config();
     Dataset train = parts.experiment().train();
     String partition = SimulatedWorkers.partition(identity);

@@ -1,8 +1,9 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
 import com.google.common.collect.Streams;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.sites.AbsentExamples;
@@ -35,7 +36,8 @@ import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
 /** Puts a run's final scores and its warnings together, for the console and the run's folder. */
-final class RunVerdict {
+@Internal
+public final class RunVerdict {
   private final List<String> warnings;
   private final boolean ofMedians;
   private final boolean mayBalance;
@@ -55,7 +57,7 @@ final class RunVerdict {
   private Scorecard card = Scorecard.empty(-1);
   private List<String> written = List.of();
 
-  RunVerdict(TrainerParts parts, List<String> warnings) {
+  public RunVerdict(TrainerParts parts, List<String> warnings) {
     this.warnings = List.copyOf(warnings);
     ofMedians =
         parts.experiment().test() instanceof AbsentExamples
@@ -102,7 +104,7 @@ final class RunVerdict {
   }
 
   /** Keeps the warnings about the earlier steps of a run that resumes. */
-  void resume(Path dir) {
+  public void resume(Path dir) {
     try {
       Scorecard.read(dir).ifPresent(earlier -> earlier.lasting().forEach(notes::warn));
     } catch (IOException | UserException e) {
@@ -111,17 +113,17 @@ final class RunVerdict {
   }
 
   /** What is known before training. */
-  List<String> warnings() {
+  public List<String> warnings() {
     return warnings;
   }
 
   /** Is to be shown every step and evaluation, also those before a resume. */
-  LossTrend trend() {
+  public LossTrend trend() {
     return trend;
   }
 
   /** Takes the final scores. A run that stopped early gets no advice to train longer. */
-  void conclude(Scorecard scores, boolean complete) {
+  public void conclude(Scorecard scores, boolean complete) {
     note = complete ? trend.note(constantRate).map(this::withLocalRate) : Optional.empty();
     card = scores;
   }
@@ -132,7 +134,7 @@ final class RunVerdict {
   }
 
   /** Checks how the final model fits. A finding replaces the advice to train longer. */
-  void checkFit(TrainerParts parts, Trainer trainer, Parameters model) {
+  public void checkFit(TrainerParts parts, Trainer trainer, Parameters model) {
     note =
         card.unsuspected()
             .or(card::test)
@@ -141,7 +143,7 @@ final class RunVerdict {
   }
 
   /** Measures which columns of a table matter to the final model. */
-  void rankColumns(TrainerParts parts, Parameters model) {
+  public void rankColumns(TrainerParts parts, Parameters model) {
     if (findings.isPresent() && parts.ensemble().isEmpty()) {
       importance = ColumnImportance.of(parts.experiment(), parts.replica(), model);
     }
@@ -177,7 +179,7 @@ final class RunVerdict {
   }
 
   /** Has only the warnings until the run concludes. */
-  Scorecard card() {
+  public Scorecard card() {
     List<String> added = notes.warnings();
     return findings
         .map(found -> card.withTable(new TableCard(found.warnings(), found.leftOut(), importance)))
@@ -188,14 +190,14 @@ final class RunVerdict {
   }
 
   /** Writes the card again if warnings have been added. */
-  void update(Path dir) {
+  public void update(Path dir) {
     if (!notes.warnings().equals(written)) {
       write(dir);
     }
   }
 
   /** Writes the card, and the counts per class if it has them. */
-  void write(Path dir) {
+  public void write(Path dir) {
     try {
       List<String> added = notes.warnings();
       card().write(dir);
@@ -210,7 +212,7 @@ final class RunVerdict {
   }
 
   /** The lines before the result. */
-  String text(Scorecard scores) {
+  public String text(Scorecard scores) {
     String medians =
         scores.isPooled()
             ? "sites: the result begins with the medians of the sites' scores; all other scores are on their pooled test examples\n"

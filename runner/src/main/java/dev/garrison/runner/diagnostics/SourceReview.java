@@ -1,6 +1,7 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
 import com.google.common.collect.Streams;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
@@ -18,12 +19,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
 /** Gathers a run's {@link SourceReport}. Not thread-safe. */
-final class SourceReview {
+@Internal
+public final class SourceReview {
   /** A loss of so much accuracy, or five times that share of the RMSE, is worth a warning. */
   private static final double MAX_COST = 0.03;
 
@@ -41,14 +44,14 @@ final class SourceReview {
   }
 
   /** Returns empty if the rows have no sources. */
-  static Optional<SourceReview> of(TrainerParts parts, Trainer trainer) {
+  public static Optional<SourceReview> of(TrainerParts parts, Trainer trainer) {
     return Optional.of(parts.experiment().train())
         .filter(SourceAudit::appliesTo)
         .map(train -> new SourceReview(parts, trainer));
   }
 
   /** Returns the test rows without those of suspected sources, if there are rows of both kinds. */
-  static Optional<Dataset> unsuspectedTest(Experiment experiment) {
+  public static Optional<Dataset> unsuspectedTest(Experiment experiment) {
     return Optional.of(experiment.train())
         .filter(SourceAudit::appliesTo)
         .map(train -> SourceAudit.of(train).unsuspected(experiment.test()))
@@ -57,12 +60,16 @@ final class SourceReview {
   }
 
   /** Returns what is known against the run before it trains. */
-  Optional<String> warning() {
+  public Optional<String> warning() {
     return protection.warning();
   }
 
-  /** Trains the control for a final model with these scores. */
-  void compare(Scorecard card) {
+  /**
+   * Trains the control for a final model with these scores.
+   *
+   * @param newTrainer opens a trainer with its initial weights
+   */
+  public void compare(Scorecard card, Function<TrainerParts, Trainer> newTrainer) {
     Experiment experiment = parts.experiment();
     if (experiment.train() instanceof ShardedDataset) {
       // The control needs all rows in this process
@@ -73,7 +80,8 @@ final class SourceReview {
             parts,
             card.step(),
             Stream.concat(Stream.of(experiment.test()), unsuspectedTest(experiment).stream())
-                .toList());
+                .toList(),
+            newTrainer);
     Streams.findLast(scores(card).stream()).filter(this::isCostly).ifPresent(this::warnOfCost);
   }
 
@@ -122,7 +130,7 @@ final class SourceReview {
         .orElse(null);
   }
 
-  SourceReport report(Scorecard card) {
+  public SourceReport report(Scorecard card) {
     List<SourceFinding> findings = audit.findings();
     List<SourceReport.Entry> ranking =
         IntStream.range(0, findings.size())

@@ -1,20 +1,22 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Caution;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Finds the parts of a defence that run with a default which does not protect. */
-final class Cautions {
+@Internal
+public final class Cautions {
   private Cautions() {}
 
   /** A warning for each, including rules inside other plugins. None unless a worker may lie. */
-  static List<String> of(PluginRegistry registry, RunConfig config) {
+  public static List<String> of(PluginRegistry registry, RunConfig config) {
     if (config.population().declared() == 0 && config.population().faulty().isEmpty()) {
       return List.of();
     }

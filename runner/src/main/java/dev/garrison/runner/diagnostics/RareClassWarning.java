@@ -1,9 +1,10 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
@@ -20,11 +21,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Warns before training if a run's defence and batch size are likely to erase a rare class. */
-final class RareClassWarning {
+@Internal
+public final class RareClassWarning {
   private RareClassWarning() {}
 
   /** At most one line. */
-  static List<String> of(TrainerParts parts, Trainer trainer) {
+  public static List<String> of(TrainerParts parts, Trainer trainer) {
     RunConfig config = parts.config();
     List<String> rules =
         OutlierRules.among(

@@ -1,4 +1,4 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

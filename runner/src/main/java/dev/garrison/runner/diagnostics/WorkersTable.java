@@ -1,6 +1,7 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.console.Table;
 import dev.garrison.runner.records.WorkerTotals;
 import java.util.List;
@@ -8,7 +9,8 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A table for a terminal, of the workers with late, missing or malformed proposals. */
-final class WorkersTable {
+@Internal
+public final class WorkersTable {
   private static final int MOST_ROWS = 20;
   private static final ImmutableList<String> TITLES =
       ImmutableList.of(
@@ -23,7 +25,7 @@ final class WorkersTable {
   private WorkersTable() {}
 
   /** The table; empty if all proposals were on time, well-formed and complete. */
-  static String of(List<WorkerTotals> workers) {
+  public static String of(List<WorkerTotals> workers) {
     List<WorkerTotals> faulty = workers.stream().filter(worker -> !worker.isPerfect()).toList();
     if (faulty.isEmpty()) {
       return "";

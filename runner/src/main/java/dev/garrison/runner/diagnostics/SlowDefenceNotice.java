@@ -1,11 +1,13 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.trainers.PhaseTimes;
 import java.util.Locale;
 import java.util.Optional;
 
 /** Says once, as soon as it is clear, that the defence dominates a run's time. Not thread-safe. */
-final class SlowDefenceNotice {
+@Internal
+public final class SlowDefenceNotice {
   private static final double MIN_SECONDS = 10;
   private static final double MIN_SECONDS_LEFT = 60;
   private static final double MIN_SHARE = 0.75;
@@ -20,7 +22,7 @@ final class SlowDefenceNotice {
   private double totalSeconds;
 
   /** Records a step, and returns the notice if it is due. */
-  Optional<String> after(PhaseTimes step, long stepsLeft) {
+  public Optional<String> after(PhaseTimes step, long stepsLeft) {
     boolean warmsUp = !started && step.aggregate() / 1e9 < MAX_WARM_UP_SECONDS;
     started = true;
     if (said || warmsUp) {

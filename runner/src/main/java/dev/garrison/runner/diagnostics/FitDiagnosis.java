@@ -1,4 +1,4 @@
-package dev.garrison.runner.training;
+package dev.garrison.runner.diagnostics;
 
 import dev.garrison.runner.internal.ClassScores;
 import dev.garrison.runner.internal.scores.Metric;
