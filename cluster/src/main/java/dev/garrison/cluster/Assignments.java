@@ -8,6 +8,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.python.PythonExperiment;
@@ -70,7 +71,7 @@ public final class Assignments {
    * @throws UserException if they cannot be divided among the workers
    */
   public static Assignments of(Experiment experiment, WorkerSettings settings) {
-    if (experiment.train() instanceof ShardedDataset
+    if (experiment.train().access() == ExampleAccess.STREAMED
         && !(settings.batches().isEmpty() && settings.code().isEmpty())) {
       throw UserException.option("assignment", "needs other workers' shards; leave it out");
     }
@@ -104,7 +105,7 @@ public final class Assignments {
         settings.code().isEmpty() ? settings.silent() : ImmutableSet.of();
     // A site keeps its own examples, whoever else is silent
     boolean bySeat =
-        experiment.train() instanceof ShardedDataset
+        experiment.train().access() == ExampleAccess.STREAMED
             || (experiment.partition() instanceof SitePartition sites
                 && sites.sizes().length() == settings.count())
             || (experiment instanceof PythonExperiment python

@@ -58,6 +58,12 @@ public interface Dataset {
     return SchemaAnnotations.NONE;
   }
 
+  /** Returns how the examples can be reached. Ask this before reading one by its index. */
+  @Internal
+  default ExampleAccess access() {
+    return ExampleAccess.RANDOM;
+  }
+
   /** Number of examples, at least 1. */
   int size();
 

@@ -2,6 +2,7 @@ package dev.garrison.experiments;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
+import java.util.Optional;
 
 /**
  * Fills the batches of one worker. The batch of a step is a pure function of the constructor's
@@ -33,8 +34,9 @@ public final class BatchSampler implements AutoCloseable {
     if (shard.length == 0) {
       throw new IllegalArgumentException("shard: expected at least 1 example, got none");
     }
-    if (data instanceof ShardedDataset sharded) {
-      this.stream = sharded.batches(shard, seed, order == BatchOrder.BALANCED);
+    Optional<ShardedDataset> sharded = ShardedDataset.of(data);
+    if (sharded.isPresent()) {
+      this.stream = sharded.get().batches(shard, seed, order == BatchOrder.BALANCED);
       return;
     }
     for (int index : shard) {

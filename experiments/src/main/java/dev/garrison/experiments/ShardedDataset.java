@@ -14,11 +14,23 @@ import java.util.stream.IntStream;
  */
 @Internal
 public interface ShardedDataset extends Dataset {
+  /** Returns the shards of a data set whose examples are streamed. */
+  static Optional<ShardedDataset> of(Dataset data) {
+    return data.access() == ExampleAccess.STREAMED
+        ? Optional.of((ShardedDataset) data)
+        : Optional.empty();
+  }
+
   /** The number of examples in what a partition has assigned, for any data set. */
   static int examples(Dataset data, int[] assigned) {
-    return data instanceof ShardedDataset sharded
-        ? IntStream.of(assigned).map(sharded::rows).sum()
-        : assigned.length;
+    return of(data)
+        .map(sharded -> IntStream.of(assigned).map(sharded::rows).sum())
+        .orElse(assigned.length);
+  }
+
+  @Override
+  default ExampleAccess access() {
+    return ExampleAccess.STREAMED;
   }
 
   /** The number of shards. */

@@ -6,8 +6,11 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.lang.ArchCondition;
 import java.util.List;
+import java.util.Set;
 
 /** What holds in every module, for those that test their architecture. They need ArchUnit. */
 public final class Architecture {
@@ -44,6 +47,23 @@ public final class Architecture {
                 (JavaClass type) ->
                     type.getName()
                         .matches("dev\\.garrison\\.core\\.(UserException|Reason|NearestName)")))
+        .check(classes);
+  }
+
+  /**
+   * Fails where a data set's type, instead of its {@code access()}, tells where its examples are.
+   */
+  public static void assertNoTypeTestsForAccess(JavaClasses classes) {
+    Set<String> hidden = Set.of("AbsentExamples", "ShardedDataset", "ShardedExamples");
+    DescribedPredicate<JavaCodeUnit> testsForType =
+        DescribedPredicate.describe(
+            "test for the type of absent or sharded examples",
+            code ->
+                code.getInstanceofChecks().stream()
+                    .anyMatch(check -> hidden.contains(check.getRawType().getSimpleName())));
+    noClasses()
+        .should(ArchCondition.from(JavaClass.Predicates.containAnyCodeUnitsThat(testsForType)))
+        .because("Dataset.access() says how examples can be reached")
         .check(classes);
   }
 

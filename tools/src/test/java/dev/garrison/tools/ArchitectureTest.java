@@ -39,6 +39,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void aDatasetSaysHowItsExamplesAreReached() {
+    Architecture.assertNoTypeTestsForAccess(CLASSES);
+  }
+
+  @Test
   void onlyEntryPointsEndTheProcess() {
     Architecture.assertOnlyProgramsExit(
         CLASSES,

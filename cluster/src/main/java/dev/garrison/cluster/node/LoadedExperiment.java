@@ -6,11 +6,11 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
-import dev.garrison.experiments.ShardedDataset;
 import java.util.Optional;
 import java.util.Set;
 
@@ -46,7 +46,7 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
    * @throws UserException if the experiment has other data
    */
   static LoadedExperiment build(Experiment experiment, Need need) {
-    boolean sharded = experiment.train() instanceof ShardedDataset;
+    boolean sharded = experiment.train().access() == ExampleAccess.STREAMED;
     if (!sharded) {
       DataCheck.quick(experiment);
     }
@@ -71,7 +71,7 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
   private static Optional<String> difference(Experiment experiment, Need need) {
     // A node with shards needs no test examples, unless it evaluates
     DataFingerprint own =
-        experiment.train() instanceof ShardedDataset
+        experiment.train().access() == ExampleAccess.STREAMED
             ? new DataFingerprint(
                 experiment.train().fingerprint(), need.data().test(), need.data().model())
             : experiment.fingerprint();
@@ -80,7 +80,7 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
 
   /** The test examples, which are the server's. */
   Dataset test() {
-    if (experiment.train() instanceof ShardedDataset
+    if (experiment.train().access() == ExampleAccess.STREAMED
         && !experiment.test().fingerprint().equals(need.data().test())) {
       throw new UserException(
           "test-file has other examples here than at the parameter server; copy it again");

@@ -6,8 +6,8 @@ import dev.garrison.attacks.Attack;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
@@ -115,7 +115,7 @@ final class Preflight {
     RunConfig config = plan.rehearsal();
     Experiment experiment =
         Experiment.create(registry, config.experiment(), config.numerics().seed());
-    if (!plan.targets().attacks().isEmpty() && experiment.test() instanceof AbsentExamples) {
+    if (!plan.targets().attacks().isEmpty() && experiment.test().access() == ExampleAccess.ABSENT) {
       throw UserException.option(
           "attacks", "measuring a targeted attack needs examples on the server; give --test-data");
     }

@@ -7,8 +7,8 @@ import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.tools.internal.StandardAttacks;
@@ -85,7 +85,7 @@ record Targets(
       try {
         LocalAttacks.check(
             registry, PluginSpec.parse(attack), experiment, config.population().byzantine().size());
-        if (experiment.test() instanceof AbsentExamples
+        if (experiment.test().access() == ExampleAccess.ABSENT
             && LocalAttacks.isTargeted(registry, PluginSpec.parse(attack))) {
           unfit.put(attack, attack + ": measuring it needs --test-data");
         }

@@ -6,12 +6,11 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
-import dev.garrison.experiments.ShardedDataset;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.config.RunConfig;
@@ -116,11 +115,11 @@ final class FitWarning {
     Experiment experiment = parts.experiment();
     boolean usesTest =
         experiment instanceof Federated
-            || experiment.train() instanceof ShardedDataset
+            || experiment.train().access() == ExampleAccess.STREAMED
             || Flags.PRIVACY.isGiven(config.options());
     Dataset data = usesTest ? experiment.test() : experiment.train();
     if (linear
-        || data instanceof AbsentExamples
+        || data.access() == ExampleAccess.ABSENT
         || data.size() == 0
         || parts.replica().dimension() > MAX_PARAMETERS) {
       return false;

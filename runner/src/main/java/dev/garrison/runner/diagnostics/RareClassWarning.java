@@ -6,9 +6,8 @@ import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.ShardedDataset;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.OutlierRules;
 import dev.garrison.runner.internal.scores.RareClass;
@@ -52,7 +51,7 @@ public final class RareClassWarning {
 
   private static Optional<String> ofShards(
       RareClass rare, String defence, Dataset train, Trainer trainer) {
-    return train instanceof AbsentExamples || train instanceof ShardedDataset
+    return train.access() != ExampleAccess.RANDOM
         ? Optional.empty()
         : rare.amongFew(
             defence,

@@ -33,7 +33,8 @@ public final class RowOwners {
   /** Returns the files or the largest sources of each worker, for findings about it. */
   public static Map<Integer, String> byWorker(Dataset train, Trainer trainer) {
     Map<Integer, String> names = new TreeMap<>();
-    if (train instanceof ShardedDataset shards) {
+    Optional<ShardedDataset> shards = ShardedDataset.of(train);
+    if (shards.isPresent()) {
       trainer
           .assignments()
           .byWorker()
@@ -43,7 +44,7 @@ public final class RowOwners {
                       worker,
                       PackedSources.of(train)
                           .map(packed -> largest(packed, own.shard()))
-                          .orElseGet(() -> shards.names(own.shard()))));
+                          .orElseGet(() -> shards.get().names(own.shard()))));
     }
     train
         .rowSources()

@@ -4,9 +4,9 @@ import com.google.common.collect.Streams;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.internal.leaks.LeakReview;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.experiments.internal.tensors.Tensors;
@@ -60,7 +60,7 @@ public final class RunVerdict {
   public RunVerdict(TrainerParts parts, List<String> warnings) {
     this.warnings = List.copyOf(warnings);
     ofMedians =
-        parts.experiment().test() instanceof AbsentExamples
+        parts.experiment().test().access() == ExampleAccess.ABSENT
             && !(Flags.PRIVACY.isGiven(parts.config().options())
                 && HostFlags.SITES.isGiven(parts.config().options()));
     mayBalance =

@@ -3,8 +3,8 @@ package dev.garrison.runner.diagnostics;
 import com.google.common.collect.Streams;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sources.SourceAudit;
 import dev.garrison.experiments.internal.sources.SourceFinding;
 import dev.garrison.runner.internal.scores.Metric;
@@ -71,7 +71,7 @@ public final class SourceReview {
    */
   public void compare(Scorecard card, Function<TrainerParts, Trainer> newTrainer) {
     Experiment experiment = parts.experiment();
-    if (experiment.train() instanceof ShardedDataset) {
+    if (experiment.train().access() == ExampleAccess.STREAMED) {
       // The control needs all rows in this process
       return;
     }

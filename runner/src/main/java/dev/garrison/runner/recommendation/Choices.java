@@ -7,8 +7,8 @@ import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.imported.ImportedModel;
 import dev.garrison.experiments.internal.Graphless;
@@ -153,7 +153,8 @@ final class Choices {
 
   /** Whether the training examples are with the workers, whose claims about them must not count. */
   boolean workersOwnData() {
-    return experiment() instanceof Federated || experiment().train() instanceof ShardedDataset;
+    return experiment() instanceof Federated
+        || experiment().train().access() == ExampleAccess.STREAMED;
   }
 
   /** Whether the data are a server's own, so that their size and labels may affect a choice. */

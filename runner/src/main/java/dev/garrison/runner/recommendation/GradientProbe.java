@@ -12,12 +12,12 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.Weight;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.Arrays;
 import java.util.List;
@@ -71,7 +71,7 @@ final class GradientProbe implements AutoCloseable {
     Dataset data = run.mayReadData() ? experiment.train() : experiment.test();
     int count = Math.max(3, 2 * run.config.rounds().declared() + 1);
     long dimension = run.weights().stream().mapToLong(Weight::size).sum();
-    if (data instanceof AbsentExamples
+    if (data.access() == ExampleAccess.ABSENT
         || run.lacksServerData()
         || data.size() == 0
         || dimension > MAX_PARAMETERS

@@ -20,17 +20,16 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.check.PluginChecks;
 import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.DataCheck;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
-import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.imported.ImportedModel;
 import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.ProbabilityNote;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.objectives.CrossEntropy;
 import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.RunConfig;
@@ -257,9 +256,7 @@ public final class TrainerParts implements AutoCloseable {
       }
       replica.checkKernelsOn(
           Optional.of(experiment().train())
-              .filter(
-                  examples ->
-                      !(examples instanceof AbsentExamples || examples instanceof ShardedDataset)),
+              .filter(examples -> examples.access() == ExampleAccess.RANDOM),
           config
               .outputs()
               .runDir()

@@ -7,7 +7,7 @@ import com.google.common.collect.TreeRangeSet;
 import dev.garrison.attacks.AttackTarget;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
@@ -66,7 +66,7 @@ final class AttackTracker {
   }
 
   private static AttackTarget asked(TrainerParts parts, PluginSpec spec) {
-    if (parts.experiment().test() instanceof AbsentExamples) {
+    if (parts.experiment().test().access() == ExampleAccess.ABSENT) {
       throw Flags.MEASURE_ATTACK.refusal("needs examples on the server; give --test-data");
     }
     return targeted(parts, Flags.MEASURE_ATTACK, spec)

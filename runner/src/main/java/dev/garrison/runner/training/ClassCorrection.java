@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.calibration.BiasShift;
@@ -157,7 +157,7 @@ record ClassCorrection(BiasShift shift, Optional<ProbabilityNote> note) {
    * Returns whether the run itself deals one data set out, so that no worker supplies its counts.
    */
   private static boolean isDealt(TrainerParts parts) {
-    return !(parts.experiment().train() instanceof ShardedDataset)
+    return parts.experiment().train().access() != ExampleAccess.STREAMED
         && !(parts.experiment() instanceof Federated)
         && parts.experiment().train().rowSources().isEmpty()
         && isDealt(

@@ -2,7 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.experiments.Evaluation;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.records.EvaluationFile;
@@ -41,7 +41,7 @@ record CompletedRun(PreparedRun run) {
       deliver(chosen);
     }
     run.further.endsAt(chosen.step());
-    boolean scoredBySites = run.parts.experiment().test() instanceof AbsentExamples;
+    boolean scoredBySites = run.parts.experiment().test().access() == ExampleAccess.ABSENT;
     Evaluation evaluation =
         recorded()
             .filter(
@@ -125,7 +125,7 @@ record CompletedRun(PreparedRun run) {
   }
 
   private Evaluation evaluateHere(ResultModel chosen) {
-    return run.parts.experiment().test() instanceof AbsentExamples
+    return run.parts.experiment().test().access() == ExampleAccess.ABSENT
         ? Evaluator.UNSCORED
         : run.here.evaluate(chosen.step(), chosen.model());
   }

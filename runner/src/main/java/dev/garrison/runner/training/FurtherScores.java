@@ -5,11 +5,11 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import dev.garrison.attacks.AttackTarget;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.datasets.Split;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.validation.ServerValidation;
 import dev.garrison.runner.diagnostics.SourceReview;
@@ -90,7 +90,7 @@ final class FurtherScores {
   }
 
   private void trigger(String prefix, Dataset data, AttackTarget attack) {
-    if (!(data instanceof AbsentExamples)) {
+    if (data.access() != ExampleAccess.ABSENT) {
       TriggeredExamples.of(data, attack)
           .ifPresent(some -> triggered.put(prefix + EvaluationLine.ATTACK_SUCCESS, some));
     }

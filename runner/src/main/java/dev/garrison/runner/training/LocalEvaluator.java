@@ -2,10 +2,10 @@ package dev.garrison.runner.training;
 
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.internal.scores.Scoring;
@@ -45,7 +45,7 @@ final class LocalEvaluator implements Evaluator {
   /** Evaluates a step that another node evaluated, since a node sends only loss and accuracy. */
   void catchUp(long step, Parameters parameters) {
     if (scores(step).isEmpty()
-        && !(test instanceof AbsentExamples)
+        && test.access() != ExampleAccess.ABSENT
         && test.shape().targets() == 1) {
       evaluate(step, parameters);
     }

@@ -86,8 +86,10 @@ public final class Data {
     }
     PluginSpec spec = request.experiment().orElseThrow();
     Supplier<Experiment> source = () -> Experiment.create(registry, spec, SEED);
-    if (spec.name().equals("shards") && source.get().train() instanceof ShardedDataset shards) {
-      ShardCommands.describe(shards, request);
+    Optional<ShardedDataset> shards =
+        spec.name().equals("shards") ? ShardedDataset.of(source.get().train()) : Optional.empty();
+    if (shards.isPresent()) {
+      ShardCommands.describe(shards.get(), request);
       return;
     }
     Experiment experiment;

@@ -10,14 +10,13 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchSampler;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
-import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.internal.python.PythonExperiment;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -136,12 +135,12 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
         "worker: expected one of the attackers %s, got %s",
         moment().colluders,
         worker);
-    if (experiment.train() instanceof AbsentExamples) {
+    if (experiment.train().access() == ExampleAccess.ABSENT) {
       throw UserException.option(
           "attack",
           "needs its workers' examples, which the server does not have; try it in one process");
     }
-    if (experiment.train() instanceof ShardedDataset) {
+    if (experiment.train().access() == ExampleAccess.STREAMED) {
       throw UserException.option(
           "attack",
           "needs its workers' rows at the server, which reads no shard; choose another attack");

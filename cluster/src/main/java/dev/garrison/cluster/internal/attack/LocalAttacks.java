@@ -19,8 +19,8 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.python.PythonExperiment;
 import java.util.Collections;
 import java.util.List;
@@ -108,7 +108,7 @@ public final class LocalAttacks {
                   .with(ParameterRanges.class, ParameterRanges.whole())
                   .with(KnownModel.class, new ColludersModel(experiment)));
       if (attackers > 0
-          && experiment.train() instanceof ShardedDataset
+          && experiment.train().access() == ExampleAccess.STREAMED
           && READING_ROWS.contains(built.getClass().getName())) {
         throw new UserException(
             spec.name()

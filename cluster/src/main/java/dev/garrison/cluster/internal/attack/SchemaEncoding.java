@@ -11,8 +11,8 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.tables.ConstantColumns;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
@@ -179,7 +179,7 @@ final class SchemaEncoding implements InputEncoding {
   private DoubleSummaryStatistics range(int from, int to) {
     DoubleSummaryStatistics seen = new DoubleSummaryStatistics();
     Dataset train = experiment.train();
-    if (train instanceof ShardedDataset) {
+    if (train.access() == ExampleAccess.STREAMED) {
       throw new UserException(
           "needs the range of all workers' rows, which shards do not give; try it on a sample");
     }

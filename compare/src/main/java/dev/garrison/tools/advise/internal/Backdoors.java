@@ -8,9 +8,9 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.python.PythonExperiment;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
@@ -62,7 +62,7 @@ final class Backdoors {
     this.registry = registry;
     ownTrigger = data instanceof PythonExperiment ? "trigger=FUNCTION" : "--backdoor";
     int f = config.population().declared();
-    if (data.test() instanceof AbsentExamples
+    if (data.test().access() == ExampleAccess.ABSENT
         && (options.backdoor().isPresent() || options.maxSuccess().isPresent())) {
       throw Flags.TEST_DATA.refusal(
           "missing; a backdoor's success is measured on the server's examples");

@@ -11,9 +11,9 @@ import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchOrder;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
-import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.internal.scores.ClassShares;
@@ -105,7 +105,7 @@ final class Preset {
         RunRules.inOption(
             Flags.EXPERIMENT.name(),
             () -> Experiment.create(registry, plain.experiment(), plain.numerics().seed()));
-    if (experiment.train() instanceof ShardedDataset) {
+    if (experiment.train().access() == ExampleAccess.STREAMED) {
       throw Flags.EXPERIMENT.refusal(
           "advise holds out validation rows, and shards are only streamed; give it a sample that fits in memory, with csv or imagenet");
     }

@@ -5,11 +5,10 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.python.PythonArrays;
 import dev.garrison.experiments.internal.python.PythonExperiment;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.tools.internal.StandardAttacks;
@@ -37,10 +36,10 @@ public final class TriggerSpace {
         || label.names().size() < 2) {
       throw new UserException("the examples have no single class");
 
-    } else if (data.train() instanceof ShardedDataset) {
+    } else if (data.train().access() == ExampleAccess.STREAMED) {
       throw new UserException(
           "needs training rows at the server, which reads no shard; try it on a sample that fits in memory");
-    } else if (data.test() instanceof AbsentExamples) {
+    } else if (data.test().access() == ExampleAccess.ABSENT) {
       throw new UserException("measuring it needs --test-data");
     }
     attack = StandardAttacks.strongestBackdoor(registry, config.options());

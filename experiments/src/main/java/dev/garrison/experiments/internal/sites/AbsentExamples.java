@@ -5,6 +5,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.schema.Schema;
 import java.util.List;
 
@@ -13,6 +14,11 @@ public record AbsentExamples(Schema schema) implements Dataset {
   @Override
   public DataShape shape() {
     return schema.shape();
+  }
+
+  @Override
+  public ExampleAccess access() {
+    return ExampleAccess.ABSENT;
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.sites;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ShardedDataset;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** How many examples of each class one worker has. Immutable. */
@@ -15,8 +16,9 @@ public final class ClassCounts {
 
   /** Counts the examples with these indices, which have one class each. */
   public ClassCounts(Dataset data, IntStream indices) {
-    if (data instanceof ShardedDataset sharded) {
-      counts = sharded.classSizes(indices);
+    Optional<ShardedDataset> sharded = ShardedDataset.of(data);
+    if (sharded.isPresent()) {
+      counts = sharded.get().classSizes(indices);
       return;
     }
     counts = new int[data.shape().classes()];
@@ -28,7 +30,7 @@ public final class ClassCounts {
     return new ClassCounts(
         data,
         IntStream.range(
-            0, data instanceof ShardedDataset sharded ? sharded.shards() : data.size()));
+            0, ShardedDataset.of(data).map(ShardedDataset::shards).orElse(data.size())));
   }
 
   /**

@@ -1,9 +1,9 @@
 package dev.garrison.runner.internal.scores;
 
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -34,10 +34,12 @@ public final class ClassShares {
   static ClassShares of(List<Dataset> sets) {
     long[] counts = new long[sets.get(0).shape().classes()];
     for (Dataset data : sets) {
-      if (data instanceof ShardedDataset sharded) {
-        long[] sizes = sharded.cappedClassSizes();
+      Optional<ShardedDataset> sharded = ShardedDataset.of(data);
+      if (sharded.isPresent()) {
+        long[] sizes = sharded.get().cappedClassSizes();
         Arrays.setAll(counts, k -> counts[k] + sizes[k]);
-      } else if (Metric.BALANCED_ACCURACY.fits(data.shape()) && !(data instanceof AbsentExamples)) {
+      } else if (Metric.BALANCED_ACCURACY.fits(data.shape())
+          && data.access() != ExampleAccess.ABSENT) {
         for (int i = 0; i < data.size(); i++) {
           counts[(int) data.target(i)]++;
         }
@@ -49,7 +51,9 @@ public final class ClassShares {
   /** Of the training examples; of the server's own if only sites have those. */
   static ClassShares known(Experiment experiment) {
     return of(
-        experiment.train() instanceof AbsentExamples ? experiment.test() : experiment.train());
+        experiment.train().access() == ExampleAccess.ABSENT
+            ? experiment.test()
+            : experiment.train());
   }
 
   /** The share of class k, from 0 to 1. */

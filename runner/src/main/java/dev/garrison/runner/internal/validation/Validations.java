@@ -5,8 +5,8 @@ import dev.garrison.cluster.internal.federation.SiteLoss;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.RowSources;
-import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.sources.SourceAudit;
 import dev.garrison.experiments.internal.sources.SourcePacking;
@@ -96,7 +96,7 @@ public final class Validations {
 
   private static String remedy(TrainerParts parts) {
     if (!(parts.experiment() instanceof Federated sites)) {
-      return parts.experiment().train() instanceof ShardedDataset
+      return parts.experiment().train().access() == ExampleAccess.STREAMED
           ? "give shards the argument validation-file:FILE"
           : "give --validation-share 0.1";
     } else if (Flags.PRIVACY.isGiven(parts.config().options())) {

@@ -4,11 +4,10 @@ import com.google.common.collect.Iterables;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
-import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.Graphless;
-import dev.garrison.experiments.internal.sites.AbsentExamples;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.options.internal.Flags;
@@ -39,10 +38,10 @@ final class EnsembleConditions {
         || experiment.train().shape().targets() > 1) {
       throw Flags.TRAINER.refusal(
           "an ensemble votes on one answer per example, which this model does not give; choose another trainer");
-    } else if (experiment.train() instanceof ShardedDataset) {
+    } else if (experiment.train().access() == ExampleAccess.STREAMED) {
       throw Flags.TRAINER.refusal(
           "an ensemble scales each worker's rows, and shards are only streamed; train on a single table");
-    } else if (experiment.train() instanceof AbsentExamples) {
+    } else if (experiment.train().access() == ExampleAccess.ABSENT) {
       throw Flags.SITE_DATA.refusal("missing; an ensemble needs each site's examples here");
     } else if (experiment instanceof Federated || experiment.train().rowSources().isPresent()) {
       refuseEpochs(parts);

@@ -19,7 +19,7 @@ public final class RowCounts {
         assignments.byWorker().values().stream()
             .mapToLong(one -> ShardedDataset.examples(data, one.shard()))
             .toArray();
-    doubted = data instanceof ShardedDataset sharded && sharded.capsCounts();
+    doubted = ShardedDataset.of(data).filter(ShardedDataset::capsCounts).isPresent();
     cap = doubted ? ClaimedCounts.cap(claims, f) : Long.MAX_VALUE;
   }
 

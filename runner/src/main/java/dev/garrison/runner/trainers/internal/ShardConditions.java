@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What a run on shards refuses, and what it warns of. */
@@ -27,7 +28,9 @@ public final class ShardConditions {
   private ShardConditions() {}
 
   static void check(TrainerParts parts) {
-    if (parts.experiment().train() instanceof ShardedDataset data) {
+    Optional<ShardedDataset> sharded = ShardedDataset.of(parts.experiment().train());
+    if (sharded.isPresent()) {
+      ShardedDataset data = sharded.get();
       Circumstance.SHARDS.check(parts.config().options());
       if (!parts.config().isServed()) {
         throw Flags.TRAINER.refusal(
@@ -49,9 +52,11 @@ public final class ShardConditions {
 
   /** A line for each way in which the workers' shards may spoil the model. */
   public static List<String> warnings(TrainerParts parts, Supplier<Assignments> assignments) {
-    if (!(parts.experiment().train() instanceof ShardedDataset data)) {
+    Optional<ShardedDataset> sharded = ShardedDataset.of(parts.experiment().train());
+    if (sharded.isEmpty()) {
       return List.of();
     }
+    ShardedDataset data = sharded.get();
     if (PackedSources.of(data).isPresent()) {
       // Such shards differ by design, and the findings about their sources say more
       return data.warnings();
