@@ -123,7 +123,7 @@ public final class Pipeline implements Aggregator {
     proposals.checkOutput(out);
     Proposals seen = proposals;
     for (PreAggregator step : before.subList(0, Math.max(0, before.size() - 1))) {
-      seen = RuleCalls.apply(step, seen);
+      seen = apply(step, seen);
     }
     PreAggregator last = Iterables.getLast(before, rows -> rows);
     if (isFused()) {
@@ -136,7 +136,7 @@ public final class Pipeline implements Aggregator {
         sorting.step.weigh(seen, groups);
       }
     } else {
-      seen = RuleCalls.apply(last, seen);
+      seen = apply(last, seen);
       if (wanted) {
         RuleCalls.aggregate(rule, seen, out);
       } else {
@@ -159,6 +159,16 @@ public final class Pipeline implements Aggregator {
     return Iterables.getLast(before, null) instanceof MixingStep
         && rule instanceof SortingRule sorting
         && !sorting.step.isWeighted();
+  }
+
+  /** Applies a stage, and lets the next one note. A merged row's number is no single worker's. */
+  private static Proposals apply(PreAggregator stage, Proposals rows) {
+    NoteSink sink = rows.noteSink();
+    Proposals made = RuleCalls.apply(stage, rows);
+    int n = rows.count();
+    boolean merged = made.count() != n && stage.after(new Cohort(n, 0)).n() != n;
+    return made.notingTo(
+        merged ? (name, worker, value) -> sink.add(name, NoteSink.NO_WORKER, value) : sink);
   }
 
   private static void noteExcluded(Proposals proposals, Proposals seen) {

@@ -3,6 +3,7 @@ package dev.garrison.aggregators;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.algorithms.Distances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
+import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,6 +39,7 @@ public final class Proposals {
   private Optional<Influence> ofBundledRule = Optional.empty();
   private Optional<Influence> ofOtherRule = Optional.empty();
   private Optional<Origin> origin = Optional.empty();
+  private NoteSink notes = NoteSink.NONE;
   private final BitSet excluded = new BitSet();
   private final List<Disagreement> outvoted = new ArrayList<>();
 
@@ -167,7 +169,7 @@ public final class Proposals {
 
   /** Other rows, floats, of the same workers at the same step, nothing excluded. */
   public Proposals withRows(float[][] others) {
-    return new Proposals(step, workers, others);
+    return new Proposals(step, workers, others).notingTo(notes);
   }
 
   /**
@@ -175,7 +177,8 @@ public final class Proposals {
    */
   @Internal
   public Proposals withCopies(long atStep, float[][] copies) {
-    return new Proposals(atStep, workers, copies.clone(), signs, unpack, lengths(copies));
+    return new Proposals(atStep, workers, copies.clone(), signs, unpack, lengths(copies))
+        .notingTo(new StepNotes());
   }
 
   /** Takes over what a plugin noted on {@link #withCopies}. */
@@ -184,6 +187,9 @@ public final class Proposals {
     outvoted.addAll(copy.outvoted);
     ofBundledRule = copy.ofBundledRule;
     ofOtherRule = copy.ofOtherRule;
+    if (copy.notes instanceof StepNotes noted) {
+      noted.moveTo(notes);
+    }
   }
 
   /** Id of the worker whose row this is. */
@@ -256,6 +262,7 @@ public final class Proposals {
             step,
             IntStream.of(numbers).map(this::worker).toArray(),
             IntStream.of(numbers).mapToObj(this::row).toArray(float[][]::new))
+        .notingTo(notes)
         .madeOf(this, weights -> Influence.ofSome(count(), numbers, weights));
   }
 
@@ -308,6 +315,43 @@ public final class Proposals {
    */
   public void offer(Supplier<Optional<PairwiseDistances>> measured) {
     known = measured;
+  }
+
+  /**
+   * Records a number of this step, such as a threshold, for a run's report, plots and sweeps. The
+   * trials of attacks and checks, skipped steps, and calls outside a run record nothing. Several
+   * values for one name in a step are averaged. Thread-safe.
+   *
+   * @param name up to 200 letters, digits and {@code _ . / : -}; none of the last four comes first
+   * @throws UserException for any other name
+   */
+  public void note(String name, double value) {
+    StepNotes.checkName(name);
+    notes.add(name, NoteSink.NO_WORKER, value);
+  }
+
+  /**
+   * Records a number for each row's worker, such as a trust score, as {@link #note(String, double)}
+   * does for the step. Behind a pre-aggregator that merges rows, only their mean is recorded.
+   *
+   * @param values one for each row; means and figures leave out those that are not finite
+   * @throws UserException for an invalid name, or another number of values
+   */
+  public void note(String name, double[] values) {
+    notes.addEach(name, workers, values);
+  }
+
+  /** Sends what {@link #note} records to a sink from now on, and returns this. */
+  @Internal
+  public Proposals notingTo(NoteSink sink) {
+    notes = sink;
+    return this;
+  }
+
+  /** Returns where {@link #note} sends its numbers. */
+  @Internal
+  public NoteSink noteSink() {
+    return notes;
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.garrison.attacks;
 
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
 
@@ -40,5 +41,18 @@ public record AdversaryView(
             "byzantine: expected no worker of an honest row, got " + honest.worker(i));
       }
     }
+  }
+
+  /**
+   * Records a number of this step as {@code attack/NAME}; see {@link Proposals#note(String,
+   * double)}.
+   */
+  public void note(String name, double value) {
+    honest.note(name, value);
+  }
+
+  /** Records a number for each forged row. {@code honest().note} does so for the honest rows. */
+  public void note(String name, double[] values) {
+    honest.noteSink().addEach(name, Ints.toArray(byzantine), values);
   }
 }

@@ -59,6 +59,10 @@ public final class AttackCalls {
               .withCopies(
                   step,
                   Arrays.copyOfRange(rows, rows.length - view.computed().count(), rows.length));
+      if (real) {
+        honest.notingTo(view.honest().noteSink());
+        computed.notingTo(view.computed().noteSink());
+      }
       float[][] forged = out.clone();
       // The guard has filled the output with one value
       float fill = out.length > 0 && out[0].length > 0 ? out[0][0] : Float.NaN;

@@ -5,6 +5,7 @@ import com.google.common.collect.Streams;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.CoordinateWise;
 import dev.garrison.aggregators.LongSearch;
+import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.ProjectedTrials;
 import dev.garrison.aggregators.Proposals;
@@ -85,10 +86,15 @@ public final class KnownDefence implements Aggregator {
   }
 
   /** Runs a trial, and closes the copy that it ran on. */
-  private void trial(Consumer<Aggregator> use) {
+  private void trial(Proposals proposals, Consumer<Aggregator> use) {
+    // The attack may try its view's own rows, whose notes the run records.
+    NoteSink recording = proposals.noteSink();
+    proposals.notingTo(NoteSink.NONE);
     try (PluginCopies owner = new PluginCopies()) {
       Aggregator tried = owner.build(this::forTrial);
       PluginGuard.trial(() -> use.accept(tried));
+    } finally {
+      proposals.notingTo(recording);
     }
   }
 
@@ -158,13 +164,13 @@ public final class KnownDefence implements Aggregator {
     // An attack may run it again and again
     LongSearch.checkInterrupt();
     runs++;
-    trial(tried -> RuleCalls.aggregate(tried, proposals, out));
+    trial(proposals, tried -> RuleCalls.aggregate(tried, proposals, out));
   }
 
   @Override
   public void select(Proposals proposals, float[] scratch) {
     LongSearch.checkInterrupt();
     runs++;
-    trial(tried -> RuleCalls.select(tried, proposals, scratch));
+    trial(proposals, tried -> RuleCalls.select(tried, proposals, scratch));
   }
 }

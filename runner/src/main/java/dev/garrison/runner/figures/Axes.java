@@ -1,5 +1,6 @@
 package dev.garrison.runner.figures;
 
+import dev.garrison.core.internal.Internal;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
@@ -83,6 +84,25 @@ public final class Axes {
     return logarithmic || (least > 0 && values.getUpperBound() / least > WIDE)
         ? logarithmic(label + ", log scale", values)
         : linear(label, around(values, ceiling), false);
+  }
+
+  /**
+   * Returns an axis for values of any sign and size. It is logarithmic only for positive values: on
+   * request, or if great ones would hide the rest.
+   */
+  @Internal
+  public static ValueAxis anyValues(
+      String label, Collection<YIntervalSeriesCollection> panels, Range x, boolean logarithmic) {
+    Range values = values(panels, x, Double.POSITIVE_INFINITY);
+    double least = values.getLowerBound();
+    // The means of a constant differ in their last bits, which no ticks could show.
+    if (values.getLength() <= Math.ulp((float) least)) {
+      values = new Range(least, least);
+    }
+    boolean wide = values.getUpperBound() > WIDE * Math.max(1, least);
+    return least > 0 && (logarithmic || wide)
+        ? logarithmic(label + ", log scale", values)
+        : linear(label, around(values, Double.POSITIVE_INFINITY), false);
   }
 
   /** Adds a margin to a range, but not above a ceiling, nor below 0 unless values are. */

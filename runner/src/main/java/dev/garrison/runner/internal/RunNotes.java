@@ -2,6 +2,7 @@ package dev.garrison.runner.internal;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import dev.garrison.aggregators.StepNotes;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
 import java.util.LinkedHashMap;
@@ -24,6 +25,13 @@ public final class RunNotes {
 
   @GuardedBy("this")
   private final Set<String> temporary = new LinkedHashSet<>();
+
+  private final StepNotes ofPlugins = new StepNotes();
+
+  /** Returns the numbers that rules and attacks have noted during the current step. */
+  public StepNotes ofPlugins() {
+    return ofPlugins;
+  }
 
   /** Adds a warning once, and for all later resumes. The caller logs it. */
   public synchronized void warn(String text) {

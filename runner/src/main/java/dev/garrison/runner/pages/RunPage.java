@@ -118,6 +118,7 @@ public final class RunPage {
     workers.ifPresent(section -> section.figure(page));
     page.heading("Training");
     figures(page, curves);
+    NotesSection.add(page, dir, outcome.step());
     verdict.ifPresent(section -> section.classes(page));
     outcome.sources().ifPresent(report -> SourcesSection.table(page, report));
     workers.ifPresent(section -> section.tables(page));

@@ -65,7 +65,12 @@ final class LineFiles {
 
   /** Passes on every complete line, without its line break. */
   static void read(Path file, Consumer<String> eachLine) throws IOException {
-    try (BufferedReader reader = Files.newBufferedReader(file, UTF_8)) {
+    read(Files.newBufferedReader(file, UTF_8), eachLine);
+  }
+
+  /** As {@link #read(Path, Consumer)}, from a reader that is closed here. */
+  static void read(BufferedReader reader, Consumer<String> eachLine) throws IOException {
+    try (reader) {
       StringBuilder line = new StringBuilder();
       for (int c = reader.read(); c >= 0; c = reader.read()) {
         if (c == '\n') {

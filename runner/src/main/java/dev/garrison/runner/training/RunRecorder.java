@@ -21,6 +21,7 @@ import dev.garrison.runner.records.WorkersFile;
 import dev.garrison.runner.trainers.PhaseTimes;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.trainers.TrainerParts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ final class RunRecorder implements AutoCloseable {
   private final Optional<SummaryFile> summaries;
   private final WorkerSums workers;
   private final Optional<ProposalStatsRecorder> stats;
+  private final NotesRecorder notes;
   private long workersWritten = System.nanoTime();
   private long evaluated = -1;
 
@@ -71,6 +73,7 @@ final class RunRecorder implements AutoCloseable {
    */
   RunRecorder(
       RunConfig config,
+      TrainerParts parts,
       long firstStep,
       boolean restored,
       Trainer trainer,
@@ -87,6 +90,7 @@ final class RunRecorder implements AutoCloseable {
     try {
       stats = ProposalStatsRecorder.of(config, trainer, background);
       metrics = metrics();
+      notes = new NotesRecorder(parts, config.outputs().runDir(), firstStep, background);
       disagreements = disagreements();
       summaries = summaries();
       evaluations = evaluations();
@@ -193,6 +197,7 @@ final class RunRecorder implements AutoCloseable {
     workers.add(row);
     metrics.ifPresent(file -> background.submitSoon(() -> append(file, row)));
     stats.ifPresent(recorder -> recorder.step(report));
+    notes.step(report);
     if (!report.disagreements().isEmpty()) {
       disagreements.ifPresent(file -> background.submitSoon(() -> append(file, report)));
     }
@@ -330,6 +335,7 @@ final class RunRecorder implements AutoCloseable {
       evaluations.ifPresent(file -> files.register(file::close));
       summaries.ifPresent(file -> files.register(file::close));
       stats.ifPresent(recorder -> files.register(recorder::write));
+      files.register(notes);
       files.register(background::close);
       writeWorkers();
     } catch (IOException e) {

@@ -97,7 +97,8 @@ final class RunSession {
     conclusion.trains(outputs.runDir(), timing);
     this.firstStep = trainer.step();
     this.records =
-        new RunRecorder(config, firstStep, run.restored, trainer, run.attack, run.verdict.trend());
+        new RunRecorder(
+            config, run.parts, firstStep, run.restored, trainer, run.attack, run.verdict.trend());
     this.proposals =
         config
             .behaviour()

@@ -7,6 +7,7 @@ import com.google.common.collect.Sets;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.KeepsOutliers;
+import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Requirement;
 import dev.garrison.aggregators.RuleCalls;
@@ -71,7 +72,7 @@ public final class Robust implements MixingRule, Stateful {
     // The node's own row is the first, whatever the ids are
     float[][] rows = seen.rows();
     int[] ids = IntStream.range(0, count).toArray();
-    Proposals proposals = new Proposals(seen.round(), ids, rows);
+    Proposals proposals = new Proposals(seen.round(), ids, rows).notingTo(NoteSink.ofPeers(own));
     proposals.offer(seen::sharedDistances);
     RuleCalls.aggregate(own, proposals, out);
   }

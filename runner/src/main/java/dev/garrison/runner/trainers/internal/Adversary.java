@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Sets;
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.AggregateWatcher;
@@ -35,6 +36,7 @@ public final class Adversary implements Stateful {
   private final Codec codec;
   private final KnownDefence defence;
   private Optional<ColludersModel> model = Optional.empty();
+  private NoteSink notes = NoteSink.NONE;
 
   /**
    * @param colluders whose rows are forged
@@ -53,6 +55,13 @@ public final class Adversary implements Stateful {
     this.cohort = cohort;
     this.codec = codec;
     this.defence = defence;
+  }
+
+  /** Sends the numbers that the attack notes to a sink, and returns this. */
+  @Internal
+  public Adversary notingTo(NoteSink sink) {
+    notes = sink;
+    return this;
   }
 
   /** Sets the model that the attack was built with. */
@@ -107,6 +116,8 @@ public final class Adversary implements Stateful {
     if (present.isEmpty()) {
       return ImmutableList.of();
     }
+    honest.notingTo(notes);
+    computed.notingTo(notes);
     float[][] rows = new float[present.size()][];
     ImmutableList.Builder<WorkerResult> answers = ImmutableList.builder();
     int next = 0;
@@ -136,7 +147,8 @@ public final class Adversary implements Stateful {
     float[][] seen = Arrays.stream(honest).mapToObj(id -> rows[id]).toArray(float[][]::new);
     AttackCalls.forge(
         attack,
-        new AdversaryView(new Proposals(step, honest, seen), byzantine, cohort, defence),
+        new AdversaryView(
+            new Proposals(step, honest, seen).notingTo(notes), byzantine, cohort, defence),
         byzantine.stream().map(id -> rows[id]).toArray(float[][]::new));
   }
 

@@ -311,7 +311,9 @@ public final class WorkerPlan implements StepsPerEpoch {
     }
     Colluders colluders = Colluders.of(config, parts.copies());
     return forging.map(
-        attack -> new Adversary((ColludingAttack) attack, colluders, cohort, defence.get(), codec));
+        attack ->
+            new Adversary((ColludingAttack) attack, colluders, cohort, defence.get(), codec)
+                .notingTo(parts.notes().ofPlugins().withPrefix("attack/")));
   }
 
   /**

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Table;
 import dev.garrison.aggregators.Average;
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.attacks.AdversaryView;
@@ -128,6 +129,7 @@ final class Liars {
           message);
     } else if (attack instanceof ColludingAttack colluding) {
       AdversaryView view = view(round, victim, models);
+      view.honest().notingTo(NoteSink.ofPeers(attack));
       AttackCalls.forge(colluding, view, new float[][] {message});
       remarks.addAll(view.defence().remarks());
       if (view.defence().runs() > 0) {

@@ -1,6 +1,7 @@
 package dev.garrison.runner.trainers.peers;
 
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Requirement;
@@ -148,7 +149,7 @@ final class PreAggregatedMixing implements MixingRule, Stateful {
         new Proposals(
             seen.round(), IntStream.range(0, heard.length).toArray(), space.differences());
     for (PreAggregator step : space.steps()) {
-      rows = RuleCalls.apply(step, rows);
+      rows = RuleCalls.apply(step, rows.notingTo(NoteSink.ofPeers(step)));
       cohort = step.after(cohort);
     }
     MixingCalls.mix(rule, restored(seen, rows, cohort.f(), space.models()), out);

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Median;
+import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.TrustedWorkers;
 import dev.garrison.aggregators.Weights;
@@ -100,6 +101,10 @@ final class ReplicaComponents implements AutoCloseable {
     Cohort servers = new Cohort(options.quorum(), options.declared());
     median = new Median(servers, Weights.equal());
     ImmutableSortedSet<Integer> liars = ContiguousSet.closedOpen(honest, options.servers());
+    // These rows are the servers', so their ids name no worker.
+    NoteSink serverNotes =
+        (name, server, value) ->
+            parts.notes().ofPlugins().add("server-attack/" + name, NoteSink.NO_WORKER, value);
     serversAdversary =
         options
             .attack()
@@ -107,11 +112,12 @@ final class ReplicaComponents implements AutoCloseable {
             .map(
                 attack ->
                     new Adversary(
-                        attack,
-                        Colluders.always(liars),
-                        servers,
-                        new KnownDefence(median),
-                        new Float32()));
+                            attack,
+                            Colluders.always(liars),
+                            servers,
+                            new KnownDefence(median),
+                            new Float32())
+                        .notingTo(serverNotes));
     gradients =
         new Quorum(workers, heard.n(), population.byzantine(), seed.derive("first gradients"));
     models = new Quorum(options.servers(), options.quorum(), liars, seed.derive("first models"));

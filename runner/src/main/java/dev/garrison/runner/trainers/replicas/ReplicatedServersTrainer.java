@@ -259,7 +259,7 @@ public final class ReplicatedServersTrainer implements Trainer {
   /** A server applies its defence to the first gradients that come; false if these are too few. */
   private boolean update(int server, Set<Integer> silent, float rate) {
     int[] there = parts.gradients.at(step, server, -1, silent);
-    Proposals first = select(there, rows);
+    Proposals first = select(there, rows).notingTo(run.notes().ofPlugins());
     Defence defence = parts.defences.get(server);
     computeOwnGradient(server);
     try {

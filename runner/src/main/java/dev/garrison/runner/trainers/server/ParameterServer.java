@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Disagreement;
 import dev.garrison.aggregators.NotEnoughProposalsException;
+import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.aggregators.SignAggregator;
@@ -66,6 +67,7 @@ final class ParameterServer implements AutoCloseable {
   private final SearchWatch watch;
   private Optional<SignRow> voted = Optional.empty();
   private TrafficCounts traffic = TrafficCounts.NONE;
+  private NoteSink notes = NoteSink.NONE;
   private long step;
   private long skipped;
   private long previousEnd;
@@ -118,6 +120,12 @@ final class ParameterServer implements AutoCloseable {
     this.step = step;
     this.stop = stop;
     this.watch = new SearchWatch(stop, longestWait, GRACE);
+  }
+
+  /** Sends the numbers that the defence notes to a sink, and returns this. */
+  ParameterServer notingTo(NoteSink sink) {
+    notes = sink;
+    return this;
   }
 
   /** Which state is whole. */
@@ -313,7 +321,7 @@ final class ParameterServer implements AutoCloseable {
       if (now.answers().isEmpty()) {
         throw new NotEnoughProposalsException("no worker sent a proposal");
       }
-      Proposals proposals = now.proposals();
+      Proposals proposals = now.proposals().notingTo(notes);
       aggregate(proposals, now.aggregate());
       for (int worker : proposals.excludedWorkers()) {
         excluded.add(worker);

@@ -100,23 +100,25 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
     Optional<Arrivals> damping =
         config.arrivals().filter(some -> !some.equals(some.beforeTheRule(config)));
     return new ParameterServer(
-        parts.pool,
-        new RoundPlan(parts.participation, parts.rounds.localSteps(), parts.plan.localRate()),
-        parts.audit,
-        () ->
-            damping
-                .<Aggregator>map(some -> new DampedRule(parts.inUse.pipeline(), some, parts.pool))
-                .orElseGet(parts.inUse::pipeline),
-        parts.adversary,
-        parts.serverGradient,
-        new ServerModel(
-            parts.plan.optimizer(), parts.plan.learningRate(), parts.graph, parts.state),
-        parts.codec.codec(),
-        parts.sparse,
-        HonestLoss.of(config),
-        step,
-        run.stop(),
-        config.behaviour().longestWait());
+            parts.pool,
+            new RoundPlan(parts.participation, parts.rounds.localSteps(), parts.plan.localRate()),
+            parts.audit,
+            () ->
+                damping
+                    .<Aggregator>map(
+                        some -> new DampedRule(parts.inUse.pipeline(), some, parts.pool))
+                    .orElseGet(parts.inUse::pipeline),
+            parts.adversary,
+            parts.serverGradient,
+            new ServerModel(
+                parts.plan.optimizer(), parts.plan.learningRate(), parts.graph, parts.state),
+            parts.codec.codec(),
+            parts.sparse,
+            HonestLoss.of(config),
+            step,
+            run.stop(),
+            config.behaviour().longestWait())
+        .notingTo(run.notes().ofPlugins());
   }
 
   @Override
