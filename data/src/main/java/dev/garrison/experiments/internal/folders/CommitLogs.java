@@ -24,6 +24,8 @@ public final class CommitLogs {
   private static final String EXPORT =
       "whose files include deleted rows; export it as plain Parquet";
 
+  private static final String UNREAD_LISTS = "Garrison does not read its lists of files";
+
   private CommitLogs() {}
 
   /**
@@ -41,8 +43,9 @@ public final class CommitLogs {
       return files;
     }
     Path folder = root.toRealPath();
-    if (isVersioned(folder)) {
-      throw new UserException("is a Delta Lake, Hudi or Iceberg table, " + EXPORT);
+    if (files.isEmpty() && isVersioned(folder)) {
+      throw new UserException(
+          "is a Delta Lake, Hudi or Iceberg table without data files; export it as plain Parquet");
     }
     Set<Path> stale = new HashSet<>();
     MissingFiles missing = new MissingFiles();
@@ -52,13 +55,7 @@ public final class CommitLogs {
       List<Path> relative = Lists.transform(own, below::relativize);
       Consumer<Set<String>> listing = listed -> missing.compare(listed, Path.of(""), relative);
       if (isVersioned(below)) {
-        DeltaLog log = new DeltaLog(below);
-        if (log.problem().isPresent() || log.showsDeletedRows(relative)) {
-          throw new UserException(
-              "holds the Delta Lake, Hudi or Iceberg table %s, %s"
-                  .formatted(Escape.excerpt(root.relativize(below).toString()), EXPORT));
-        }
-        listing.accept(log.currentFiles());
+        listing.accept(checkWholeTable(root, below, own).currentFiles());
       }
       stale.addAll(SparkCommits.unlistedByStream(below, own, listing));
       stale.addAll(SparkCommits.uncommitted(below, own, listing));
@@ -73,7 +70,9 @@ public final class CommitLogs {
           SparkCommits.unlistedByStream(
               table, files, listed -> missing.compare(listed, partition, relative)));
     }
-    checkAbove(table, folder, absolute, missing, warnings);
+    if (!isVersioned(folder)) {
+      checkAbove(table, folder, absolute, missing, warnings);
+    }
     missing.warning().ifPresent(warnings);
     if (!stale.isEmpty() && stale.size() == files.size()) {
       throw new UserException(
@@ -88,6 +87,39 @@ public final class CommitLogs {
                       files.stream().filter(stale::contains).findFirst().orElseThrow())));
     }
     return files.stream().filter(file -> !stale.contains(file)).toList();
+  }
+
+  /** Returns the log of a table at or below the root, if it proves all its files to be current. */
+  private static DeltaLog checkWholeTable(Path root, Path table, List<Path> files)
+      throws IOException {
+    String subject =
+        table.equals(root)
+            ? "is a Delta Lake, Hudi or Iceberg table"
+            : "holds the Delta Lake, Hudi or Iceberg table "
+                + Escape.excerpt(root.relativize(table).toString());
+    if (!Files.isDirectory(table.resolve(DeltaLog.FOLDER))) {
+      boolean deleted =
+          isIceberg(table)
+              ? DeletionEvidence.inIceberg(table)
+              : DeletionEvidence.inHudi(table, files);
+      throw deleted ? new UserException(subject + ", " + EXPORT) : unproven(subject, UNREAD_LISTS);
+    }
+    DeltaLog log = new DeltaLog(table);
+    if (log.showsDeletedRows(Lists.transform(files, table::relativize))) {
+      throw new UserException(subject + ", " + EXPORT);
+    } else if (log.problem().isPresent()) {
+      throw unproven(subject, log.problem().get());
+    } else if (table.equals(root) && log.mapsColumns()) {
+      throw new UserException(
+          "is a Delta Lake table with column mapping, so its files may name their columns otherwise; export it as plain Parquet");
+    }
+    return log;
+  }
+
+  private static UserException unproven(String subject, String reason) {
+    return new UserException(
+        "%s, and may hold deleted rows, since %s; export it as plain Parquet"
+            .formatted(subject, Escape.oneLine(reason)));
   }
 
   /** The files at any depth below the root, and below each folder on the way to them. */
@@ -117,7 +149,7 @@ public final class CommitLogs {
       throws IOException {
     Path table = top.endsWith("data") && isIceberg(top.getParent()) ? top.getParent() : top;
     boolean deleted;
-    Optional<String> problem = Optional.of("Garrison does not read its lists of files");
+    Optional<String> problem = Optional.of(UNREAD_LISTS);
     if (Files.isDirectory(table.resolve(DeltaLog.FOLDER))) {
       DeltaLog log = new DeltaLog(table);
       List<Path> relative = Lists.transform(files, table::relativize);

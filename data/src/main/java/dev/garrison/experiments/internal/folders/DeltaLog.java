@@ -34,6 +34,7 @@ final class DeltaLog {
   private static final String DELETION_VECTOR = "add.deletionVector.storageType";
   private static final String REMOVE = "remove.path";
   private static final String SIDECAR = "sidecar.path";
+  private static final String SCHEMA = "metaData.schemaString";
 
   private final Path folder;
 
@@ -44,6 +45,7 @@ final class DeltaLog {
   private final Set<String> deleted = new HashSet<>();
 
   private Optional<String> problem = Optional.empty();
+  private boolean mapsColumns;
 
   /** Reads as much of a table's log as possible. */
   DeltaLog(Path table) {
@@ -58,6 +60,11 @@ final class DeltaLog {
   /** Returns why the log is only partly known, or empty if it was read completely. */
   Optional<String> problem() {
     return problem;
+  }
+
+  /** Returns whether columns can be renamed or dropped without a change to the files. */
+  boolean mapsColumns() {
+    return mapsColumns;
   }
 
   /** Returns the keys of the current files, or none if the log is only partly known. */
@@ -147,6 +154,9 @@ final class DeltaLog {
       }
     }
     for (Map<String, String> action : actions) {
+      if (action.containsKey(SCHEMA)) {
+        mapsColumns = action.get(SCHEMA).contains("delta.columnMapping.physicalName");
+      }
       if (action.containsKey(ADD)) {
         String key = LogFiles.key(action.get(ADD));
         current.add(key);
@@ -165,7 +175,8 @@ final class DeltaLog {
       if (LogFiles.name(file).endsWith(".json")) {
         LogFiles.read(file, action -> actions.add(fields(action)));
       } else {
-        NestedStrings.read(file, Set.of(ADD, DELETION_VECTOR, REMOVE, SIDECAR), actions::add);
+        NestedStrings.read(
+            file, Set.of(ADD, DELETION_VECTOR, REMOVE, SIDECAR, SCHEMA), actions::add);
       }
     } catch (IOException | UserException e) {
       problem = Optional.of(folder.getParent().relativize(file) + " cannot be read");
@@ -182,6 +193,9 @@ final class DeltaLog {
           fields.put(DELETION_VECTOR, vector.toString());
         }
       }
+    }
+    if (action.get("metaData") instanceof JsonObject table && table.has("schemaString")) {
+      fields.put(SCHEMA, table.get("schemaString").getAsString());
     }
     return fields;
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Iterables;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -45,8 +46,8 @@ class CommitLogsTest {
     write("lake/t/" + data + "year=2024/month=1/part-0.parquet", "");
     Files.createSymbolicLink(
         folder.resolve("link"), folder.resolve("lake/t/" + data + "year=2024"));
-    assertRefused("whose files include deleted rows", "lake");
-    assertRefused("whose files include deleted rows", "lake/t");
+    assertRefused("may hold deleted rows, since", "lake");
+    assertRefused("may hold deleted rows, since", "lake/t");
     String year = "lake/t/" + data + "year=2024";
     for (String name : List.of(year, year + "/month=1", "link", year + "/month=1/part-0.parquet")) {
       warnings.clear();
@@ -103,6 +104,24 @@ class CommitLogsTest {
     } else {
       assertRefused("is part of the Delta Lake", "y=1");
     }
+  }
+
+  @Test
+  void aWholeDeltaTableIsReadIfItsFilesAreItsRows() throws IOException {
+    write("t/a.parquet", "");
+    write("t/b.parquet", "");
+    write("t/_delta_log/%020d.json".formatted(0), "{'add': {'path': 'a.parquet'}}");
+    write("t/_delta_log/%020d.json".formatted(1), "{'add': {'path': 'b.parquet'}}");
+    assertEquals(List.of("a.parquet", "b.parquet"), current("t"));
+    assertEquals(List.of(), warnings);
+    String latest = "t/_delta_log/%020d.json".formatted(2);
+    write(latest, "{'add': {'path': 'c.parquet'}}");
+    assertEquals(2, current("t").size());
+    assertTrue(Iterables.getOnlyElement(warnings).contains("c.parquet"), warnings::toString);
+    write(latest, "{'remove': {'path': 'a.parquet'}}");
+    assertRefused("whose files include deleted rows", "t");
+    write(latest, "{'metaData': {'schemaString': 'delta.columnMapping.physicalName'}}");
+    assertRefused("column mapping", "t");
   }
 
   /** Makes the table whose checkpoint of version 3 was written by {@code delta/make.py}. */
