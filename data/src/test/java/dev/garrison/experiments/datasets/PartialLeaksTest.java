@@ -44,6 +44,38 @@ class PartialLeaksTest {
         finding + " wherever it is known", ofMoods(k -> k < 30 ? "reason" + k % 3 : ""));
   }
 
+  private List<String> ofText(IntFunction<String> word, IntFunction<Object> label) {
+    Path file =
+        Tables.write(
+            folder,
+            "c,x,y",
+            600,
+            row -> {
+              int draw = random.nextInt(100);
+              String filler =
+                  " a%d b%d c%d"
+                      .formatted(random.nextInt(30), random.nextInt(30), random.nextInt(30));
+              return word.apply(draw)
+                  + filler
+                  + ","
+                  + random.nextDouble()
+                  + ","
+                  + label.apply(draw);
+            });
+    return TableFindings.of(Tables.read(file, "text:c").split().train()).orElseThrow().doubts();
+  }
+
+  @Test
+  void wordsAreNamedOnlyIfTheyNearlyGiveTheLabel() {
+    String finding = "column c alone nearly gives the label,";
+    Tables.assertSays(finding, ofText(k -> "w" + k / 25, k -> k < 50));
+    Tables.assertSays(finding, ofText(k -> "w" + k / 5, k -> k < 5));
+    Tables.assertSays(finding, ofText(k -> "w" + k / 5, k -> k + 1000.5));
+    assertEquals(List.of(), ofText(k -> "w" + k / 25, k -> k < 60));
+    assertEquals(List.of(), ofText(k -> "w", k -> k < 3));
+    assertEquals(List.of(), ofText(k -> "w" + k / 50, k -> k + 0.5));
+  }
+
   @Test
   void knownCellsAreJudgedAlone() {
     String finding = "gives the label wherever it is known";

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** Names the columns that alone nearly determine the label, or a part of it. */
@@ -48,7 +49,7 @@ final class LabelLeaks {
       if (skipped.contains(column.name())) {
         continue;
       }
-      // Equal texts rightly have equal labels, so only whether a text is there can leak
+      // Equal texts rightly have equal labels, so these values only say whether there is one
       IntToDoubleFunction values =
           column.type() == RawColumn.Type.TEXT
               ? row -> Double.isNaN(table.value(row, column)) ? Double.NaN : 0
@@ -60,6 +61,9 @@ final class LabelLeaks {
               .toArray();
       if (determines(table, column, label, values) || gapsDetermine(table, label, values)) {
         warnings.add(warning(column, "the label"));
+      } else if (wordsDetermine(table, column, rows)) {
+        boolean hasGaps = DoubleStream.of(cells).anyMatch(Double::isNaN);
+        warnings.add(warning(column, hasGaps ? "the label wherever it is known" : "the label"));
       } else if (knownCellsDetermine(table, column, labels, cells)) {
         warnings.add(warning(column, "the label wherever it is known"));
       } else {
@@ -86,6 +90,24 @@ final class LabelLeaks {
     return column.isCategory()
         ? label.onCategories(values) >= threshold(table, BY_CATEGORIES)
         : label.onNumbers(values) >= threshold(table, BY_NUMBERS);
+  }
+
+  /** Judges a text by a model's answers from its words, as if these were a column. */
+  private static boolean wordsDetermine(RawTable table, RawColumn column, int[] rows) {
+    if (column.texts().isEmpty()) {
+      return false;
+    }
+    List<TextProbe.Answer> answers = TextProbe.answers(table, column, rows);
+    int count = answers.size();
+    if (count < LEAST_ROWS) {
+      return false;
+    }
+    boolean classes = table.label().isCategory();
+    Dependence label = new Dependence(count, k -> answers.get(k).label(), classes, count);
+    IntToDoubleFunction predicted = k -> answers.get(k).predicted();
+    return classes
+        ? label.onCategories(predicted) >= BY_CATEGORIES
+        : label.onNumbers(predicted) >= OF_REAL_LABELS;
   }
 
   private static boolean gapsDetermine(

@@ -4,6 +4,7 @@ import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.ReaderArgument;
 import dev.garrison.experiments.internal.notes.ListArgument;
+import dev.garrison.experiments.internal.sparse.SparseCell;
 import java.util.List;
 import java.util.Set;
 
@@ -17,6 +18,7 @@ import java.util.Set;
  * @param origin of its type
  * @param namedAsCode whether its name is like {@code store_id}
  * @param placeholders the values that seem to mark a missing cell, like -9999 or the word "unknown"
+ * @param texts each row's encoded cell; empty unless the column holds text
  */
 @Internal
 public record RawColumn(
@@ -26,7 +28,8 @@ public record RawColumn(
     List<String> words,
     Origin origin,
     boolean namedAsCode,
-    Set<Double> placeholders) {
+    Set<Double> placeholders,
+    List<SparseCell> texts) {
   /** What a value is: a quantity, days since 1970, the number of a word, or a text's digest. */
   @Internal
   public enum Type {

@@ -1,10 +1,12 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.collect.Lists;
 import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.leaks.RawColumn;
 import dev.garrison.experiments.internal.leaks.RawTable;
 import dev.garrison.experiments.internal.leaks.TestSplit;
 import dev.garrison.experiments.internal.leaks.TimeColumn;
+import dev.garrison.experiments.internal.sparse.SparseCell;
 import dev.garrison.experiments.internal.splits.HeldOut;
 import java.util.List;
 import java.util.Locale;
@@ -59,12 +61,12 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
         rows.lines(),
         IntStream.range(0, inputs)
             .filter(k -> !fields.all().get(k).isComputed())
-            .mapToObj(this::column)
+            .mapToObj(k -> column(k, rows))
             .toList(),
-        column(inputs));
+        column(inputs, rows));
   }
 
-  private RawColumn column(int index) {
+  private RawColumn column(int index, Rows rows) {
     Field field = fields.all().get(index);
     return new RawColumn(
         field.name(),
@@ -77,7 +79,14 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
                 ? RawColumn.Origin.GUESS
                 : RawColumn.Origin.ARGUMENT,
         TableFindings.isNamedAsCode(field.name()),
-        placeholders(field));
+        placeholders(field),
+        field.kind() == Kind.TEXT ? texts(field, rows) : List.of());
+  }
+
+  private List<SparseCell> texts(Field field, Rows rows) {
+    int position =
+        fields.all().stream().filter(other -> other.kind() == Kind.TEXT).toList().indexOf(field);
+    return Lists.transform(rows.sparse(), cells -> cells.get(position));
   }
 
   private Set<Double> placeholders(Field field) {
