@@ -13,6 +13,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.cli.ClientRequest;
 import dev.garrison.runner.cli.HelpPage;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.cli.internal.FallbackRun;
 import dev.garrison.runner.cli.internal.ShortForm;
 import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.client.RemoteRun;
@@ -98,7 +99,7 @@ public final class Main {
             request,
             form.map(some -> registry.providing(some.readings())).orElse(registry),
             stop,
-            form.isPresent());
+            new FallbackRun(form, List.of(words), stop));
       }
     } catch (UserException e) {
       return userError(TypedNames.in(e, words));
@@ -124,10 +125,10 @@ public final class Main {
   }
 
   private static int act(
-      Request request, PluginRegistry registry, StopSignal stop, boolean shortForm)
+      Request request, PluginRegistry registry, StopSignal stop, FallbackRun fallback)
       throws InterruptedException {
     try {
-      return perform(request, registry, stop, shortForm);
+      return perform(request, registry, stop, fallback);
     } catch (UserException e) {
       // The caller knows how the option was typed
       throw e;
@@ -153,7 +154,7 @@ public final class Main {
   }
 
   private static int perform(
-      Request request, PluginRegistry registry, StopSignal stop, boolean shortForm)
+      Request request, PluginRegistry registry, StopSignal stop, FallbackRun fallback)
       throws InterruptedException {
     PluginPages pages = new PluginPages(registry);
     int columns = Terminal.width(0);
@@ -180,10 +181,7 @@ public final class Main {
     } else if (request.action() instanceof Request.Run run) {
       int status =
           train(
-              Training.prepare(registry, run.config(), stop, columns),
-              request,
-              registry,
-              shortForm);
+              Training.prepare(registry, run.config(), stop, columns), request, registry, fallback);
       if (status != 0) {
         return status;
       }
@@ -200,10 +198,12 @@ public final class Main {
   }
 
   private static int train(
-      Training training, Request request, PluginRegistry registry, boolean shortForm) {
+      Training training, Request request, PluginRegistry registry, FallbackRun fallback) {
     warnOfProblems(registry);
     try (training) {
       RunResult result = training.run();
+      fallback.after(training, result, ((Request.Run) request.action()).config());
+      boolean shortForm = fallback.form().isPresent();
       System.out.print(shortForm ? training.reportWithBestStep(result) : training.report(result));
       tellPython(training.outcome());
       training.requireProgress(result);

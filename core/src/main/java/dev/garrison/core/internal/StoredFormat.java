@@ -63,6 +63,10 @@ public enum StoredFormat {
   @Internal
   REHEARSAL(1),
 
+  /** The file that ties a model without text to the model that it stands in for. */
+  @Internal
+  TEXT_FALLBACK(1),
+
   /** A table's summary. One without a text column is written as version 1. */
   @Internal
   SUMMARY(2);

@@ -7,6 +7,7 @@ import com.google.gson.JsonParseException;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.runner.internal.SavedRun;
@@ -106,7 +107,8 @@ public final class ConfigFile {
   }
 
   /** Returns the folder of the run that the option names, or empty for other JSON. */
-  private static Optional<Path> runFolder(String source) {
+  @Internal
+  public static Optional<Path> runFolder(String source) {
     return Optional.of(source)
         .filter(text -> !UserJson.beginsAsObject(text))
         .map(text -> OptionValues.path(OPTION, text))

@@ -14,6 +14,9 @@ public final class Quietly {
 
   /** Affects only the calling thread. */
   public static <T> T get(Supplier<T> reading) {
+    if (ThreadContext.containsKey(QUIET)) {
+      return reading.get();
+    }
     ThreadContext.put(QUIET, "true");
     try {
       return reading.get();

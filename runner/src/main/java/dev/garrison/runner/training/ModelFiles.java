@@ -123,6 +123,18 @@ final class ModelFiles {
         values);
   }
 
+  /** Loads a model with what lies beside it: its notes, a site's mapping, a model without text. */
+  static TrainedModel loadWhole(Path dir, boolean trusted, Optional<UnpackedExport> unpacked) {
+    TrainedModel loaded = load(dir, trusted);
+    try {
+      return new TrainedModel(
+          loaded, dir, unpacked, FallbackModel.load(dir, loaded.schema(), trusted));
+    } catch (RuntimeException e) {
+      loaded.close();
+      throw e;
+    }
+  }
+
   static TrainedModel load(Path dir, boolean trusted) {
     StoredModel stored = StoredModel.read(dir, 1);
     stored

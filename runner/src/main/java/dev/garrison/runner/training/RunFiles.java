@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.runner.config.RunFileNames;
+import dev.garrison.runner.internal.FallbackFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,6 +47,9 @@ final class RunFiles {
 
   /** Deletes a run's files, the description last: until then it tells what the others are. */
   static void delete(Path dir) throws IOException {
+    if (Files.deleteIfExists(dir.resolve(FallbackFile.PATH))) {
+      delete(dir.resolve(FallbackFile.FOLDER));
+    }
     List<Path> files;
     try (Stream<Path> all = Files.list(dir)) {
       files = all.filter(RunFileNames::include).toList();

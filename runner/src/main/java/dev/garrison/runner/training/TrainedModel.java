@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
@@ -8,12 +9,15 @@ import dev.garrison.experiments.inference.internal.ExampleEncoder;
 import dev.garrison.experiments.inference.internal.Examples;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
 import dev.garrison.experiments.inference.internal.InferenceSession;
+import dev.garrison.experiments.internal.DataFormat;
 import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.output.CsvWriter;
 import dev.garrison.experiments.internal.output.TableWriter;
 import dev.garrison.experiments.internal.sites.SiteData;
+import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.runner.internal.FallbackFile;
 import dev.garrison.runner.internal.vote.Ballots;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,7 +34,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.DoubleConsumer;
-import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
@@ -38,6 +41,9 @@ import org.apache.logging.log4j.LogManager;
  * A trained model that predicts from raw examples. It needs neither the training data nor the
  * model's code. An example that does not fit its {@link #schema} is a {@link UserException}. Any
  * thread; close it to free TensorFlow's memory.
+ *
+ * <p>If the short form chose columns of text by itself, an example without them is answered, with a
+ * warning, by a second model that was trained without text.
  */
 public final class TrainedModel implements AutoCloseable {
   private static final int BATCH_ROWS = 1024;
@@ -51,6 +57,7 @@ public final class TrainedModel implements AutoCloseable {
   private final SchemaAnnotations annotations;
   private final Set<ProbabilityNote> notes = ConcurrentHashMap.newKeySet();
   private final Optional<UnpackedExport> unpacked;
+  private final Optional<FallbackModel> fallback;
 
   /** Set until the first prediction of a model with balanced probabilities. A vote shows none. */
   private final AtomicBoolean warnsOfBalance;
@@ -63,11 +70,17 @@ public final class TrainedModel implements AutoCloseable {
     this.mapping = Optional.empty();
     this.annotations = annotations;
     this.unpacked = Optional.empty();
+    this.fallback = Optional.empty();
     this.warnsOfBalance = new AtomicBoolean();
   }
 
   /** Takes a loaded model over, with the mapping that a site has saved beside it. */
-  TrainedModel(TrainedModel loaded, Path dir, Optional<UnpackedExport> unpacked) {
+  TrainedModel(
+      TrainedModel loaded,
+      Path dir,
+      Optional<UnpackedExport> unpacked,
+      Optional<FallbackModel> fallback) {
+    this.fallback = fallback;
     this.unpacked = unpacked;
     annotations = loaded.annotations;
     notes.addAll(loaded.notes);
@@ -108,7 +121,7 @@ public final class TrainedModel implements AutoCloseable {
 
   private static TrainedModel open(Path dir, boolean trusted) {
     return dir.getFileSystem().equals(FileSystems.getDefault())
-        ? new TrainedModel(ModelFiles.load(dir, trusted), dir, Optional.empty())
+        ? ModelFiles.loadWhole(dir, trusted, Optional.empty())
         : UnpackedExport.load(
             dir.toString(),
             file ->
@@ -144,6 +157,9 @@ public final class TrainedModel implements AutoCloseable {
     if (mapping.isPresent()) {
       Files.copy(mapping.get(), draft.resolve(SiteData.MAPPING));
     }
+    if (fallback.isPresent()) {
+      fallback.get().saveIn(draft);
+    }
   }
 
   /**
@@ -162,16 +178,26 @@ public final class TrainedModel implements AutoCloseable {
     return schema;
   }
 
+  SchemaAnnotations annotations() {
+    return annotations;
+  }
+
   /**
    * Predicts one example, row-major: an array, pixels from 0 to 255, or the unscaled cells of a
    * table of numbers.
    */
   public Prediction predict(float... example) {
+    if (fallback.isPresent()) {
+      return fallback.get().withWarning().predict(example);
+    }
     return prediction(session.run(encoder.encode(example, List.of(example.length)), 1), 1);
   }
 
   /** Predicts many examples in batches, and returns the answers in their order. */
   public List<Prediction> predict(float[][] rows) {
+    if (fallback.isPresent()) {
+      return fallback.get().withWarning().predict(rows);
+    }
     List<Prediction> answers = new ArrayList<>(rows.length);
     try (Examples examples = encoder.open(rows)) {
       stream(examples, answers::add);
@@ -186,6 +212,9 @@ public final class TrainedModel implements AutoCloseable {
    *     for a missing cell; other columns are ignored
    */
   public Prediction predict(Map<String, ?> row) {
+    if (fallback.isPresent() && fallback.get().textless().answers(row)) {
+      return fallback.get().withWarning().predict(row);
+    }
     return prediction(session.run(encoder.encode(row), 1), 1);
   }
 
@@ -195,8 +224,9 @@ public final class TrainedModel implements AutoCloseable {
    * @return the number of examples
    */
   public long predict(Path input, Consumer<Prediction> each) {
-    try (Examples examples = encoder.open(input, "", mapping)) {
-      return stream(examples, each);
+    Input opened = openInput(input, "", mapping);
+    try (Examples examples = opened.examples()) {
+      return opened.model().stream(examples, each);
     }
   }
 
@@ -220,9 +250,10 @@ public final class TrainedModel implements AutoCloseable {
   @Internal
   public long write(Path input, String tableFormat, List<String> keep, TableWriter out)
       throws IOException {
-    try (Examples examples = encoder.open(input, tableFormat, mapping)) {
-      PredictionRows rows = new PredictionRows(schema.label(), examples, keep, out);
-      long count = stream(examples, rows);
+    Input opened = openInput(input, tableFormat, mapping);
+    try (Examples examples = opened.examples()) {
+      PredictionRows rows = new PredictionRows(opened.model().schema.label(), examples, keep, out);
+      long count = opened.model().stream(examples, rows);
       rows.finish();
       return count;
     } catch (UncheckedIOException e) {
@@ -243,24 +274,54 @@ public final class TrainedModel implements AutoCloseable {
    */
   @Internal
   public void votes(Path input, String tableFormat, DoubleConsumer each) {
-    try (Examples examples = encoder.open(input, tableFormat)) {
-      outputs(
-          examples,
-          (outputs, number) -> {
-            if (outputs.length != width) {
-              throw new UserException(InferenceSession.SEVERAL_TARGETS);
-            }
-            each.accept(Ballots.vote(schema.label(), outputs, 0));
-          });
+    Input opened = openInput(input, tableFormat, Optional.empty());
+    try (Examples examples = opened.examples()) {
+      if (!opened.model().equals(this) && !fallback.orElseThrow().hasSameOutputs(schema.label())) {
+        throw new UserException(
+            "its model without text has another task; name its subfolder " + FallbackFile.FOLDER);
+      }
+      opened
+          .model()
+          .outputs(
+              examples,
+              (model, outputs, number) -> {
+                if (outputs.length != width) {
+                  throw new UserException(InferenceSession.SEVERAL_TARGETS);
+                }
+                each.accept(Ballots.vote(model.schema.label(), outputs, 0));
+              });
     }
   }
 
-  private long stream(Examples examples, Consumer<Prediction> each) {
-    return outputs(examples, (outputs, number) -> each.accept(prediction(outputs, number)));
+  /** Examples, and the model for which they are encoded. */
+  private record Input(TrainedModel model, Examples examples) {}
+
+  private Input openInput(Path input, String tableFormat, Optional<Path> saved) {
+    if (fallback.isEmpty() || !Files.exists(input)) {
+      return new Input(this, encoder.open(input, tableFormat, saved));
+    } else if (!DataFormat.of(input).hasColumns()) {
+      return fallback.get().withWarning().openInput(input, tableFormat, saved);
+    }
+    TableReader table =
+        TableReader.open(input, schema, annotations, tableFormat, saved, fallback.get().textless());
+    return new Input(
+        table.lacksText() ? fallback.get().model() : this, ExampleEncoder.rowsOf(table));
   }
 
-  /** Streams each example's outputs with its number, from 1 on. */
-  private long outputs(Examples examples, ObjLongConsumer<float[]> each) {
+  private long stream(Examples examples, Consumer<Prediction> each) {
+    return outputs(
+        examples, (model, outputs, number) -> each.accept(model.prediction(outputs, number)));
+  }
+
+  @FunctionalInterface
+  private interface OutputConsumer {
+    /**
+     * Takes the model that answered an example, its outputs, and the example's number from 1 on.
+     */
+    void accept(TrainedModel model, float[] outputs, long number);
+  }
+
+  private long outputs(Examples examples, OutputConsumer each) {
     int features = schema.shape().features();
     int batch = Ints.constrainToRange(BATCH_VALUES / Math.max(features, width), 1, BATCH_ROWS);
     float[] inputs = new float[batch * features];
@@ -268,20 +329,36 @@ public final class TrainedModel implements AutoCloseable {
     int rows = batch;
     while (rows == batch) {
       rows = examples.read(inputs, batch);
-      if (rows == 0) {
-        break;
+      float[][] outputs = run(inputs, rows);
+      Map<Integer, float[]> textless = examples.takeTextlessRows();
+      TrainedModel other = fallback.map(FallbackModel::model).orElse(this);
+      float[][] otherOutputs =
+          other.run(Floats.concat(textless.values().toArray(float[][]::new)), textless.size());
+      int nextOther = 0;
+      for (int row = 0; row < rows; row++) {
+        if (textless.containsKey(row)) {
+          each.accept(other, otherOutputs[nextOther++], ++count);
+        } else {
+          each.accept(this, outputs[row], ++count);
+        }
       }
+    }
+    return count;
+  }
+
+  /** Returns the outputs of each row of a batch. */
+  private float[][] run(float[] inputs, int rows) {
+    float[][] byRow = new float[rows][];
+    if (rows > 0) {
       float[] outputs = session.run(inputs, rows);
       if (outputs.length == 0 || outputs.length % (rows * width) != 0) {
         throw new UserException(
             "the model's outputs are not those of schema.json; restore that file");
       }
       int length = outputs.length / rows;
-      for (int row = 0; row < rows; row++) {
-        each.accept(Arrays.copyOfRange(outputs, row * length, (row + 1) * length), ++count);
-      }
+      Arrays.setAll(byRow, row -> Arrays.copyOfRange(outputs, row * length, (row + 1) * length));
     }
-    return count;
+    return byRow;
   }
 
   private Prediction prediction(float[] outputs, long number) {
@@ -302,6 +379,7 @@ public final class TrainedModel implements AutoCloseable {
   public void close() {
     session.close();
     encoder.close();
+    fallback.ifPresent(FallbackModel::close);
     unpacked.ifPresent(UnpackedExport::close);
   }
 }

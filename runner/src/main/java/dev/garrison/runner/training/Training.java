@@ -295,6 +295,12 @@ public final class Training implements AutoCloseable {
     return new ProbedModel(run);
   }
 
+  /** Returns the run's data and model. */
+  @Internal
+  public Experiment experiment() {
+    return run.parts.experiment();
+  }
+
   /** The step at which the run is to end. */
   @Internal
   public long lastStep() {

@@ -1,6 +1,8 @@
 package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.Reason;
@@ -8,11 +10,13 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.runner.internal.FallbackFile;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -64,9 +68,11 @@ final class UnpackedExport implements AutoCloseable {
             "%s: has no %s; pack and name a folder that TrainedModel.save or --export-dir made for one model"
                 .formatted(name, GRAPH));
       }
-      TrainedModel loaded = ModelFiles.load(dir, trusted);
-      kept = Files.exists(dir.resolve(SiteData.MAPPING)) ? Optional.of(this) : Optional.empty();
-      return new TrainedModel(loaded, dir, kept);
+      Optional<UnpackedExport> needed =
+          Files.exists(dir.resolve(SiteData.MAPPING)) ? Optional.of(this) : Optional.empty();
+      TrainedModel loaded = ModelFiles.loadWhole(dir, trusted, needed);
+      kept = needed;
+      return loaded;
     } catch (UserException e) {
       throw new UserException(e.getMessage().replace(dir.toString(), name), e);
     } finally {
@@ -77,10 +83,11 @@ final class UnpackedExport implements AutoCloseable {
   }
 
   private void copy(Source source) throws IOException {
-    Files.createDirectory(dir.resolve("variables"));
-    for (String file : FILES) {
+    List<String> ofFallback = Lists.transform(FILES, file -> FallbackFile.FOLDER + "/" + file);
+    for (String file : Iterables.concat(FILES, ofFallback, List.of(FallbackFile.PATH))) {
       try (InputStream contents = source.open(file)) {
         if (contents != null) {
+          Files.createDirectories(dir.resolve(file).getParent());
           Files.copy(contents, dir.resolve(file));
         }
       }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.function.Supplier;
 
 /**
  * Encodes a table under a schema, in one pass and constant memory. It needs no labels, and gives an
@@ -28,6 +29,8 @@ public final class TableReader implements AutoCloseable {
   private final double[] raw;
   private final Queue<List<KeptCell>> keptCells = new ArrayDeque<>();
   private KeptColumns kept;
+  private Optional<TextlessRows> textlessRows = Optional.empty();
+  private boolean lacksText;
   private final SchemaAnnotations annotations;
 
   private TableReader(TableFile file, Schema schema, SchemaAnnotations annotations) {
@@ -89,6 +92,32 @@ public final class TableReader implements AutoCloseable {
       Optional<Path> saved) {
     return reading(
         file(path, schema, arguments, saved, annotations.fillsMerged()), schema, annotations);
+  }
+
+  /** The same for a model that has a second one for tables and rows without its text. */
+  @Internal
+  public static TableReader open(
+      Path path,
+      Schema schema,
+      SchemaAnnotations annotations,
+      String arguments,
+      Optional<Path> saved,
+      TextlessSchema textless) {
+    TableFile file = file(path, schema, arguments, saved, annotations.fillsMerged());
+    if (textless.answers(file.names())) {
+      TableReader reader = reading(file, textless.schema(), textless.annotations());
+      reader.lacksText = true;
+      file.notes()
+          .warn(
+              "lacks text that the model takes (%s), so the model that was trained without text answers; the run's scores do not hold for it"
+                  .formatted(textless.omittedNames()));
+      return reader;
+    }
+    TableReader reader = reading(file, schema, annotations);
+    Supplier<TableReader> second =
+        () -> new TableReader(file, textless.schema(), textless.annotations());
+    reader.textlessRows = Optional.of(new TextlessRows(textless, reader.fields, second));
+    return reader;
   }
 
   /** Reads rows that come from another program. */
@@ -171,13 +200,13 @@ public final class TableReader implements AutoCloseable {
         fields.tell(file.notes(), true);
         fields.compareUnits(annotations);
         advice.checkColumns();
+        textlessRows.ifPresent(rows -> rows.warn(file.notes()));
         file.notes().flush();
         return count;
       }
-      try {
-        parse(row);
-      } catch (Mistake e) {
-        throw mistakes.refusalFrom(row, e, this::parse);
+      parseOrRefuse(row);
+      if (textlessRows.isPresent()) {
+        textlessRows.get().add(count, row);
       }
       advice.check(row, raw);
       if (!kept.isEmpty()) {
@@ -215,6 +244,34 @@ public final class TableReader implements AutoCloseable {
   @Internal
   public List<KeptCell> nextStored() {
     return kept.isEmpty() ? List.of() : keptCells.remove();
+  }
+
+  /** Returns whether the whole table is encoded by the {@link TextlessSchema}. */
+  @Internal
+  public boolean lacksText() {
+    return lacksText;
+  }
+
+  /** Returns the latest batch's rows for the model without text, by their positions. Ask once. */
+  @Internal
+  public Map<Integer, float[]> takeTextlessRows() {
+    return textlessRows.map(TextlessRows::takeBatch).orElse(Map.of());
+  }
+
+  /** Encodes a row that another reader has taken from the same file. */
+  float[] encode(Row row) {
+    parseOrRefuse(row);
+    float[] inputs = new float[encoder.width()];
+    encoder.write(raw, fields.lastSparseCells(), inputs, 0);
+    return inputs;
+  }
+
+  private void parseOrRefuse(Row row) {
+    try {
+      parse(row);
+    } catch (Mistake e) {
+      throw mistakes.refusalFrom(row, e, this::parse);
+    }
   }
 
   private void parse(Row row) throws Mistake {

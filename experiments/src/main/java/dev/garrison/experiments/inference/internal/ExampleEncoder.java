@@ -1,6 +1,7 @@
 package dev.garrison.experiments.inference.internal;
 
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.DataFormat;
 import dev.garrison.experiments.internal.output.KeptCell;
 import dev.garrison.experiments.internal.output.KeptColumn;
@@ -85,6 +86,12 @@ public final class ExampleEncoder implements AutoCloseable {
   /** Opens the rows of an array, each a flat example. */
   public Examples open(float[][] rows) {
     return new RowExamples(rows, this);
+  }
+
+  /** Returns the examples of an open table, which is closed with them. */
+  @Internal
+  public static Examples rowsOf(TableReader table) {
+    return new Rows(table);
   }
 
   private String wanted() {
@@ -268,6 +275,11 @@ public final class ExampleEncoder implements AutoCloseable {
     @Override
     public List<KeptCell> nextStored() {
       return reader.nextStored();
+    }
+
+    @Override
+    public Map<Integer, float[]> takeTextlessRows() {
+      return reader.takeTextlessRows();
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.output.KeptCell;
 import dev.garrison.experiments.internal.output.KeptColumn;
 import java.util.List;
+import java.util.Map;
 
 /** Unlabelled examples from a file or a folder, encoded and in order. One thread. */
 public interface Examples extends AutoCloseable {
@@ -43,6 +44,12 @@ public interface Examples extends AutoCloseable {
   @Internal
   default List<KeptCell> nextStored() {
     return nextKept().stream().map(KeptCell::ofText).toList();
+  }
+
+  /** Returns the latest batch's rows for a model without text, by their positions. Ask once. */
+  @Internal
+  default Map<Integer, float[]> takeTextlessRows() {
+    return Map.of();
   }
 
   @Override

@@ -35,7 +35,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -129,6 +131,23 @@ public final class ShortForm {
       defence.ifPresent(found -> readings = readings.with(Recommendation.class, found));
       return defence.map(found -> ShortFormDefence.add(found, open)).orElse(open).words();
     }
+  }
+
+  /**
+   * Returns the same command with changed options and no text; empty if the user named the text.
+   */
+  Optional<ShortForm> withoutText(UnaryOperator<OptionValues> change) {
+    String name = Flags.EXPERIMENT.argsName();
+    List<String> arguments = new ArrayList<>(given.all(name));
+    Set<String> keys =
+        arguments.stream()
+            .flatMap(word -> PluginSpec.of("csv").with(List.of(word)).args().keySet().stream())
+            .collect(Collectors.toSet());
+    if (keys.contains("text") || keys.contains("schema")) {
+      return Optional.empty();
+    }
+    arguments.add("text:()");
+    return Optional.of(new ShortForm(path, change.apply(given).with(name, arguments)));
   }
 
   /** What {@link #expand} chose by looking at the data, and why; a line each. */

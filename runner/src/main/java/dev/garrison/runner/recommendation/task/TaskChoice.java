@@ -65,6 +65,13 @@ public record TaskChoice(
     return ChosenReading.keepCopiesTogether(registry, data, given, notes);
   }
 
+  /** An imported model has a fixed number of inputs. */
+  private static boolean fitsGivenModel(
+      PluginRegistry registry, DataSummary data, OptionValues given) {
+    Optional<String> model = given.text(Flags.MODEL.name());
+    return model.isEmpty() || data.with(registry, Flags.MODEL.name(), model.get()).isPresent();
+  }
+
   private static TaskChoice search(PluginRegistry registry, DataSummary read, OptionValues given) {
     List<String> reasons = new ArrayList<>();
     Contests contests = new Contests(registry, given);
@@ -75,6 +82,12 @@ public record TaskChoice(
         ChosenReading.isFree(given) && !RunConfig.isEnsemble(given)
             ? TextChoice.choose(registry, read, contests, split, reasons::add)
             : split.apply(read, reasons::add);
+    if (data.textColumns().size() > read.textColumns().size()
+        && !fitsGivenModel(registry, data, given)) {
+      reasons.clear();
+      reasons.add("no inputs from text, since the given model does not take them");
+      data = split.apply(read, reasons::add);
+    }
     Optional<ModelSearch.Choice> best =
         new ModelSearch(registry, given, contests, reasons::add).choose(data);
     OptionValues adapted = given;

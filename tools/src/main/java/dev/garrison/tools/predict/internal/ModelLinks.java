@@ -1,5 +1,6 @@
 package dev.garrison.tools.predict.internal;
 
+import dev.garrison.runner.internal.FallbackFile;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -42,7 +43,9 @@ final class ModelLinks {
    */
   static List<String> externalFiles(Path named, Path dir) throws IOException {
     List<String> found = new ArrayList<>();
-    for (Path folder : List.of(dir, dir.resolve("variables"))) {
+    Path fallback = dir.resolve(FallbackFile.FOLDER);
+    for (Path folder :
+        List.of(dir, dir.resolve("variables"), fallback, fallback.resolve("variables"))) {
       if (Files.isDirectory(folder)) {
         try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, MODEL_FILES)) {
           for (Path file : files) {

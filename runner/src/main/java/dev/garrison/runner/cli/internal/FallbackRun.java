@@ -1,0 +1,166 @@
+package dev.garrison.runner.cli.internal;
+
+import dev.garrison.core.Bindings;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.tables.TextlessSchema;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.FallbackFile;
+import dev.garrison.runner.internal.Quietly;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.runner.state.internal.StoredModel;
+import dev.garrison.runner.trainers.DivergedException;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Kinds;
+import dev.garrison.runner.training.RunObserver;
+import dev.garrison.runner.training.RunResult;
+import dev.garrison.runner.training.Training;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+
+/**
+ * Trains a second model after a short form that chose columns of text by itself, since new tables
+ * may lack a column that the user never asked for. It is a whole run under the defence, because a
+ * trial's model would learn from every bad source.
+ *
+ * @param form empty for a full command, which gets such a model only if it repeats a run with one
+ * @param words the command line as it was typed
+ */
+@Internal
+public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSignal stop) {
+  /** Trains it if the finished run needs it. A failure is a warning, since that run stands. */
+  public void after(Training finished, RunResult result, RunConfig config) {
+    Experiment full = finished.experiment();
+    // A second private run would spend the budget twice, and a peer cannot train alone
+    if (!hasTextAndOtherInputs(full.schema())
+        || finished.outcome().degradation().isPresent()
+        || Flags.PRIVACY.isGiven(config.options())
+        || config.peers().isPresent()) {
+      return;
+    }
+    try {
+      FallbackCommand command =
+          new FallbackCommand(
+              result.dir(), config.outputs().exportDir().filter(dir -> holdsModelOf(full, dir)));
+      if (command.runDir().isPresent() || command.exportDir().isPresent()) {
+        trainIfTextWasChosen(command, full);
+      }
+    } catch (UserException | DivergedException e) {
+      LogManager.getLogger()
+          .warn("the model for tables without text was not trained: {}", e.getMessage());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static boolean hasTextAndOtherInputs(Schema schema) {
+    return schema.inputs() instanceof TableInputs table
+        && !table.textColumns().isEmpty()
+        && table.textColumns().size() < table.columns().size();
+  }
+
+  private static boolean holdsModelOf(Experiment experiment, Path dir) {
+    return StoredModel.schema(dir).filter(experiment.schema()::equals).isPresent();
+  }
+
+  private void trainIfTextWasChosen(FallbackCommand command, Experiment full) throws IOException {
+    if (form.isPresent()) {
+      Optional<ShortForm> textless = form.get().withoutText(command::adapt);
+      if (textless.isPresent()) {
+        announce();
+        List<String> expanded = Quietly.get(textless.get()::expand);
+        train(expanded, textless.get().readings(), command, full);
+      }
+    } else {
+      Optional<OptionValues> repeated =
+          command.repeating(Request.arguments(words.toArray(String[]::new)));
+      if (repeated.isPresent()) {
+        announce();
+        train(repeated.get().words(), Bindings.none(), command, full);
+      }
+    }
+  }
+
+  private void announce() {
+    checkNotStopped();
+    LogManager.getLogger()
+        .info(
+            "training a second model, for tables without the text; text:NAME after the label skips this");
+  }
+
+  private void checkNotStopped() {
+    if (stop.isAsked()) {
+      throw new UserException("the run was stopped; resume it, and let it end");
+    }
+  }
+
+  private void train(List<String> line, Bindings readings, FallbackCommand command, Experiment full)
+      throws IOException {
+    // The first run has given the warnings about the options and the data
+    Request request = Request.read(warning -> {}, line.toArray(String[]::new));
+    RunConfig config = ((Request.Run) request.action()).config();
+    try (PluginRegistry registry =
+            PluginRegistry.load(Kinds.ALL, request.plugins()).providing(readings);
+        Training training =
+            Quietly.get(() -> Training.observed(registry, config, stop, new RunObserver() {}))) {
+      List<Column.Text> omitted =
+          TextlessSchema.omittedColumns(full.schema(), training.experiment().schema());
+      if (omitted.isEmpty()) {
+        LogManager.getLogger()
+            .info("there is no second model, since it would need the same columns");
+        return;
+      }
+      RunResult result = Quietly.get(training::run);
+      checkNotStopped();
+      training.requireProgress(result);
+      boolean neverEmpty =
+          Stream.of(full.train(), full.test())
+              .noneMatch(rows -> hasEmptyRow(rows, full.schema(), omitted));
+      for (Path dir :
+          Stream.concat(command.runDir().stream(), command.exportDir().stream()).toList()) {
+        new FallbackFile(full.schema().digest(), neverEmpty).write(dir);
+      }
+      logScore(training.scores(result));
+    }
+  }
+
+  private static void logScore(Map<String, Double> scores) {
+    boolean regression = scores.containsKey("r2");
+    double score = scores.getOrDefault(regression ? "r2" : EvaluationLine.ACCURACY, Double.NaN);
+    if (!Double.isNaN(score)) {
+      LogManager.getLogger()
+          .info(
+              String.format(
+                  Locale.ROOT,
+                  "the model without the text scores %.3f in %s on its test rows",
+                  score,
+                  regression ? "r2" : "accuracy"));
+    }
+  }
+
+  private static boolean hasEmptyRow(Dataset rows, Schema schema, List<Column.Text> texts) {
+    int[] positions =
+        texts.stream().mapToInt(((TableInputs) schema.inputs()).columns()::indexOf).toArray();
+    return IntStream.range(0, rows.size())
+        .mapToObj(rows::cells)
+        .flatMap(Optional::stream)
+        .anyMatch(cells -> IntStream.of(positions).allMatch(k -> Double.isNaN(cells[k])));
+  }
+}

@@ -1,0 +1,53 @@
+package dev.garrison.runner.internal;
+
+import com.google.gson.JsonObject;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.core.internal.StoredFormat;
+import dev.garrison.core.internal.UserJson;
+import dev.garrison.experiments.schema.Schema;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Marks a subfolder of a run or an export as the model that answers where text is missing. It is
+ * written once that model is complete.
+ *
+ * @param schemaDigest of the model with text
+ * @param takesEmptyRows whether it also answers rows whose text is empty
+ */
+@Internal
+public record FallbackFile(String schemaDigest, boolean takesEmptyRows) {
+  /** The subfolder, which is an ordinary run or export. */
+  public static final String FOLDER = "text-fallback";
+
+  /** The file, relative to the folder of the model with text. */
+  public static final String PATH = FOLDER + "/fallback.json";
+
+  /** Returns the subfolder of a run or an export, if it is marked. */
+  public static Optional<Path> folderIn(Path dir) {
+    return Files.exists(dir.resolve(PATH)) ? Optional.of(dir.resolve(FOLDER)) : Optional.empty();
+  }
+
+  /** Reads the file of a run or an export; empty if there is none for a model of this schema. */
+  public static Optional<FallbackFile> read(Path dir, Schema schema) {
+    Path file = dir.resolve(PATH);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    UserJson json = UserJson.read(file);
+    StoredFormat.TEXT_FALLBACK.check(file, json.get(StoredFormat.KEY).word());
+    FallbackFile found =
+        new FallbackFile(json.get("for-schema").text(), json.get("empty-rows").bool());
+    return found.schemaDigest.equals(schema.digest()) ? Optional.of(found) : Optional.empty();
+  }
+
+  /** Writes the file of a run or an export. */
+  public void write(Path dir) throws IOException {
+    JsonObject json = StoredFormat.TEXT_FALLBACK.newObject();
+    json.addProperty("for-schema", schemaDigest);
+    json.addProperty("empty-rows", takesEmptyRows);
+    DurableFiles.write(dir.resolve(PATH), json + "\n");
+  }
+}
