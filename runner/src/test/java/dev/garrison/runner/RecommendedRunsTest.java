@@ -67,6 +67,12 @@ class RecommendedRunsTest {
     return Iterables.getLast(all);
   }
 
+  @Test
+  void theFittedRateAllowsForAGivenDecay() {
+    Outcome outcome = train(BLOBS + "--optimizer sgdw,weight-decay:0.6 --max-step 10", "-");
+    assertTrue(chosen(outcome).contains("initial-rate:1.6,"), outcome.out());
+  }
+
   @ParameterizedTest
   @QuickCases({1, 11})
   @CsvSource(

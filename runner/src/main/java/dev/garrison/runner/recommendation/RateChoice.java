@@ -13,6 +13,9 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.PrivacyRequest;
 import dev.garrison.runner.trainers.internal.RunRules;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
 
@@ -62,11 +65,15 @@ final class RateChoice {
       return;
     }
     long steps = run.lastStep(0);
-    double fittedRate = StepChoice.appliesTo(run) ? StepChoice.make(run, steps) : 1;
+    double maxRate = maxRateUnderDecay();
+    double fittedRate = StepChoice.appliesTo(run) ? StepChoice.make(run, steps, maxRate) : 1;
     boolean serverClips = ServerClipping.firstStage(run.chosen()).isPresent();
     double peak =
         run.givenPeak()
-            .orElseGet(() -> rounded(serverClips ? fittedRate : fittedRate * peak(steps)));
+            .orElseGet(
+                () ->
+                    Math.min(
+                        maxRate, rounded(serverClips ? fittedRate : fittedRate * peak(steps))));
     if (run.givenPeak().isPresent()
         && peak > 0
         && !serverClips
@@ -89,6 +96,19 @@ final class RateChoice {
       run.warnings.add(
           "the run has no end, so its learning rate cannot fall, and an attacker can make the model oscillate; give a positive --max-step");
     }
+  }
+
+  /**
+   * Returns the highest rate that a given weight decay allows. A step multiplies the weights by 1 −
+   * rate × decay, which must not be negative.
+   */
+  private double maxRateUnderDecay() {
+    double decay = argument("weight-decay");
+    return decay > 0 && Double.isFinite(decay)
+        ? BigDecimal.ONE
+            .divide(BigDecimal.valueOf(decay), new MathContext(2, RoundingMode.DOWN))
+            .doubleValue()
+        : Double.POSITIVE_INFINITY;
   }
 
   private double power(boolean serverClips) {

@@ -43,7 +43,7 @@ final class StepChoice {
   }
 
   /** Chooses the decay and any clipping at the server, and returns the peak rate. */
-  static double make(Choices run, long steps) {
+  static double make(Choices run, long steps, double maxRate) {
     StepSize fitted = StepSize.of(run, steps);
     StepSize size = run.givenPeak().map(fitted::withRate).orElse(fitted);
     if (size.decay() > 0 && run.isOpen(Flags.OPTIMIZER)) {
@@ -62,6 +62,9 @@ final class StepChoice {
       }
     }
     if (size.threshold() > 0 && clipsAtServer(run)) {
+      if (run.givenPeak().isEmpty() && size.rate() > maxRate) {
+        size = size.withRate(maxRate);
+      }
       run.prependStage(ServerClipping.stage(size.threshold()));
       SpeedChoice.make(run, steps);
       return size.rate();
