@@ -77,7 +77,10 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
   }
 
   private static boolean holdsModelOf(Experiment experiment, Path dir) {
-    return StoredModel.schema(dir).filter(experiment.schema()::equals).isPresent();
+    return StoredModel.schema(dir)
+        .map(Schema::digest)
+        .filter(experiment.schema().digest()::equals)
+        .isPresent();
   }
 
   private void trainIfTextWasChosen(FallbackCommand command, Experiment full) throws IOException {
