@@ -110,7 +110,8 @@ def entry(module: ast.Module, name: str) -> Iterator[str]:
         if isinstance(n, ast.FunctionDef) and n.name in (name, "__init__")
     ]
     # Only Garrison makes these
-    for caller in callers if name not in ("AdversaryView", "Round") else []:
+    is_provided = name in ("AdversaryView", "Round", "ServerView", "TrustedExamples")
+    for caller in [] if is_provided else callers:
         yield f"```python\n{textwrap.fill(signature(name, caller), 100, subsequent_indent='    ')}\n```"
     for node in dict.fromkeys([definition, *callers]):
         yield from prose(ast.get_docstring(node))

@@ -93,7 +93,7 @@ def test_every_bundled_rule_runs_on_the_wheels_jars_or_is_refused():
         # Flower's clients come and go, so their numbers outgrow n
         for first in 0, 5, 40:
             assert np.isfinite(rule(rows(11, 2000), range(first, first + 11))).all(), name
-    assert refused == {"decode", "fldetector", "fltrust", "monna"}
+    assert refused == {"decode", "fldetector", "fltrust", "monna", "zeno"}
 
 
 def test_keeps_no_array_alive():

@@ -7,6 +7,7 @@ from typing import TYPE_CHECKING
 from garrison._bridge.adversary_view import AdversaryView
 from garrison._bridge.attack import Attack
 from garrison._bridge.rule import PreAggregator, Rule
+from garrison._bridge.server_view import ServerView, TrustedExamples
 from garrison._errors import Diverged, GarrisonError, NotEnoughRows, extra
 from garrison._moved import MovedModules
 from garrison._place import rehearsal_folder as _rehearsal_folder
@@ -31,8 +32,10 @@ __all__ = [
     "RedTeam",
     "Round",
     "Rule",
+    "ServerView",
     "Simulation",
     "Site",
+    "TrustedExamples",
     "Vote",
     "advise",
     "compare",

@@ -1,6 +1,5 @@
 """What a colluding attack in Python knows. PythonForger.java answers its questions."""
 
-import math
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property
@@ -10,12 +9,11 @@ import numpy as np
 from numpy.typing import NDArray
 
 from garrison._bridge.callbacks import Callbacks, read_with_memory, write_with_memory
-from garrison._bridge.connection import Connection, Value
-from garrison._bridge.jvm import failure
+from garrison._bridge.connection import Connection
 from garrison._bridge.rows import floats
+from garrison._bridge.step_view import Answer, StepView, slices
 from garrison._errors import GarrisonError
 
-_Answer = Callable[[str, Connection], bool]
 _Floats: TypeAlias = NDArray[np.float32]
 
 
@@ -28,7 +26,7 @@ class KnownModel:
     """Takes the place of the JVM's batch while an attack asks for a gradient."""
 
 
-class AdversaryView:
+class AdversaryView(StepView):
     """What a colluding attack knows at one step. It is valid until the attack returns.
 
     An attack is an object with a method `forge(view)`, or a function of the view. It returns one
@@ -37,10 +35,9 @@ class AdversaryView:
     In an `Attack`, there is no model, and the members from `parameters` on are refused.
     """
 
-    def __init__(self, name: str, jvm: Connection, answer: _Answer, model: KnownModel | None):
-        self._name, self._answer, self._known = name, answer, model
-        self._jvm: Connection | None = jvm
-        self._failure: BaseException | None = None
+    def __init__(self, name: str, jvm: Connection, answer: Answer, model: KnownModel | None):
+        super().__init__(name, jvm, answer)
+        self._known = model
         self.step = jvm.read_int()
         """The number of the step, from 0."""
         self.seed = jvm.read_int() % 2**31
@@ -91,10 +88,7 @@ class AdversaryView:
     @cached_property
     def layout(self) -> dict[str, slice]:
         """Where each of those tensors lies in a row. This is not the module's order."""
-        found, start = {}, 0
-        for name, shape in self.shapes.items():
-            found[name] = slice(start, start := start + math.prod(shape))
-        return found
+        return slices(self.shapes)
 
     @property
     def output_layer(self) -> tuple[str, ...]:
@@ -106,6 +100,12 @@ class AdversaryView:
         """The honest workers' momentum, or 0."""
         self._model()
         return float(self._ask("momentum")[1][0])
+
+    @property
+    def rate(self) -> float:
+        """The server's learning rate at this step."""
+        self._model()
+        return float(self._ask("rate")[1][0])
 
     def examples(self, worker: int | None = None) -> int:
         """The number of an attacker's examples. By default, the attackers take turns by step."""
@@ -154,11 +154,6 @@ class AdversaryView:
             raise GarrisonError(f"number: expected 0 to 2^40 - 1, got {number!r}")
         return int(worker), int(number)
 
-    def _row(self, name: str, given: Any) -> _Floats:
-        if (row := floats(given)).shape != (self._length,):
-            raise GarrisonError(f"{name}: expected shape ({self._length},), got {row.shape}")
-        return row
-
     def _forged(self, given: Any) -> _Floats:
         shape = len(self.attackers), self._length
         found = None if given is None else floats(given).shape
@@ -172,34 +167,12 @@ class AdversaryView:
     def _or_zeros(self, row: _Floats) -> _Floats:
         return row if row.size else np.zeros(self._length, np.float32)
 
-    def _ask(self, *question: Value, rows: Any = None) -> tuple[tuple[int, ...], _Floats]:
-        jvm, self._jvm = self._connection(), None
-        try:
-            jvm.write(*question, rows=[] if rows is None else [rows])
-            while (status := jvm.read_text()) != "ok":
-                if not self._answer(status, jvm):
-                    raise failure(status, jvm.read_text())
-            answer = jvm.read_ints(), jvm.read_array(jvm.read_int())
-        except BaseException as error:
-            # The JVM is left within a request, even if the attack catches this
-            self._failure = error
-            raise
-        self._jvm = jvm
-        return answer
-
-    def _connection(self) -> Connection:
-        if self._jvm is None:
-            raise self._failure or GarrisonError(
-                f"{self._name}: a view serves one step and one thread; use the one that forge gets"
-            )
-        return self._jvm
-
     def __getstate__(self) -> dict[str, Any]:
         """An attack may keep a view among its attributes, but not the way to the JVM."""
-        return vars(self) | {"_jvm": None, "_answer": None, "_known": None, "_memory": b""}
+        return super().__getstate__() | {"_known": None, "_memory": b""}
 
 
-def forge(jvm: Connection, callbacks: Callbacks, answer: _Answer, model: KnownModel | None) -> None:
+def forge(jvm: Connection, callbacks: Callbacks, answer: Answer, model: KnownModel | None) -> None:
     """Answers a request for rows. `answer` serves the JVM's own requests meanwhile."""
     part = callbacks.functions.part(jvm.read_text())
     view = AdversaryView(part.name, jvm, answer, model)

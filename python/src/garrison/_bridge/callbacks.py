@@ -1,7 +1,7 @@
 """Answers the JVM's calls of the user's rules and pre-aggregators, from PythonPart.java."""
 
 from collections.abc import Callable, Sequence
-from contextlib import AbstractContextManager
+from contextlib import AbstractContextManager, nullcontext
 from dataclasses import dataclass
 from typing import Any
 
@@ -13,6 +13,7 @@ from garrison._bridge.functions import Functions
 from garrison._bridge.hidden_state import Result
 from garrison._bridge.part import Part, Use
 from garrison._bridge.rows import floats
+from garrison._bridge.server_view import VIEWS, ServerViews
 from garrison._errors import GarrisonError, NotEnoughRows
 
 Seeded = Callable[[int], AbstractContextManager[None]]
@@ -25,10 +26,12 @@ class Callbacks:
     """Seeds the global generators for one call. Only a run has it."""
     are_trials: bool = False
     """Whether an `Attack` makes the calls."""
+    views: ServerViews | None = None
+    """Shows the server to the parts that ask for it. Only a run has it."""
 
     def answer(self, request: str, jvm: Connection) -> bool:
         """False if the request is of another kind."""
-        if request not in ("remembers", "merges", "rows-for", "rule", "pre-aggregate"):
+        if request not in ("remembers", "merges", "rows-for", "views", "rule", "pre-aggregate"):
             return False
         part = self.functions.part(jvm.read_text())
         match request:
@@ -38,6 +41,9 @@ class Callbacks:
                 jvm.write(hasattr(part.given, "rows_for"))
             case "rows-for":
                 jvm.write(_rows_for(part, jvm.read_int()))
+            case "views":
+                self._check_views(part)
+                jvm.write(*(name in part.keywords for name in VIEWS))
             case _:
                 self._apply(part, jvm, is_rule=request == "rule")
         return True
@@ -52,6 +58,18 @@ class Callbacks:
 
         return part.in_run(with_seed, memory, step)
 
+    def _check_views(self, part: Part) -> None:
+        if self.views is None and (asked := part.keywords.intersection(VIEWS)):
+            raise GarrisonError(
+                f"{part.name}: asks for `{min(asked)}`, and your own loop gives only rows; run it"
+                " with garrison.simulate, or bind your own object with functools.partial"
+            )
+
+    def _views(self, part: Part, jvm: Connection, step: int) -> AbstractContextManager[Any]:
+        if self.views is None or part.keywords.isdisjoint(VIEWS):
+            return nullcontext({})
+        return self.views.during_call(part.name, jvm, step)
+
     def _apply(self, part: Part, jvm: Connection, is_rule: bool) -> None:
         step, seed, length, f = (jvm.read_int() for _ in range(4))
         workers = jvm.read_ints()
@@ -60,7 +78,7 @@ class Callbacks:
 
         def use(function: Any) -> NDArray[np.float32]:
             nonlocal reason
-            offered = {"f": f, "workers": list(workers)}
+            offered = {"f": f, "workers": list(workers), **views}
             try:
                 # Attacks send huge values on purpose
                 with np.errstate(over="ignore", invalid="ignore"):
@@ -74,7 +92,8 @@ class Callbacks:
             values = length if is_rule else rows.size
             return part.unwritten.around(lambda: use(function), values, rows)
 
-        result, memory = self.call(part, checked, memory, seed, step)
+        with self._views(part, jvm, step) as views:
+            result, memory = self.call(part, checked, memory, seed, step)
         if not len(result):
             write_with_memory(jvm, ["rows", f"{part.name}: {reason}"], result, memory)
         elif is_rule:

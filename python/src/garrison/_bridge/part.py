@@ -12,6 +12,7 @@ from numpy.typing import NDArray
 from garrison._bridge.fingerprints import settings_hash
 from garrison._bridge.hidden_state import HiddenStateCheck, Result
 from garrison._bridge.records import leave_records, set_reuse_warning, warn_of_reuse
+from garrison._bridge.server_view import VIEWS
 from garrison._bridge.snapshots import Snapshots, owner
 from garrison._bridge.unwritten import UnwrittenCheck
 from garrison._errors import GarrisonError
@@ -43,7 +44,12 @@ class Part:
         default = getattr(asked.get("workers"), "default", None)
         if default is not None and default is not inspect.Parameter.empty:
             del asked["workers"]
-        return asked.keys() & {"f", "workers"}
+        views = {name for name in VIEWS if name in asked and _is_required(asked[name])}
+        if views and inspect.isfunction(self.given):
+            # A decorator that takes no such parameter supplies the value itself
+            outer = inspect.getfullargspec(self.given)
+            views = views if outer.varkw else views & {*outer.args, *outer.kwonlyargs}
+        return (asked.keys() & {"f", "workers"}) | views
 
     @cached_property
     def snapshots(self) -> Snapshots | None:
@@ -160,6 +166,11 @@ class Part:
             for name in "__dict__", *getattr(own, "__slots__", ()):
                 if name != "__weakref__" and hasattr(stored, name):
                     object.__setattr__(own, name, getattr(stored, name))
+
+
+def _is_required(parameter: inspect.Parameter) -> bool:
+    is_named = parameter.kind in (parameter.POSITIONAL_OR_KEYWORD, parameter.KEYWORD_ONLY)
+    return is_named and parameter.default is parameter.empty
 
 
 def parameters(function: Any) -> dict[str, inspect.Parameter]:

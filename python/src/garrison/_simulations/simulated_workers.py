@@ -18,6 +18,7 @@ from garrison._bridge.adversary_view import KnownModel, forge
 from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection
 from garrison._bridge.functions import Functions
+from garrison._bridge.server_view import ServerViews
 from garrison._errors import GarrisonError
 from garrison._simulations.array_triggers import USERS_FUNCTION, ArrayTriggers
 from garrison._simulations.code_hash import code_hash
@@ -65,7 +66,8 @@ class SimulatedWorkers:
         self._arrays = ArrayTriggers(examples)
         self._device = next(model.parameters()).device
         self._result: NDArray[np.float32] | None = None
-        self._callbacks = Callbacks(functions, self._seeded)
+        views = ServerViews(self._answer_within_call, lambda: self._known.shapes)
+        self._callbacks = Callbacks(functions, self._seeded, views=views)
         self._shards: dict[tuple[int, int], list[list[int]]] = {}
         self._without_gradient: set[str] = set()
         self.settings: list[str] = []
@@ -82,7 +84,7 @@ class SimulatedWorkers:
             case "evaluate":
                 self._evaluate(jvm)
             case "forge":
-                forge(jvm, self._callbacks, self._answer_within_attack, self._known)
+                forge(jvm, self._callbacks, self._answer_within_call, self._known)
             case "partition":
                 jvm.write(*self._partition(jvm.read_text(), jvm.read_int(), jvm.read_int()))
             case "number":
@@ -109,8 +111,8 @@ class SimulatedWorkers:
             case _ if not self._callbacks.answer(request, jvm):
                 raise GarrisonError("the server is of another version; install both from one place")
 
-    def _answer_within_attack(self, request: str, jvm: Connection) -> bool:
-        # The attack's own draws must go on where they were
+    def _answer_within_call(self, request: str, jvm: Connection) -> bool:
+        # The draws of the attack or rule must go on where they were
         with own_randomness():
             self.answer(request, jvm)
         return True

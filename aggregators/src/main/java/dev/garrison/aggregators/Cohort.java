@@ -3,7 +3,8 @@ package dev.garrison.aggregators;
 /**
  * The declared size of the problem.
  *
- * @param n number of workers, at least 1
+ * @param n number of rows in a full step, at least 1. With client sampling it is the sample's size,
+ *     and {@link WorkerIds} has the range of the ids
  * @param f how many of them may be Byzantine, at least 0
  */
 public record Cohort(int n, int f) {

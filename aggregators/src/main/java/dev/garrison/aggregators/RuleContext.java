@@ -10,6 +10,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Provided;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.OptionalMemory;
 import dev.garrison.core.internal.check.PluginChecks;
 import java.util.ArrayList;
@@ -54,7 +55,8 @@ public final class RuleContext {
 
   /** For a trainer or a plugin that builds the rules that its user names. */
   public static RuleContext of(PluginRegistry registry, Cohort cohort, Seed seed) {
-    return new RuleContext(registry.provided().over(DEFAULTS), false)
+    Bindings defaults = DEFAULTS.with(WorkerIds.class, new WorkerIds(cohort.n()));
+    return new RuleContext(registry.provided().over(defaults), false)
         .with(PluginRegistry.class, registry)
         .with(Cohort.class, cohort)
         .with(Seed.class, seed);
@@ -80,12 +82,14 @@ public final class RuleContext {
     return with(TrustedWorkers.class, TrustedWorkers.of(cohort().n(), ids));
   }
 
-  /** Sets the source of the reference of {@code fltrust}. */
+  /** Sets the source of the reference of {@code fltrust}, and of the loss of {@code zeno}. */
   public RuleContext withTrustedGradient(TrustedGradient gradient) {
     return with(TrustedGradient.class, gradient);
   }
 
-  /** Sets the source of the current model, for {@code fldetector} and {@code kardam}. */
+  /**
+   * Sets the source of the current model, for {@code fldetector}, {@code kardam} and {@code zeno}.
+   */
   public RuleContext withParameters(ServerParameters parameters) {
     return with(ServerParameters.class, parameters);
   }
@@ -138,24 +142,40 @@ public final class RuleContext {
   }
 
   private <T> T create(PluginKind<T> kind, PluginSpec spec) {
-    // A rule inside this one sees the same layers
+    // A rule inside this one sees the same layers and ids
     PluginRegistry registry =
         get(PluginRegistry.class)
-            .providing(Bindings.none().with(ParameterRanges.class, get(ParameterRanges.class)));
+            .providing(
+                Bindings.none()
+                    .with(ParameterRanges.class, get(ParameterRanges.class))
+                    .with(WorkerIds.class, get(WorkerIds.class)));
     PluginDescription plugin = registry.describe(kind, spec.name());
-    for (Class<?> type : plugin.provided()) {
-      Provided what = type.getAnnotation(Provided.class);
-      if (what != null && !has(type)) {
-        throw new UserException(plugin.name() + ": needs " + what.value())
-            .withRemedy(
-                library
-                    ? "pass a RuleContext with(%s.class, ...)".formatted(type.getSimpleName())
-                    : "that is not available here, so take another " + kind.name());
-      }
-    }
+    plugin.provided().forEach(type -> require(type, kind, plugin.name()));
     T made =
         PluginChecks.create(registry, kind, spec, with(PluginRegistry.class, registry).bindings);
     RuleCalls.require(made, cohort());
+    if (made instanceof UsesContext part) {
+      part.use(this);
+    }
     return made instanceof OptionalMemory part ? kind.type().cast(part.withMemoryIfNeeded()) : made;
+  }
+
+  /** Refuses the named plugin if it needs a {@link Provided} type that is not set. */
+  @Internal
+  public void require(Class<?> type, PluginKind<?> kind, String name) {
+    Provided what = type.getAnnotation(Provided.class);
+    if (what != null && !has(type)) {
+      throw new UserException(name + ": needs " + what.value()).withRemedy(remedy(type, kind));
+    }
+  }
+
+  private String remedy(Class<?> missing, PluginKind<?> kind) {
+    // Compare the name, since this module does not depend on the attacks.
+    if (missing.getName().equals("dev.garrison.attacks.KnownModel")) {
+      return "only attacks get a KnownModel, so take ServerParameters, ParameterRanges or, for a loss, TrustedGradient";
+    }
+    return library
+        ? "pass a RuleContext with(%s.class, ...)".formatted(missing.getSimpleName())
+        : "that is not available here, so take another " + kind.name();
   }
 }

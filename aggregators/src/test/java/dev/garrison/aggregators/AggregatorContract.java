@@ -31,7 +31,7 @@ public abstract class AggregatorContract {
 
   private static final int F = 2;
 
-  private static final Pattern REQUIREMENT = Pattern.compile("n >= (?:(\\d)f \\+ )?(\\d)");
+  private static final Pattern REQUIREMENT = Pattern.compile("n >= (?:(\\d?)f \\+ )?(\\d)");
 
   /** The registered one. */
   final String name;
@@ -60,7 +60,8 @@ public abstract class AggregatorContract {
   final int leastN(int f) {
     Matcher words = REQUIREMENT.matcher(requirement);
     assertTrue(words.matches(), requirement);
-    int times = words.group(1) == null ? 0 : Integer.parseInt(words.group(1));
+    String factor = words.group(1) == null ? "0" : words.group(1);
+    int times = factor.isEmpty() ? 1 : Integer.parseInt(factor);
     return Math.max(f, times * f + Integer.parseInt(words.group(2)));
   }
 

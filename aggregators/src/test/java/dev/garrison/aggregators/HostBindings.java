@@ -29,8 +29,24 @@ final class HostBindings {
         .with(Cohort.class, cohort)
         .with(Seed.class, new Seed(7))
         .with(Weights.class, weights)
-        .with(TrustedGradient.class, Rows::trusted)
+        .with(ServerParameters.class, ServerAggregatorContract.SERVER)
+        .with(TrustedGradient.class, withToyLoss(Rows::trusted))
         .with(TrustedWorkers.class, TrustedWorkers.of(workers, TRUSTED));
+  }
+
+  /** Adds the toy server's loss to a reference gradient. */
+  static TrustedGradient withToyLoss(TrustedGradient reference) {
+    return new TrustedGradient() {
+      @Override
+      public void compute(long step, float[] out) {
+        reference.compute(step, out);
+      }
+
+      @Override
+      public float loss(float[] at) {
+        return ServerAggregatorContract.TRUSTED.loss(at);
+      }
+    };
   }
 
   /** A plugin with the arguments that have no default. */

@@ -6,6 +6,8 @@ import static dev.garrison.aggregators.Promise.withinGoodValues;
 
 import java.util.Arrays;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 
 /**
  * What each rule promises at its default arguments, whatever the bad rows hold, if there are no
@@ -78,7 +80,16 @@ final class RulePromises {
                       Math.ceil(run.seen().count() / 3.0),
                       SeenRows.norm(run.before()))),
           Map.entry("fltrust", DistancePromises::theWayOfTheServersGradient),
+          Map.entry("zeno", RulePromises::scoresAsHighAsTheWorstGoodRow),
           Map.entry("caf", nearGoodMean(VariancePromises::cafReach)),
           Map.entry("smea", nearGoodMean(VariancePromises::smeaReach)),
           Map.entry("dnc", VariancePromises::nearWhenTheBadAreAlike));
+
+  /** Each kept row does, and the toy loss is convex, so their mean does too. */
+  private static Optional<String> scoresAsHighAsTheWorstGoodRow(Promise.Run run) {
+    double loss = ServerAggregatorContract.lossAfter(new double[run.out().length]);
+    ToDoubleFunction<double[]> cost = row -> loss - ZenoTest.score(row, 0.0005);
+    double worst = Arrays.stream(run.seen().good()).mapToDouble(cost).max().orElseThrow();
+    return Promise.atMost("penalized loss", cost.applyAsDouble(run.out()), worst, loss);
+  }
 }

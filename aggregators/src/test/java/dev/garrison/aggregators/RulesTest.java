@@ -46,8 +46,9 @@ class RulesTest {
     RuleContext context =
         RuleContext.of(15, 1)
             .withTrustedWorkers(3)
-            .withTrustedGradient((step, out) -> System.arraycopy(rows[0], 0, out, 0, 2))
-            .withParameters(out -> Arrays.fill(out, 0))
+            .withTrustedGradient(
+                HostBindings.withToyLoss((step, out) -> System.arraycopy(rows[0], 0, out, 0, 2)))
+            .withParameters(ServerAggregatorContract.SERVER)
             .with(Copies.class, new Groups(3).copies(15));
     Map<String, Float> others =
         Map.of("majority-vote", 1f, "foolsgold", 0f, "server-momentum median", 0.025f);

@@ -2,6 +2,7 @@ package dev.garrison.attacks;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.Provided;
+import dev.garrison.core.UserException;
 import java.util.List;
 
 /**
@@ -81,4 +82,10 @@ public interface KnownModel {
 
   /** The honest workers' momentum β, or 0. They send m ← β·m + (1 − β)·update. */
   float workerMomentum();
+
+  /** Returns the server's learning rate at this step. Plain SGD subtracts rate · aggregate. */
+  default float rate() {
+    throw new UserException("KnownModel.rate: the learning rate is not known here")
+        .withRemedy("override rate in your KnownModel");
+  }
 }

@@ -100,13 +100,14 @@ final class RuleTimer {
     float[] out = new float[rows[0].length];
     float[] mean = new float[out.length];
     RowMeans.mean(rows, mean);
+    ConstantServer server = new ConstantServer(mean);
     RuleContext context =
         RuleContext.of(registry, cohort, new Seed(1))
             .with(RowsNeeded.class, () -> 1)
-            .withParameters(own -> System.arraycopy(mean, 0, own, 0, own.length))
+            .withParameters(server)
             .withTrustedWorkers(0)
             // Every row points somewhat the way of the mean, so none is left out
-            .withTrustedGradient((step, own) -> System.arraycopy(mean, 0, own, 0, own.length));
+            .withTrustedGradient(server);
     for (PluginDescription rule : registry.list(Aggregator.KIND)) {
       if (isWanted(rule)) {
         try {

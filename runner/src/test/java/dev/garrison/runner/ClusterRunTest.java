@@ -142,9 +142,10 @@ class ClusterRunTest {
         "--experiment digits,model:cnn-norm --aggregator multi-krum"
             + " --nb-decl-byz-workers 2 --nb-real-byz-workers 2 --attack false-averages",
         "--experiment blobs --aggregator median --class-weights balanced --validation-share 0.1"
-            + " --l1-regularize 100 --early-stopping 2 --validation-delta 1 --keep-best"
+            + " --l1-regularize 100 --early-stopping 2 --validation-delta 1 --keep-best",
+        "--experiment blobs --aggregator zeno --f 4 --nb-real-byz-workers 4 --attack sign-flip"
       })
-  @QuickCases({1, 3, 5})
+  @QuickCases({1, 3, 5, 8})
   void hasTheBitsOfOneProcess(String defence) throws IOException {
     String command =
         defence

@@ -49,6 +49,9 @@ class EquivalencesTest {
           ",threshold:%s",
           "fldetector",
           ",warmup:0,window:1",
+          // A penalty on the norm has another scale for deltas
+          "zeno",
+          ",rho:0",
           "robust-learning-rate",
           ",theta:2");
 

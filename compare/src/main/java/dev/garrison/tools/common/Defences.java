@@ -3,6 +3,7 @@ package dev.garrison.tools.common;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.ServerParameters;
+import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.ParameterRanges;
@@ -27,19 +28,40 @@ public final class Defences {
   public static Defence of(PluginRegistry registry, RunConfig config, ParameterRanges ranges) {
     Copies copies = TrainerParts.copies(registry, config);
     RunConfig sending = copies.replication() == 1 ? config : config.sending(copies);
+    AbsentServer absent = new AbsentServer(registry, config);
     return Defence.build(
         registry,
         sending,
         new Cohort(sending.rounds().participants(), sending.rounds().declared()),
         copies,
-        (step, out) -> {
-          throw refusal(registry, config);
-        },
-        out -> {
-          throw refusal(registry, config);
-        },
+        absent,
+        absent,
         ranges,
         Weights.equal());
+  }
+
+  /** Refuses every question about the model. */
+  private record AbsentServer(PluginRegistry registry, RunConfig config)
+      implements ServerParameters, TrustedGradient {
+    @Override
+    public void copyTo(float[] out) {
+      throw refusal(registry, config);
+    }
+
+    @Override
+    public float rate() {
+      throw refusal(registry, config);
+    }
+
+    @Override
+    public void compute(long step, float[] out) {
+      throw refusal(registry, config);
+    }
+
+    @Override
+    public float gradient(float[] at, float[] out) {
+      throw refusal(registry, config);
+    }
   }
 
   private static UserException refusal(PluginRegistry registry, RunConfig config) {

@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.TrustedGradient;
+import dev.garrison.aggregators.internal.python.PythonNeeds;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
@@ -87,7 +88,8 @@ record RunIdentity(PluginRegistry registry, RunConfig config, Optional<String> i
     float momentum = numerics.workerMomentum(config.optimizer().name(), optimizer.workerMomentum());
     PluginDescription rule = registry.describe(Aggregator.KIND, config.aggregator().name());
     PluginDescription trainer = registry.describe(Trainer.KIND, config.trainer().name());
-    boolean trusts = rule.provided().contains(TrustedGradient.class);
+    boolean trusts =
+        PythonNeeds.provided(rule, config.aggregator()).contains(TrustedGradient.class);
     boolean anew = config.placement() == Placement.ANEW;
     Object byzantine = anew ? roles.byzantine().size() + " anew" : roles.byzantine();
     Optional<Integer> drawn = Optional.of(rounds.participants()).filter(m -> m < roles.workers());

@@ -339,15 +339,17 @@ public final class TrainerParts implements AutoCloseable {
 
   /** Where the model's weights lie. The data are read when it is first asked. */
   public ParameterRanges ranges() {
-    return dimension -> {
-      List<ParameterRanges.Span> spans = new ArrayList<>();
-      int at = 0;
-      for (Weight weight : experiment().model().weights(experiment().train().shape())) {
-        spans.add(new ParameterRanges.Span(at, at + weight.size(), weight.shape().size() > 1));
-        at += weight.size();
-      }
-      return at == dimension ? spans : ParameterRanges.whole().of(dimension);
-    };
+    return ParameterRanges.ofLayout(
+        dimension -> {
+          List<ParameterRanges.Tensor> tensors = new ArrayList<>();
+          int at = 0;
+          for (Weight weight : experiment().model().weights(experiment().train().shape())) {
+            tensors.add(
+                new ParameterRanges.Tensor(weight.name(), weight.shape(), at, at + weight.size()));
+            at += weight.size();
+          }
+          return at == dimension ? tensors : ParameterRanges.whole().layout(dimension);
+        });
   }
 
   /** A sparse row means something only as a whole, at its own step, from its own worker. */

@@ -13,7 +13,9 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RowsNeeded;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.Rules;
+import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.Traits;
+import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
@@ -82,11 +84,34 @@ class DeclaredPropertiesTest {
     return DefenceSpec.parse(chain).properties(REGISTRY, f);
   }
 
+  /** Its loss is the sum of the parameters. */
+  private static final class LinearServer implements ServerParameters, TrustedGradient {
+    @Override
+    public void copyTo(float[] out) {
+      Arrays.fill(out, 1);
+    }
+
+    @Override
+    public float rate() {
+      return 1;
+    }
+
+    @Override
+    public void compute(long step, float[] out) {
+      Arrays.fill(out, 1);
+    }
+
+    @Override
+    public float loss(float[] at) {
+      return (float) IntStream.range(0, at.length).mapToDouble(k -> at[k]).sum();
+    }
+  }
+
   private static RuleContext context(int f) {
     return RuleContext.of(REGISTRY, new Cohort(N, f), new Seed(1))
         .with(RowsNeeded.class, () -> 1)
-        .withTrustedGradient((step, out) -> Arrays.fill(out, 1))
-        .withParameters(out -> Arrays.fill(out, 1));
+        .withTrustedGradient(new LinearServer())
+        .withParameters(new LinearServer());
   }
 
   private static float[] result(PluginDescription stage, int f, float[][] rows) {

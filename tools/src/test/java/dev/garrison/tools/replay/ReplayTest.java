@@ -131,6 +131,14 @@ class ReplayTest {
   }
 
   @Test
+  void refusesZenoOnRecordedRowsButVerifiesItsRun() {
+    train("--model jvm-logistic --max-step 2 --record-proposals 1 --aggregator zeno");
+    String said = replay(2, "--aggregator zeno").err();
+    assertTrue(said.contains("--aggregator zeno: this defence needs the model"), said);
+    replay(0, "--verify ..");
+  }
+
+  @Test
   void namesThePreAggregatorThatNeedsTheModel() {
     train("--model jvm-logistic --max-step 1 --record-proposals 1 --pre-aggregators kardam");
     String said = replay(2, "--aggregator average").err();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.garrison.core.internal.Internal;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -160,5 +161,14 @@ public final class PythonConnection implements Closeable {
   @Override
   public void close() throws IOException {
     socket.close();
+  }
+
+  /** Answers a question of a view in {@code step_view.py}. */
+  @Internal
+  public void reply(float[] values, int... numbers) throws IOException {
+    writeText(OK);
+    writeList(numbers);
+    writeInts(values.length);
+    writeRows(values);
   }
 }

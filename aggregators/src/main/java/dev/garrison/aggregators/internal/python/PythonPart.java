@@ -3,18 +3,25 @@ package dev.garrison.aggregators.internal.python;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.PluginKind;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** A function or object of a defence, which {@code callbacks.py} calls. One call at a time. */
 final class PythonPart {
+  /** Python's status for a step with too few rows. */
+  private static final String SKIPPED = "rows";
+
   final PythonMemory memory;
   private final String name;
   private final int f;
   private final Seed seed;
+  private Optional<ServerAnswers> server = Optional.empty();
 
   PythonPart(String name, Cohort cohort, Seed seed) {
     PythonCaller.current();
@@ -41,6 +48,12 @@ final class PythonPart {
     public void restore(Map<String, float[]> state) {
       memory.restore(state);
     }
+  }
+
+  /** Lets the function see the server, or refuses it if the context lacks what it asks for. */
+  void use(RuleContext context, PluginKind<?> kind) {
+    PythonNeeds.of(name).forEach(type -> context.require(type, kind, name));
+    server = Optional.of(new ServerAnswers(context));
   }
 
   /** Whether it is an object whose state this JVM is to keep. */
@@ -85,7 +98,12 @@ final class PythonPart {
               python.writeList(IntStream.of(finite).map(proposals::worker).toArray());
               memory.send(
                   python, IntStream.of(finite).mapToObj(proposals::row).toArray(float[][]::new));
-              if (!python.readText().equals(PythonConnection.OK)) {
+              String status = python.readText();
+              while (!status.equals(PythonConnection.OK) && !status.equals(SKIPPED)) {
+                server.orElseThrow().answer(status, python, proposals);
+                status = python.readText();
+              }
+              if (status.equals(SKIPPED)) {
                 String reason = python.readText();
                 memory.receive(python);
                 throw new NotEnoughProposalsException(reason);

@@ -4,6 +4,8 @@ import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleContext;
+import dev.garrison.aggregators.UsesContext;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
@@ -24,7 +26,7 @@ import java.util.TreeMap;
 @Internal
 @Unlisted
 @YieldsName
-public final class PythonPreAggregator implements PreAggregator, OptionalMemory {
+public final class PythonPreAggregator implements PreAggregator, OptionalMemory, UsesContext {
   private final PythonPart part;
   private final boolean merges;
 
@@ -73,6 +75,11 @@ public final class PythonPreAggregator implements PreAggregator, OptionalMemory 
   @Override
   public PreAggregator withMemoryIfNeeded() {
     return part.remembers() ? new WithMemory() : this;
+  }
+
+  @Override
+  public void use(RuleContext context) {
+    part.use(context, PreAggregator.KIND);
   }
 
   private final class WithMemory extends PythonPart.Remembering implements PreAggregator {

@@ -3,6 +3,8 @@ package dev.garrison.aggregators.internal.python;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleContext;
+import dev.garrison.aggregators.UsesContext;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
@@ -21,7 +23,7 @@ import java.util.stream.IntStream;
 @Plugin(name = "python", summary = "a function of the Python program that started this run")
 @Unlisted
 @YieldsName
-public final class PythonRule implements Aggregator, OptionalMemory {
+public final class PythonRule implements Aggregator, OptionalMemory, UsesContext {
   private final PythonPart part;
 
   /** Refuses to be built without a Python program. */
@@ -65,6 +67,12 @@ public final class PythonRule implements Aggregator, OptionalMemory {
   @Override
   public Aggregator withMemoryIfNeeded() {
     return part.remembers() ? new WithMemory() : this;
+  }
+
+  @Internal
+  @Override
+  public void use(RuleContext context) {
+    part.use(context, Aggregator.KIND);
   }
 
   private final class WithMemory extends PythonPart.Remembering implements Aggregator {

@@ -74,24 +74,23 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
       throws IOException {
     float[] row = new float[view.honest().dimension()];
     switch (asked) {
-      case PREVIOUS -> reply(python, previous);
+      case PREVIOUS -> python.reply(previous);
       case "defence" -> {
         python.readRows(forged);
-        reply(python, tryDefence(view, forged, row) ? row : new float[0]);
+        python.reply(tryDefence(view, forged, row) ? row : new float[0]);
       }
       case "search" -> {
         python.readRows(row);
         search.forge(view, row, forged);
-        reply(python, forged[0]);
+        python.reply(forged[0]);
       }
-      case "parameters" -> reply(python, model.orElseThrow().parameters());
-      case "momentum" -> reply(python, new float[] {model.orElseThrow().workerMomentum()});
-      case "examples" ->
-          reply(python, new float[0], model.orElseThrow().examples(python.readInt()));
+      case "parameters" -> python.reply(model.orElseThrow().parameters());
+      case "momentum" -> python.reply(new float[] {model.orElseThrow().workerMomentum()});
+      case "rate" -> python.reply(new float[] {model.orElseThrow().rate()});
+      case "examples" -> python.reply(new float[0], model.orElseThrow().examples(python.readInt()));
       case "batch" -> {
         Batch batch = model.orElseThrow().batch(python.readInt(), python.readLong());
-        reply(
-            python,
+        python.reply(
             new float[0],
             IntStream.range(0, batch.size())
                 .map(slot -> ExampleField.index(batch, slot))
@@ -99,7 +98,7 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
       }
       case "update" -> {
         model.orElseThrow().update(python.readInt(), python.readLong(), row);
-        reply(python, row);
+        python.reply(row);
       }
       case "gradient" -> {
         float[] at = new float[row.length];
@@ -107,18 +106,10 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
         // Python computes on the attack's batch in place of this one
         Batch any = model.orElseThrow().batch(view.byzantine().first(), 0);
         float[] loss = {model.orElseThrow().gradient(at, any, row)};
-        reply(python, Floats.concat(row, loss));
+        python.reply(Floats.concat(row, loss));
       }
       default -> throw new IllegalStateException("unknown question " + asked);
     }
-  }
-
-  private static void reply(PythonConnection python, float[] values, int... numbers)
-      throws IOException {
-    python.writeText(PythonConnection.OK);
-    python.writeList(numbers);
-    python.writeInts(values.length);
-    python.writeRows(values);
   }
 
   /** False if the defence would skip the step. */

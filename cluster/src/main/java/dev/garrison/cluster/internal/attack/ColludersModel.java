@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -35,7 +36,11 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
   private record Placed(String name, List<Integer> shape, int from, int to) implements Tensor {}
 
   private record Run(
-      Replica replica, Seed seed, float momentum, Supplier<IntFunction<int[]>> shards) {}
+      Replica replica,
+      Seed seed,
+      float momentum,
+      LongFunction<Float> rates,
+      Supplier<IntFunction<int[]>> shards) {}
 
   private record Moment(
       long step, Parameters parameters, int localSteps, float localRate, Set<Integer> colluders) {}
@@ -57,11 +62,16 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
   /**
    * Attaches it to a run, whose replica is closed after this.
    *
+   * @param rates the learning rate of each step
    * @param shards each worker's examples; asked at most once
    */
   public void attach(
-      Replica replica, Seed seed, float momentum, Supplier<IntFunction<int[]>> shards) {
-    run = Optional.of(new Run(replica, seed, momentum, Suppliers.memoize(shards::get)));
+      Replica replica,
+      Seed seed,
+      float momentum,
+      LongFunction<Float> rates,
+      Supplier<IntFunction<int[]>> shards) {
+    run = Optional.of(new Run(replica, seed, momentum, rates, Suppliers.memoize(shards::get)));
   }
 
   /**
@@ -201,6 +211,11 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
   @Override
   public float workerMomentum() {
     return run().momentum;
+  }
+
+  @Override
+  public float rate() {
+    return run().rates.apply(moment().step);
   }
 
   @Override

@@ -36,6 +36,7 @@ final class ColludingWorkers {
             parts.replica(),
             plan.settings().seed(),
             plan.settings().momentum(),
+            plan.learningRate()::at,
             () -> plan.assignments().ofColluders(parts.experiment()));
   }
 

@@ -4,9 +4,12 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.LongSearch;
 import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.Requirement;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.Traits;
 import dev.garrison.aggregators.TrustedWorkers;
+import dev.garrison.aggregators.WorkerIds;
+import dev.garrison.aggregators.internal.python.PythonNeeds;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -40,6 +43,7 @@ public final class RunRules {
   public static RuleContext context(PluginRegistry registry, RunConfig config, Cohort cohort) {
     WorkerRoles roles = config.population();
     return RuleContext.of(registry, cohort, config.numerics().seed())
+        .with(WorkerIds.class, new WorkerIds(roles.workers()))
         .with(TrustedWorkers.class, new TrustedWorkers(roles.workers(), roles.trusted()));
   }
 
@@ -50,9 +54,10 @@ public final class RunRules {
         registry, config.preAggregators(), config.aggregator(), config.population().declared());
   }
 
-  /** Whether a rule's constructor asks for a type. */
+  /** Whether a rule's constructor, or its Python function, asks for a type. */
   public static boolean asks(PluginRegistry registry, PluginSpec rule, Class<?> type) {
-    return registry.describe(Aggregator.KIND, rule.name()).provided().contains(type);
+    return PythonNeeds.provided(registry.describe(Aggregator.KIND, rule.name()), rule)
+        .contains(type);
   }
 
   /** Builds a part; adds the option's name to a {@link UserException}. */
@@ -94,9 +99,24 @@ public final class RunRules {
                 .formatted(step.n(), step.f()));
       }
       throw e.getCause() instanceof IllegalArgumentException
-          ? fewer.map(e::withRemedy).orElse(e)
+          ? fewer.map(why -> e.withRemedy(why + roundFHint(config, plugin, step))).orElse(e)
           : e;
     }
+  }
+
+  /**
+   * Names the greatest {@code --round-f} that a rule allows. Empty unless a sample's f is what it
+   * refuses.
+   */
+  private static String roundFHint(RunConfig config, PluginDescription rule, Cohort step) {
+    Requirement requirement = Requirement.of(rule.type());
+    if (!Flags.PARTICIPATION.isGiven(config.options())
+        || requirement.holds(step.n(), step.f())
+        || !requirement.holds(step.n(), 1)) {
+      return "";
+    }
+    int greatest = (step.n() - requirement.plus()) / requirement.perF();
+    return "; draw more, or expect fewer attackers in a sample with --round-f " + greatest;
   }
 
   /** Why a step has fewer rows than the run has workers; empty if it has not. */

@@ -1,5 +1,6 @@
 package dev.garrison.runner.trainers.internal;
 
+import com.google.common.base.Preconditions;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
@@ -41,6 +42,9 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
   private final RowNorms norms = new RowNorms();
   private float[] model = {};
   private long step = -1;
+
+  /** The step's parameters, whose running averages also serve other points. Not owned. */
+  private Parameters current;
 
   /**
    * @param replica closed by the caller, after this
@@ -93,7 +97,7 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
     if (Flags.TRUSTED_EXAMPLES.isGiven(config.options())) {
       LogManager.getLogger()
           .warn(
-              "--trusted-examples: ignored: --aggregator {} makes no use of them, fltrust does; leave it out",
+              "--trusted-examples: ignored: --aggregator {} makes no use of them, fltrust and zeno do; leave it out",
               config.aggregator().name());
     }
     return Optional.empty();
@@ -135,6 +139,7 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
       Vectors.scale(factor, gradient, gradient, 0, gradient.length);
     }
     step = now;
+    current = parameters;
   }
 
   private float gradient(long number, Parameters parameters) {
@@ -164,6 +169,37 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
           "the server's own gradient is that of step " + step + ", asked for that of " + asked);
     }
     System.arraycopy(gradient, 0, out, 0, out.length);
+  }
+
+  @Override
+  public float loss(float[] at) {
+    return evaluate(at, new float[0]);
+  }
+
+  @Override
+  public float gradient(float[] at, float[] out) {
+    checkLength("out", out);
+    return evaluate(at, out);
+  }
+
+  /**
+   * Computes no gradient if {@code out} is empty. Synchronized, since a rule may score its rows in
+   * parallel.
+   */
+  private synchronized float evaluate(float[] at, float[] out) {
+    checkLength("at", at);
+    try (Parameters there = Parameters.copyOf(at).withStateOf(current)) {
+      return lane.gradient(there, batch, draws.derive("step", step), out);
+    }
+  }
+
+  private void checkLength(String name, float[] vector) {
+    Preconditions.checkArgument(
+        vector.length == gradient.length,
+        "%s: expected length %s, got %s",
+        name,
+        gradient.length,
+        vector.length);
   }
 
   @Override

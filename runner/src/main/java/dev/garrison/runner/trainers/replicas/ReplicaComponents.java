@@ -18,7 +18,6 @@ import dev.garrison.cluster.codec.Float32;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
@@ -31,6 +30,7 @@ import dev.garrison.runner.trainers.internal.ModelState;
 import dev.garrison.runner.trainers.internal.ModelStates;
 import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.runner.trainers.internal.ServerGradient;
+import dev.garrison.runner.trainers.internal.ServerView;
 import dev.garrison.runner.trainers.internal.WorkerPlan;
 import dev.garrison.runner.trainers.local.LocalTraining;
 import dev.garrison.runner.trainers.server.Defence;
@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The parts of a run with several servers, built from its configuration. Building them finds every
@@ -63,6 +64,7 @@ final class ReplicaComponents implements AutoCloseable {
   /** By id, for the servers that do not lie. */
   final List<ServerGraph> graphs;
 
+  final List<ServerView> views;
   final List<Defence> defences;
   final ModelStates states;
 
@@ -90,6 +92,7 @@ final class ReplicaComponents implements AutoCloseable {
     }
     Cohort heard = new Cohort(workers - declared, declared);
     int honest = options.servers() - options.lying();
+    views = Stream.generate(ServerView::new).limit(honest).toList();
     defences =
         IntStream.range(0, honest).mapToObj(server -> defence(parts, heard, server)).toList();
     IntStream.range(0, honest)
@@ -133,6 +136,9 @@ final class ReplicaComponents implements AutoCloseable {
             .mapToObj(
                 server -> new ServerGraph(plan.optimizer(), parts.replica().dimension(), threads))
             .toList();
+    for (int server = 0; server < honest; server++) {
+      views.get(server).attach(graphs.get(server), plan.learningRate(), serverGradient);
+    }
     training = plan.training(plan.settings(), id -> true, OptionalInt.empty());
   }
 
@@ -144,13 +150,8 @@ final class ReplicaComponents implements AutoCloseable {
             .with(Seed.class, seed)
             .with(Copies.class, parts.copies())
             .withRanges(parts.ranges())
-            .withTrustedGradient((step, out) -> serverGradient.orElseThrow().compute(step, out))
-            .withParameters(
-                out -> {
-                  try (Parameters now = graphs.get(server).current()) {
-                    now.copyTo(out);
-                  }
-                });
+            .withTrustedGradient(views.get(server))
+            .withParameters(views.get(server));
     if (config.population().trusted().isEmpty()) {
       context =
           context.with(TrustedWorkers.class, TrustedWorkers.of(config.population().workers(), 0));

@@ -167,6 +167,7 @@ public final class ReplicatedServersTrainer implements Trainer {
       previousEnd = start;
     }
     phase = StepPhase.APPLYING;
+    parts.views.forEach(view -> view.beginStep(step));
     tellWorkers();
     ImmutableSortedMap<Integer, LocalTraining.Done> done =
         parts.training.step(

@@ -12,6 +12,7 @@ import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.asynchronous.Kardam;
+import dev.garrison.aggregators.internal.python.PythonNeeds;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
@@ -105,9 +106,7 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
             spec,
             "needs one row for each worker; put it first, and leave --assignment out");
       }
-      if (registry
-          .describe(PreAggregator.KIND, spec.name())
-          .provided()
+      if (PythonNeeds.provided(registry.describe(PreAggregator.KIND, spec.name()), spec)
           .contains(TrustedGradient.class)) {
         throw UserException.option(
             Flags.PRE_AGGREGATORS.name(),

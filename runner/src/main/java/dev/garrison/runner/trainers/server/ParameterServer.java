@@ -334,6 +334,14 @@ final class ParameterServer implements AutoCloseable {
         LOG.warn("step {} is skipped ({} so far): {}", step + 1, skipped + 1, e.getMessage());
       }
       return false;
+    } catch (IndexOutOfBoundsException e) {
+      if (now.answers().stream().anyMatch(answer -> answer.worker() >= now.answers().size())) {
+        LOG.warn(
+            "this step has {} rows, but worker ids run up to {}; if the rule keeps a value for each worker, size that by WorkerIds.count()",
+            now.answers().size(),
+            rounds.participation().workers() - 1);
+      }
+      throw e;
     }
   }
 

@@ -26,7 +26,6 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.internal.ExactComparisons;
 import dev.garrison.runner.optimizers.ServerGraph;
-import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.SiteTrainingOption;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -35,6 +34,7 @@ import dev.garrison.runner.trainers.internal.ModelState;
 import dev.garrison.runner.trainers.internal.RowCounts;
 import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.runner.trainers.internal.ServerGradient;
+import dev.garrison.runner.trainers.internal.ServerView;
 import dev.garrison.runner.trainers.internal.WorkerPlan;
 import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.Transport;
@@ -65,6 +65,7 @@ final class ServerComponents implements AutoCloseable {
   final WorkerSettings settings;
   final Replica replica;
   final Optional<ServerGradient> serverGradient;
+  final ServerView view = new ServerView();
   final WorkerPool pool;
   final ServerGraph graph;
 
@@ -135,6 +136,7 @@ final class ServerComponents implements AutoCloseable {
             replica,
             settings.seed(),
             settings.momentum(),
+            plan.learningRate()::at,
             () -> plan.assignments().ofColluders(experiment));
     adversary.ifPresent(colluders -> colluders.know(parts.colludersModel()));
     sparse =
@@ -212,6 +214,7 @@ final class ServerComponents implements AutoCloseable {
       follow(seats, parts, cohort);
     }
     graph = new ServerGraph(plan.optimizer(), replica.dimension(), numerics.workerThreads());
+    view.attach(graph, plan.learningRate(), serverGradient);
   }
 
   /** Keeps the rules in step with who holds the seats, and what they claim. */
@@ -246,8 +249,8 @@ final class ServerComponents implements AutoCloseable {
         parts.sending(),
         cohort,
         parts.copies(),
-        this::serverGradient,
-        this::serverParameters,
+        view,
+        view,
         parts.ranges(),
         weights);
   }
@@ -290,16 +293,6 @@ final class ServerComponents implements AutoCloseable {
   /** The transport's evaluator of the model, see {@link Transport#evaluator}. */
   Evaluator evaluator(Evaluator here) {
     return transport.evaluator(run, here);
-  }
-
-  private void serverParameters(float[] out) {
-    try (Snapshot now = graph.snapshot()) {
-      now.parameters().copyTo(out);
-    }
-  }
-
-  private void serverGradient(long step, float[] out) {
-    serverGradient.orElseThrow().compute(step, out);
   }
 
   @Override

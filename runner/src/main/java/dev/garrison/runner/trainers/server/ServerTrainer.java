@@ -138,6 +138,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   @Override
   public boolean advance(StepListener listener) {
     parts.comparedCopies.ifPresent(roundings -> roundings.unusual(Set.of()));
+    parts.view.beginStep(server.step());
     return server.advance(
         (made, step) -> {
           StepReport report = buffers.map(some -> some.note(made, step.answers())).orElse(made);

@@ -7,6 +7,7 @@ import dev.garrison.aggregators.NeedsWholeRows;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
+import dev.garrison.aggregators.internal.python.PythonNeeds;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.Attack;
@@ -110,12 +111,13 @@ public final class SparseRows {
         !codec.sharesMask()
             || remembers(defence)
             || config.preAggregators().stream()
-                .map(spec -> registry.describe(PreAggregator.KIND, spec.name()))
-                .anyMatch(SparseRows::usesPositions)
-            || needsWholeRows(registry.describe(Aggregator.KIND, config.aggregator().name()))
+                .anyMatch(
+                    spec -> usesPositions(registry.describe(PreAggregator.KIND, spec.name()), spec))
+            || needsWholeRows(
+                registry.describe(Aggregator.KIND, config.aggregator().name()), config.aggregator())
             || config
                 .attack()
-                .filter(spec -> needsWholeRows(registry.describe(Attack.KIND, spec.name())))
+                .filter(spec -> needsWholeRows(registry.describe(Attack.KIND, spec.name()), spec))
                 .isPresent();
   }
 
@@ -127,21 +129,22 @@ public final class SparseRows {
     parts.notes().warn(line);
   }
 
-  private static boolean needsWholeRows(PluginDescription plugin) {
+  private static boolean needsWholeRows(PluginDescription plugin, PluginSpec spec) {
     return Stateful.class.isAssignableFrom(plugin.type())
-        || usesPositions(plugin)
+        || usesPositions(plugin, spec)
         // Plugins written before the annotation existed rely on these names
         || plugin.arguments().stream()
             .anyMatch(argument -> argument.name().matches("coordinate|mask"));
   }
 
-  private static boolean usesPositions(PluginDescription plugin) {
+  private static boolean usesPositions(PluginDescription plugin, PluginSpec spec) {
+    List<Class<?>> provided = PythonNeeds.provided(plugin, spec);
     return plugin.type().isAnnotationPresent(NeedsWholeRows.class)
         || AggregateWatcher.class.isAssignableFrom(plugin.type())
-        || plugin.provided().contains(KnownModel.class)
-        || plugin.provided().contains(ServerParameters.class)
-        || plugin.provided().contains(ParameterRanges.class)
-        || plugin.provided().contains(TrustedGradient.class);
+        || provided.contains(KnownModel.class)
+        || provided.contains(ServerParameters.class)
+        || provided.contains(ParameterRanges.class)
+        || provided.contains(TrustedGradient.class);
   }
 
   /** The length of the rows that attack and rule see. */

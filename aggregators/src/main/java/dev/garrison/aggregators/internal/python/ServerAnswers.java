@@ -1,0 +1,38 @@
+package dev.garrison.aggregators.internal.python;
+
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleContext;
+import dev.garrison.aggregators.ServerParameters;
+import dev.garrison.aggregators.TrustedGradient;
+import dev.garrison.aggregators.WorkerIds;
+import java.io.IOException;
+
+/** Answers the questions of {@code server_view.py}. A loss or gradient in turn calls Python. */
+record ServerAnswers(RuleContext context) {
+  void answer(String question, PythonConnection python, Proposals proposals) throws IOException {
+    float[] row = new float[proposals.dimension()];
+    switch (question) {
+      case "worker-count" -> python.reply(new float[0], context.get(WorkerIds.class).count());
+      case "rate" -> python.reply(new float[] {context.get(ServerParameters.class).rate()});
+      case "parameters" -> {
+        context.get(ServerParameters.class).copyTo(row);
+        python.reply(row);
+      }
+      case "update" -> {
+        context.get(TrustedGradient.class).compute(proposals.step(), row);
+        python.reply(row);
+      }
+      case "loss" -> {
+        python.readRows(row);
+        python.reply(new float[] {context.get(TrustedGradient.class).loss(row)});
+      }
+      case "gradient" -> {
+        python.readRows(row);
+        float[] gradient = new float[row.length];
+        context.get(TrustedGradient.class).gradient(row, gradient);
+        python.reply(gradient);
+      }
+      default -> throw new IllegalStateException("unknown question " + question);
+    }
+  }
+}
