@@ -34,8 +34,10 @@ public record Rounds(
    * @param workers n
    * @param byzantine declared number f of all Byzantine workers, at most n
    * @param length number of steps of the run; non-positive if it is not known
+   * @param remote whether workers are on a cluster or are sites, and not simulated in this process
    */
-  static Rounds read(OptionValues options, int workers, int byzantine, long length) {
+  static Rounds read(
+      OptionValues options, int workers, int byzantine, long length, boolean remote) {
     Flags.LOCAL_LEARNING_RATE.checkCompany(options);
     int steps = Flags.LOCAL_STEPS.find(options).orElse(0);
     boolean weighted = Flags.WEIGHTS.get(options).equals("examples");
@@ -52,7 +54,7 @@ public record Rounds(
         steps,
         Flags.LOCAL_LEARNING_RATE.find(options),
         participants,
-        declared(options, new DrawnFaults(workers, byzantine, participants), length),
+        declared(options, new DrawnFaults(workers, byzantine, participants), length, remote),
         weighted,
         Flags.WEIGHT_CAP.find(options).map(OptionalLong::of).orElse(OptionalLong.empty()));
   }
@@ -79,9 +81,10 @@ public record Rounds(
 
   /**
    * Reads how many Byzantine workers a rule has to withstand at one step. The workers drawn may
-   * include all of them, unless that is improbable.
+   * include all of them, unless that is improbable or the run is a simulation.
    */
-  private static int declared(OptionValues options, DrawnFaults faults, long length) {
+  private static int declared(
+      OptionValues options, DrawnFaults faults, long length, boolean remote) {
     int all = Math.min(faults.byzantine(), faults.drawn());
     if (!Flags.ROUND_F.isGiven(options)) {
       return all;
@@ -90,19 +93,14 @@ public record Rounds(
     if (faults.drawn() == faults.workers()) {
       throw Flags.ROUND_F.refusal("goes with --participation: otherwise all workers take part");
     }
-    if (length <= 0) {
-      throw Flags.ROUND_F
-          .refusal("needs the number of steps, to know how probable such a draw is")
-          .withRemedy("give --max-step or --until-step");
-    }
-    int least = faults.least(length);
-    if (declared < least || declared > all) {
+    if (declared > all) {
       throw UserException.expected(
           Flags.ROUND_F.name(),
-          ("%d to %d: with fewer, the chance that some of %d steps draws more Byzantine workers is"
-                  + " over 1 %%")
-              .formatted(least, all, length),
+          "at most %d: no sample has more Byzantine workers".formatted(all),
           Integer.toString(declared));
+    }
+    if (remote) {
+      SamplingRisk.refuseIfProbable(faults, declared, length);
     }
     return declared;
   }

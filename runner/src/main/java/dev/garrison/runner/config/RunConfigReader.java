@@ -60,7 +60,7 @@ final class RunConfigReader {
             ? Optional.of(Arrivals.read(options, population, remote))
             : Optional.empty();
     Rounds rounds =
-        Rounds.read(options, population.workers(), population.declared(), length(options));
+        Rounds.read(options, population.workers(), population.declared(), length(options), remote);
     RunConfig config =
         new RunConfig(
             experiment,
@@ -147,7 +147,7 @@ final class RunConfigReader {
   }
 
   /** The total number of steps, or 0 if the options do not tell. */
-  private static long length(OptionValues options) {
+  static long length(OptionValues options) {
     if (Flags.MAX_EPOCH.isGiven(options)) {
       return 0;
     }

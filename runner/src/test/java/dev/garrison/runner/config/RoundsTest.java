@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class RoundsTest {
   private static Rounds read(String json) {
-    return Rounds.read(OptionValues.parse(json), 10, 4, 100);
+    return Rounds.read(OptionValues.parse(json), 10, 4, 100, false);
   }
 
   @Test
@@ -31,13 +31,14 @@ class RoundsTest {
   void theRuleIsToldOfAllWhoMayBeDrawnOrOfFewerWhereMoreAreImprobable() {
     assertEquals(3, read("{\"participation\": 3}").declared());
     OptionValues fewer = OptionValues.parse("{\"participation\": 30, \"round-f\": 9}");
-    assertEquals(9, Rounds.read(fewer, 100, 10, 1000).declared());
-    UserException e = assertThrows(UserException.class, () -> Rounds.read(fewer, 100, 10, 100_000));
+    assertEquals(9, Rounds.read(fewer, 100, 10, 1000, true).declared());
+    UserException e =
+        assertThrows(UserException.class, () -> Rounds.read(fewer, 100, 10, 100_000, true));
     assertEquals(
         "--round-f: expected 10 to 10: with fewer, the chance that some of 100000 steps draws more"
-            + " Byzantine workers is over 1 %, got \"9\"",
+            + " Byzantine workers is over 1 %, got \"9\"; raise it, or simulate the run in one process",
         e.getMessage());
-    assertThrows(UserException.class, () -> Rounds.read(fewer, 100, 10, 0));
+    assertThrows(UserException.class, () -> Rounds.read(fewer, 100, 10, 0, true));
   }
 
   @ParameterizedTest
@@ -62,6 +63,7 @@ class RoundsTest {
             + " --local-learning-rate fixed,initial-rate:0.1, for example",
         "{\"local-learning-rate\": \"fixed\"} | --local-learning-rate: goes with --local-steps K",
         "{\"round-f\": 1} | --round-f: goes with --participation: otherwise all workers take part",
+        "{\"participation\": 3, \"round-f\": 4} | --round-f: expected at most 3: no sample has more Byzantine workers, got \"4\"",
         "{\"weights\": \"many\"} | --weights: expected examples or equal, got \"many\"",
         "{\"weight-cap\": 3} | --weight-cap: goes with --weights examples",
       })

@@ -3,12 +3,14 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
 import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.SamplingRisk;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.trainers.internal.DatagramLoss;
 import dev.garrison.runner.trainers.internal.RunRules;
@@ -53,13 +55,15 @@ final class ServerWarnings {
       PluginRegistry registry, RunConfig config, ServerComponents parts) {
     ImmutableList.Builder<String> warnings = ImmutableList.builder();
     WorkerRoles population = config.population();
-    if (2L * population.declared() >= population.workers()) {
+    if (2L * population.declared() >= population.workers()
+        && !RunRules.asks(registry, config.aggregator(), TrustedGradient.class)) {
       warnings.add(
           ("--nb-decl-byz-workers %d is half of --nb-workers %d or more: no rule can stand that"
-                  + " without data of its own, as fltrust has")
+                  + " without data of its own, as fltrust and zeno have")
               .formatted(population.declared(), population.workers()));
     }
     parts.plan.undeclaredWarning().ifPresent(warnings::add);
+    SamplingRisk.warning(config).ifPresent(warnings::add);
     if (parts.pool.isRemote() && parts.codec.codec().packsSigns() && !parts.sendsVotes()) {
       warnings.add(
           "--codec sign: only what the workers send is short; parameters go back in full unless the"
