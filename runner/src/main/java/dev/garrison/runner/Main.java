@@ -202,7 +202,7 @@ public final class Main {
     warnOfProblems(registry);
     try (training) {
       RunResult result = training.run();
-      fallback.after(training, result, ((Request.Run) request.action()).config());
+      fallback.after(registry, training, result, ((Request.Run) request.action()).config());
       boolean shortForm = fallback.form().isPresent();
       System.out.print(shortForm ? training.reportWithBestStep(result) : training.report(result));
       tellPython(training.outcome());

@@ -3,6 +3,7 @@ package dev.garrison.runner;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -148,6 +149,23 @@ class TextFallbackTest {
           assertThrows(UserException.class, () -> model.predict(NEW_ORDER)).getMessage();
       assertTrue(refusal.contains("no column \"remark\""), refusal);
     }
+  }
+
+  @Test
+  void repeatedTextsAreDroppedTooAndEmptyOnesKeepWhatWasLearntOfThem() throws IOException {
+    StringBuilder table = new StringBuilder("days,the remark,cost\n");
+    for (int row = 0; row < 200; row++) {
+      int size = row % 4;
+      String remark = size == 0 ? "" : "order n" + row % 160 + " size" + size;
+      table.append(row % 7 + "," + remark + "," + (row % 7 + 10.5 * size) + "\n");
+    }
+    Path file = Files.writeString(folder.resolve("costs.csv"), table);
+    train("costs", file.toString(), "text-buckets:64", "--label", "cost", "--max-step", "20");
+    Outcome absent = predict("costs", "days\n3\n");
+    Outcome empty = predict("costs", "days,the remark\n3,\n");
+    assertEquals(predict("costs/text-fallback", "days\n3\n").out(), absent.out());
+    assertNotEquals(absent.out(), empty.out());
+    assertTrue(empty.err().contains("leave its column out"), empty.err());
   }
 
   @Test

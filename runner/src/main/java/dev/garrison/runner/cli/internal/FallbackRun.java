@@ -1,8 +1,11 @@
 package dev.garrison.runner.cli.internal;
 
+import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
@@ -27,10 +30,12 @@ import dev.garrison.runner.training.Training;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
@@ -46,7 +51,8 @@ import org.apache.logging.log4j.LogManager;
 @Internal
 public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSignal stop) {
   /** Trains it if the finished run needs it. A failure is a warning, since that run stands. */
-  public void after(Training finished, RunResult result, RunConfig config) {
+  public void after(
+      PluginRegistry registry, Training finished, RunResult result, RunConfig config) {
     Experiment full = finished.experiment();
     // A second private run would spend the budget twice, and a peer cannot train alone
     if (!hasTextAndOtherInputs(full.schema())
@@ -60,7 +66,7 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
           new FallbackCommand(
               result.dir(), config.outputs().exportDir().filter(dir -> holdsModelOf(full, dir)));
       if (command.runDir().isPresent() || command.exportDir().isPresent()) {
-        trainIfTextWasChosen(command, full);
+        trainIfTextWasChosen(registry, config.experiment(), command, full);
       }
     } catch (UserException | DivergedException e) {
       LogManager.getLogger()
@@ -83,15 +89,16 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
         .isPresent();
   }
 
-  private void trainIfTextWasChosen(FallbackCommand command, Experiment full) throws IOException {
-    if (form.isPresent()) {
-      Optional<ShortForm> textless = form.get().withoutText(command::adapt);
-      if (textless.isPresent()) {
-        announce();
-        List<String> expanded = Quietly.get(textless.get()::expand);
-        train(expanded, textless.get().readings(), command, full);
-      }
-    } else {
+  private void trainIfTextWasChosen(
+      PluginRegistry registry, PluginSpec table, FallbackCommand command, Experiment full)
+      throws IOException {
+    if (form.filter(ShortForm::choosesText).isPresent()) {
+      announce();
+      ShortForm textless =
+          form.get().withoutText(command::adapt, columnsToDrop(registry, table, full.schema()));
+      List<String> expanded = Quietly.get(textless::expand);
+      train(expanded, textless.readings(), command, full);
+    } else if (form.isEmpty()) {
       Optional<OptionValues> repeated =
           command.repeating(Request.arguments(words.toArray(String[]::new)));
       if (repeated.isPresent()) {
@@ -99,6 +106,23 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
         train(repeated.get().words(), Bindings.none(), command, full);
       }
     }
+  }
+
+  /**
+   * Returns all columns of text if the reader would keep each of them as categories, as it does
+   * where texts repeat. Otherwise its own choice stands, so that the run equals one with {@code
+   * text:()}.
+   */
+  private static List<String> columnsToDrop(
+      PluginRegistry registry, PluginSpec table, Schema full) {
+    List<String> texts =
+        ((TableInputs) full.inputs()).textColumns().stream().map(Column::name).toList();
+    Map<String, String> args = new LinkedHashMap<>(table.set("text", "").args());
+    args.keySet().removeAll(Set.of("model", "partition", "objective"));
+    texts.forEach(name -> args.remove("split-by", name));
+    PluginSpec plain = new PluginSpec(table.name(), ImmutableMap.copyOf(args));
+    Schema read = Quietly.get(() -> Experiment.create(registry, plain, new Seed(0)).schema());
+    return TextlessSchema.omittedColumns(full, read).isEmpty() ? texts : List.of();
   }
 
   private void announce() {

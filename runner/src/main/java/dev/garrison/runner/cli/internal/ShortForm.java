@@ -37,7 +37,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -133,21 +132,19 @@ public final class ShortForm {
     }
   }
 
-  /**
-   * Returns the same command with changed options and no text; empty if the user named the text.
-   */
-  Optional<ShortForm> withoutText(UnaryOperator<OptionValues> change) {
+  /** Returns whether the user left it open which columns are text. */
+  boolean choosesText() {
+    Set<String> keys = withArguments(PluginSpec.of("csv")).args().keySet();
+    return !keys.contains("text") && !keys.contains("schema");
+  }
+
+  /** Returns the same command with changed options, no text, and further dropped columns. */
+  ShortForm withoutText(UnaryOperator<OptionValues> change, List<String> dropped) {
     String name = Flags.EXPERIMENT.argsName();
     List<String> arguments = new ArrayList<>(given.all(name));
-    Set<String> keys =
-        arguments.stream()
-            .flatMap(word -> PluginSpec.of("csv").with(List.of(word)).args().keySet().stream())
-            .collect(Collectors.toSet());
-    if (keys.contains("text") || keys.contains("schema")) {
-      return Optional.empty();
-    }
     arguments.add("text:()");
-    return Optional.of(new ShortForm(path, change.apply(given).with(name, arguments)));
+    dropped.forEach(column -> arguments.add("drop:(" + column + ")"));
+    return new ShortForm(path, change.apply(given).with(name, arguments));
   }
 
   /** What {@link #expand} chose by looking at the data, and why; a line each. */
