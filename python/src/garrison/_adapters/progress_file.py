@@ -11,8 +11,9 @@ from typing import Any
 import numpy as np
 import torch
 
+from garrison import _formats
 from garrison._errors import GarrisonError
-from garrison._sites.storage.files import accessing, check_format, write_private
+from garrison._sites.storage.files import accessing, write_private
 
 LOG = logging.getLogger("garrison")
 # Only a file with the generators of further processes has format 2
@@ -34,7 +35,7 @@ class ProgressFile:
             contents = io.BytesIO(self._file.read_bytes())
         try:
             saved: dict[str, Any] = torch.load(contents, "cpu", weights_only=True)
-            check_format(self._file, saved["format"], _FORMAT)
+            _formats.check_format(self._file, saved["format"], _FORMAT)
             return saved if saved["run"] == run else None
         except (EOFError, LookupError, RuntimeError, TypeError, ValueError, pickle.PickleError):
             raise GarrisonError(

@@ -86,6 +86,8 @@ class Served:
         try:
             if state["format"] > _FORMAT:
                 raise GarrisonError("state: a later version of Garrison saved it; upgrade")
+            if state["format"] != _FORMAT:
+                raise ValueError("not a format number")
             if state["of"].removesuffix(_WITH_OBJECTS) != self._identity():
                 raise GarrisonError(
                     f"state: expected that of {self._identity()}, got {state['of']}"

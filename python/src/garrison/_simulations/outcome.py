@@ -7,9 +7,8 @@ from dataclasses import dataclass, field, fields
 from pathlib import Path
 from typing import Any, Literal
 
+from garrison import _formats
 from garrison._errors import GarrisonError
-
-_FORMAT = 2
 
 
 @dataclass(frozen=True, init=False)
@@ -59,7 +58,7 @@ class Outcome:
             GarrisonError: If the folder has no current `outcome.json`.
         """
         file = Path(folder, "outcome.json")
-        ended = _load(Path(folder, "run.json")).get("ended")
+        ended = _load_run(Path(folder, "run.json")).get("ended")
         if not file.exists() or _load(file).get("ended") != ended:
             raise GarrisonError(
                 f"{folder}: has no current outcome.json, since its run has not ended or an earlier"
@@ -72,11 +71,7 @@ def read_outcome(file: Path) -> Outcome:
     stored = _load(file)
     outcome = Outcome()
     try:
-        if stored["format"] > _FORMAT:
-            raise GarrisonError(
-                f"{file}: has format {stored['format']}, and this release reads up to format"
-                f" {_FORMAT}; upgrade Garrison"
-            )
+        _formats.check_format(file, stored["format"], _formats.OUTCOME)
         stored.setdefault("unused-share", 0.0)
         stored.setdefault("sources", None)
         stored["baselines"] = _scores(stored["baselines"])
@@ -86,7 +81,7 @@ def read_outcome(file: Path) -> Outcome:
             stored["privacy"]["epsilon"] = math.inf
         for part in fields(outcome):
             object.__setattr__(outcome, part.name, stored[part.name.replace("_", "-")])
-    except (AttributeError, KeyError, TypeError) as error:
+    except (AttributeError, KeyError, TypeError, ValueError) as error:
         raise _damaged(file) from error
     return outcome
 
@@ -96,6 +91,15 @@ def _scores(stored: dict[str, float | None]) -> dict[str, float]:
         key.replace("top1-X-acc", "accuracy"): math.nan if value is None else value
         for key, value in stored.items()
     }
+
+
+def _load_run(file: Path) -> dict[str, Any]:
+    run = _load(file)
+    try:
+        _formats.check_format(file, run.get("format", 1), _formats.RUN)
+    except ValueError as error:
+        raise _damaged(file) from error
+    return run
 
 
 def _load(file: Path) -> dict[str, Any]:

@@ -1,7 +1,6 @@
 """Where a model's variables lie in Garrison's flat vectors."""
 
 import hashlib
-import json
 import math
 import os
 import re
@@ -11,10 +10,10 @@ from pathlib import Path
 from typing import Any
 
 import keras
-import numpy as np
 import tensorflow as tf
 
 from garrison._errors import GarrisonError
+from garrison.keras._stored import read_model
 
 _MARK = re.compile(rb"garrison_keras_v(\d+)_(\w*)")
 _FORMAT = 1
@@ -75,7 +74,10 @@ class Layout:
 
 
 def load_weights(model: Any, run_or_export: str | os.PathLike[str]) -> None:
-    """Sets the model's weights to those of a run's latest checkpoint, or of its --export-dir.
+    """Sets the model's weights to those that a run scored, from its folder or its export.
+
+    These are the weights that `garrison predict` uses: the latest ones or those of `--keep-best`,
+    with the run's correction of the probabilities.
 
     The model must be the one that was exported, with the same frozen weights. Any other is
     refused, and left unchanged. Warns if its inputs or answers need the run's scaling.
@@ -85,11 +87,11 @@ def load_weights(model: Any, run_or_export: str | os.PathLike[str]) -> None:
         run_or_export: The folder of `--checkpoint-dir` or of `--export-dir`.
     """
     folder = Path(run_or_export)
-    graph, parameters, state = _read(folder)
+    graph, parameters, state, schema = read_model(folder)
     layout, raw_inputs = Layout(model), False
     moving = layout.state
     if mark := _MARK.search(graph.read_bytes() if graph.exists() else b""):
-        if int(mark[1]) > _FORMAT:
+        if int(mark[1]) != _FORMAT:
             raise GarrisonError(f"{folder}: a newer Garrison exported it; upgrade this package")
         *digests, inputs = mark[2].decode().split("_")[:3]
         raw_inputs = inputs == "raw"
@@ -108,40 +110,18 @@ def load_weights(model: Any, run_or_export: str | os.PathLike[str]) -> None:
             f"{folder}: has {parameters.size} parameters and {state.size} statistics, the model"
             f" {size(layout.parameters)} and {size(moving)}; give the one that was exported"
         )
-    _warn_of_scaling(folder / "schema.json", raw_inputs)
+    _warn_of_scaling(folder / "schema.json", schema, raw_inputs)
     for variable, value in split(parameters, layout.parameters) + split(state, moving):
         variable.assign(value)
 
 
-def _read(folder: Path) -> tuple[Path, Any, Any]:
-    """The graph's file, the parameters and the running statistics."""
-    if (folder / "saved_model.pb").exists():
-        graph, prefix, key = "saved_model.pb", folder / "variables/variables", "state"
-    elif indexes := list(folder.glob("model.ckpt-*.index")):
-        latest = max(indexes, key=lambda file: [int(k) for k in re.findall(r"\d+", file.name)])
-        graph, prefix, key = "model.pb", latest.with_suffix(""), "model-state/averages"
-    else:
-        raise GarrisonError(f"{folder}: no checkpoint there; name a run's folder or its export")
-    try:
-        file = tf.train.load_checkpoint(str(prefix))
-        if not file.has_tensor("parameters"):
-            raise GarrisonError(
-                f"{folder}: no trained Keras model there; name a run of saved-model, or its export"
-            )
-        state = file.get_tensor(key) if file.has_tensor(key) else np.empty(0)
-        return folder / graph, file.get_tensor("parameters"), state
-    except (tf.errors.OpError, IndexError, RuntimeError, ValueError) as error:
-        raise GarrisonError(f"{prefix}: damaged; copy the whole folder again") from error
-
-
-def _warn_of_scaling(file: Path, raw_inputs: bool) -> None:
+def _warn_of_scaling(file: Path, schema: dict[str, Any], raw_inputs: bool) -> None:
     def scales(part: Any) -> bool:
         if isinstance(part, dict):
             own = (part.get("mean", 0), part.get("deviation", 1)) != (0, 1)
             return own or scales(list(part.values()))
         return isinstance(part, list) and any(map(scales, part))
 
-    schema = json.loads(file.read_bytes()) if file.exists() else {}
     for key in ["label"] if raw_inputs else ["columns", "channels", "label"]:
         if scales(schema.get(key)):
             warnings.warn(

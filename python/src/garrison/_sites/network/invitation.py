@@ -8,17 +8,15 @@ from pathlib import Path
 from cryptography import x509
 from cryptography.hazmat.primitives.serialization import Encoding
 
+from garrison import _formats
 from garrison._errors import GarrisonError
-from garrison._sites.storage.files import check_format
-
-_FORMAT = 1
 
 
 class Invitation:
     def __init__(self, file: Path) -> None:
         try:
             given = json.loads(_without_mail(file.read_bytes()))
-            check_format(file, given["format"], _FORMAT)
+            _formats.check_format(file, given["format"], _formats.SITES)
             self.address, self.token = str(given["address"]), str(given["token"])
             self.token_hash = hashlib.sha256(self.token.encode()).hexdigest()[:16]
             self.authority = str(given["authority"]).encode()

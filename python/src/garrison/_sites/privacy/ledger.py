@@ -10,14 +10,15 @@ from contextlib import contextmanager
 from dataclasses import asdict, astuple, fields
 from pathlib import Path
 
+from garrison import _formats
 from garrison._errors import GarrisonError
 from garrison._sites.privacy.account import Account, GroupAccount
-from garrison._sites.storage.files import accessing, check_format, write_json
+from garrison._sites.storage.files import accessing, write_json
 from garrison._sites.storage.home import Home
 from garrison._sites.storage.lock import locked
 
 LOG = logging.getLogger("garrison")
-_FILE, _LOCK, _FORMAT = "privacy.json", "privacy.lock", 2
+_FILE, _LOCK = "privacy.json", "privacy.lock"
 
 
 class Ledger:
@@ -65,7 +66,7 @@ def read(home: Path) -> Account:
         data = file.read_bytes()
     try:
         stored = json.loads(data)
-        check_format(file, stored["format"], _FORMAT)
+        _formats.check_format(file, stored["format"], _formats.PRIVACY_LEDGER)
         kind = Account if stored["format"] == 1 else GroupAccount
         account = kind(*(stored[field.name] for field in fields(kind)))
         if stored["checksum"] != _checksum(account):
@@ -77,7 +78,7 @@ def read(home: Path) -> Account:
 
 def _write(home: Path, account: Account) -> None:
     # Garrison 0.3.0 reads only format 1, so it refuses a unit that it would ignore
-    stored = {"format": _FORMAT if account.unit else 1, **asdict(account)}
+    stored = {"format": _formats.PRIVACY_LEDGER if account.unit else 1, **asdict(account)}
     write_json(home / _FILE, {**stored, "checksum": _checksum(account)})
 
 

@@ -10,6 +10,7 @@ from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
+from garrison import _formats
 from garrison._errors import GarrisonError
 
 
@@ -99,12 +100,7 @@ def read_json(file: Path, latest_format: int) -> dict[str, Any]:
         data = file.read_bytes()
     try:
         contents: dict[str, Any] = json.loads(data)
-        check_format(file, contents["format"], latest_format)
+        _formats.check_format(file, contents["format"], latest_format)
     except (KeyError, RecursionError, TypeError, ValueError):
         raise GarrisonError(f"{file}: damaged; restore it from a backup") from None
     return contents
-
-
-def check_format(file: Path, given: int, latest: int) -> None:
-    if given > latest:
-        raise GarrisonError(f"{file}: a newer Garrison wrote it; upgrade this package")

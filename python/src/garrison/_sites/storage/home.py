@@ -8,6 +8,7 @@ from contextlib import ExitStack, contextmanager
 from pathlib import Path
 from typing import Any
 
+from garrison import _formats
 from garrison._errors import GarrisonError
 from garrison._sites.storage.approvals import Approvals
 from garrison._sites.storage.files import (
@@ -23,7 +24,7 @@ from garrison._sites.storage.lock import locked
 from garrison._sites.storage.log import Log
 
 LOG = logging.getLogger("garrison")
-_SEALED, _FORMAT = 2, 3
+_SEALED = 2
 _OWN_FILE = re.compile(
     r"v[12]-[0-9a-f]{16}|(site|limits)\.json|log\.jsonl|tasks|running|\w+-progress\.pt"
 )
@@ -118,7 +119,7 @@ class Home:
         return self.has_budget() or bool(self.limits.in_force())
 
     def _marks(self) -> dict[str, Any]:
-        return read_json(self.path / "site.json", _FORMAT) if self._has_own("site.json") else {}
+        return read_json(self.path / "site.json", _formats.HOME) if self._has_own("site.json") else {}
 
     def _has_own(self, name: str) -> bool:
         return os.path.lexists(self.path / name) and name not in foreign_files(self.path)

@@ -5,12 +5,12 @@ from numbers import Integral, Real
 from pathlib import Path
 from typing import Any
 
+from garrison import _formats
 from garrison._errors import GarrisonError
 from garrison._sites.storage.files import read_json, write_json
 from garrison._sites.storage.foreign import foreign_files
 
 FILE = "limits.json"
-_FORMAT = 1
 
 
 class Exhausted(GarrisonError):
@@ -33,7 +33,7 @@ class Limits:
     def read(home: Path) -> "Limits":
         if FILE in foreign_files(home):
             return Limits()
-        stored = read_json(home / FILE, _FORMAT)
+        stored = read_json(home / FILE, _formats.HOME_RECORDS)
         stored.pop("format", None)
         try:
             return Limits().changed(stored)
@@ -41,7 +41,7 @@ class Limits:
             raise GarrisonError(f"{home / FILE}: {error}") from None
 
     def write(self, home: Path) -> None:
-        write_json(home / FILE, {"format": _FORMAT, **self.in_force()})
+        write_json(home / FILE, {"format": _formats.HOME_RECORDS, **self.in_force()})
 
     def changed(self, changes: dict[str, Any]) -> "Limits":
         known, checked = asdict(self), {}

@@ -7,9 +7,9 @@ from datetime import UTC, datetime
 from pathlib import Path
 from typing import Any
 
-from garrison._sites.storage.files import accessing, check_format, sync, sync_folder
+from garrison import _formats
+from garrison._sites.storage.files import accessing, sync, sync_folder
 
-_FORMAT = 1
 _TYPES: dict[str, type | tuple[type, ...]] = {
     "time": str,
     "run": str,
@@ -45,7 +45,7 @@ class Log:
             return
         time = datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
         entry: dict[str, Any] = dict(
-            format=_FORMAT, time=time, run=run, kind=kind, step=step, bytes=size, text=text
+            format=_formats.HOME_RECORDS, time=time, run=run, kind=kind, step=step, bytes=size, text=text
         )
         if kind == "update":
             entry |= self.charges
@@ -76,7 +76,7 @@ class Log:
     def _parse(self, line: bytes) -> dict[str, Any] | None:
         try:
             entry: dict[str, Any] = json.loads(line)
-            check_format(self.file, entry["format"], _FORMAT)
+            _formats.check_format(self.file, entry["format"], _formats.HOME_RECORDS)
         except (KeyError, RecursionError, TypeError, ValueError):
             return None
         is_typed = all(isinstance(entry[key], kind) for key, kind in _TYPES.items() if key in entry)

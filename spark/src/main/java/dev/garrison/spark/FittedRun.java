@@ -31,9 +31,8 @@ record FittedRun(
     Map<String, byte[]> files, List<Feature> features, Classes classes, List<String> warnings)
     implements Serializable {
   /** Written last, so that a folder with it is whole. */
-  private static final String INDEX = "spark.json";
+  private static final String INDEX = KnownFormat.INDEX.file;
 
-  private static final int FORMAT = 1;
   private static final String NAME = "\\w[\\w.-]*";
   private static final String NEEDED =
       "run\\.json|schema\\.json|model\\.pb|checkpoint|model\\.ckpt-.*";
@@ -84,7 +83,7 @@ record FittedRun(
 
   /** Writes into a folder of any of Spark's file systems. */
   void save(String folder, Configuration hadoop) throws IOException {
-    ObjectNode index = Json.MAPPER.createObjectNode().put("format", FORMAT);
+    ObjectNode index = Json.MAPPER.createObjectNode().put("format", KnownFormat.INDEX.latest);
     index.put("numeric-label", classes.numeric());
     index.set("warnings", Json.MAPPER.valueToTree(warnings));
     ObjectNode columns = index.putObject("features");
@@ -112,11 +111,8 @@ record FittedRun(
     } catch (JsonProcessingException e) {
       throw damaged(folder, INDEX);
     }
-    if (index.path("format").asInt() > FORMAT) {
-      throw new Refusal(
-          "%s: has format %s, and this release reads up to format %d; upgrade Garrison"
-              .formatted(folder, index.get("format"), FORMAT));
-    } else if (!index.path("numeric-label").isBoolean()
+    KnownFormat.INDEX.check(folder, index);
+    if (!index.path("numeric-label").isBoolean()
         || index.path("features").isEmpty()
         || index.path("crc32c").isEmpty()) {
       throw damaged(folder, INDEX);
@@ -129,6 +125,11 @@ record FittedRun(
       files.put(file.getKey(), read(folder, file.getKey(), hadoop));
       if (checksum(files.get(file.getKey())) != file.getValue().asLong()) {
         throw damaged(folder, file.getKey());
+      }
+    }
+    for (KnownFormat known : KnownFormat.values()) {
+      if (files.containsKey(known.file)) {
+        known.check(folder, Json.MAPPER.readTree(files.get(known.file)));
       }
     }
     JsonNode schema = Json.MAPPER.readTree(files.getOrDefault("schema.json", new byte[0]));

@@ -7,7 +7,8 @@ import java.util.OptionalInt;
 
 /**
  * The versions of what Garrison stores. Each release reads all earlier versions. Raise one when an
- * earlier release would misread the new files, and list it in docs/upgrading.md.
+ * earlier release would misread the new files, and list it in docs/upgrading.md. Python's {@code
+ * _formats.py} and Spark's {@code KnownFormat} repeat the numbers of the files that they read.
  */
 public enum StoredFormat {
   /**

@@ -56,7 +56,7 @@ final class TensorRoles {
   TensorRoles(TensorFiles files, Choices choices) {
     this.files = files;
     int format = files.mark("garrison.format").map(UserJson::integer).orElse(1);
-    if (format > FORMAT) {
+    if (format < 1 || format > FORMAT) {
       throw new UserException(
               "has format %d, and this Garrison reads up to %d".formatted(format, FORMAT))
           .withRemedy("upgrade Garrison");

@@ -1,0 +1,91 @@
+"""Reads the model that a run scored, from its folder or its export, as StoredModel.java does."""
+
+import json
+import re
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import numpy as np
+import tensorflow as tf
+from numpy.typing import NDArray
+
+from garrison import _formats
+from garrison._errors import GarrisonError
+
+_INDEX = re.compile(r"model\.ckpt-(\d+)(?:-(\d+))?\.index")
+_SHIFT = "bias-shift/"
+
+
+class StoredModel(NamedTuple):
+    graph: Path
+    parameters: NDArray[Any]
+    statistics: NDArray[Any]
+    schema: dict[str, Any]
+
+
+def read_model(folder: Path) -> StoredModel:
+    """Reads an export, or a run's kept or latest model with any class balancing undone."""
+    if (folder / "ensemble-models.json").exists():
+        raise GarrisonError(
+            f"{folder}: holds an ensemble, not one model; name one worker's folder in its export"
+        )
+    if (folder / "saved_model.pb").exists():
+        graph, prefix, statistics = "saved_model.pb", folder / "variables/variables", "state"
+    else:
+        # Refuses a later run, whose checkpoints may hold more than is applied here
+        _read_json(folder / "run.json", _formats.RUN)
+        graph, prefix, statistics = "model.pb", _latest_checkpoint(folder), "model-state/averages"
+    schema = _read_json(folder / "schema.json", _formats.SCHEMA)
+    try:
+        file = tf.train.load_checkpoint(str(prefix))
+        parameters = "parameters"
+        if not file.has_tensor(parameters):
+            raise GarrisonError(
+                f"{folder}: no trained Keras model there; name a run of saved-model, or its export"
+            )
+        if file.has_tensor("best/kept") and file.get_tensor("best/kept")[0]:
+            parameters, statistics = "best/parameters", "best/averages"
+        return StoredModel(
+            folder / graph,
+            _add_bias_shift(file, file.get_tensor(parameters)),
+            file.get_tensor(statistics) if file.has_tensor(statistics) else np.empty(0),
+            schema,
+        )
+    except (tf.errors.OpError, IndexError, RuntimeError, ValueError) as error:
+        raise GarrisonError(f"{prefix}: damaged; copy the whole folder again") from error
+
+
+def _latest_checkpoint(folder: Path) -> Path:
+    """Returns its files' prefix. A second number counts the checkpoints of one step."""
+    prefixes = {
+        (int(name[1]), int(name[2] or 0)): file.with_suffix("")
+        for file in folder.glob("*.index")
+        if (name := _INDEX.fullmatch(file.name))
+    }
+    if not prefixes:
+        raise GarrisonError(f"{folder}: no checkpoint there; name a run's folder or its export")
+    return prefixes[max(prefixes)]
+
+
+def _add_bias_shift(checkpoint: Any, parameters: NDArray[Any]) -> NDArray[Any]:
+    for name in checkpoint.get_variable_to_shape_map():
+        if name.startswith(_SHIFT):
+            start, amounts = int(name.removeprefix(_SHIFT)), checkpoint.get_tensor(name)
+            if not 0 <= start <= parameters.size - amounts.size:
+                raise ValueError(f"{name} lies outside the parameters")
+            parameters[start : start + amounts.size] += amounts
+    return parameters
+
+
+def _read_json(file: Path, latest_format: int) -> dict[str, Any]:
+    """Returns the file's object. Folders from before 0.2.0 lack the file, or its format number."""
+    if not file.exists():
+        return {}
+    try:
+        contents: dict[str, Any] = json.loads(file.read_bytes())
+        _formats.check_format(file, contents.get("format", 1), latest_format)
+    except OSError as error:
+        raise GarrisonError(f"{file}: {error.strerror}; make it readable") from error
+    except (AttributeError, RecursionError, ValueError) as error:
+        raise GarrisonError(f"{file}: damaged; copy the whole folder again") from error
+    return contents
