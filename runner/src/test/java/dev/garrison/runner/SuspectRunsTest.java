@@ -27,15 +27,19 @@ class SuspectRunsTest {
   @TempDir private Path folder;
 
   private List<String> suspects(int status, String dir, String options) {
+    return lines("suspects: ", status, folder.resolve(dir).toString(), options);
+  }
+
+  private static List<String> lines(String topic, int status, String dir, String options) {
     Outcome outcome =
         Runs.run(
             RunFiles.words(
                 "--dataset blobs,classes:2,clusters:2,model:jvm-logistic --nb-workers 9 --f 1 "
                     + options,
                 "--checkpoint-dir",
-                folder.resolve(dir).toString()));
+                dir));
     assertEquals(status, outcome.status(), outcome.err());
-    return outcome.out().lines().filter(line -> line.startsWith("suspects: ")).toList();
+    return outcome.out().lines().filter(line -> line.startsWith(topic)).toList();
   }
 
   @ParameterizedTest
@@ -56,6 +60,33 @@ class SuspectRunsTest {
     assertEquals(1, lines.size(), lines::toString);
     assertTrue(
         lines.get(0).startsWith("suspects: Worker 3 is opposed or oversized: "), lines::toString);
+  }
+
+  @Test
+  @Tag("gate")
+  void aRunSaysThatItIsTooShortToJudgeUntilItIsLongEnough() throws IOException {
+    String dir = folder.toString();
+    String options = "--aggregator median" + ONE + "blind-inversion,factor:2 --until-step ";
+    String said = lines("not judged: ", 0, dir, options + 7).toString();
+    assertTrue(said.contains("too short to judge any worker"), said);
+    assertTrue(
+        Files.readString(folder.resolve(RunPage.FILE)).contains("No worker could be judged."));
+    assertEquals(List.of(), lines("not judged: ", 0, dir, options + 8));
+  }
+
+  @Test
+  @Tag("gate")
+  void workersThatTookPartTooRarelyAreNamedAsNotJudged() {
+    String options = "--aggregator median --participation 4 --until-step 16" + LIAR;
+    String said = lines("not judged: ", 0, folder.toString(), options).toString();
+    assertTrue(said.matches(".*too short to judge workers \\d, \\d.*"), said);
+  }
+
+  @Test
+  void anAttackedRunWithoutAFolderSaysThatItNamesNobody() {
+    String options = "--aggregator median --until-step 1";
+    assertEquals(1, lines("not judged: ", 0, "-", options + LIAR).size());
+    assertEquals(List.of(), lines("not judged: ", 0, "-", options));
   }
 
   @Test

@@ -54,7 +54,23 @@ record Findings(JsonNode outcome) {
     if (faulty > MAX_NAMED_SOURCES) {
       lines.add("%d sources look faulty in all; the model's sources list them".formatted(faulty));
     }
+    int unjudged = unjudgedWorkers();
+    if (unjudged > 0 && !outcome.has("sources") && outcome.path("workers").size() > 1) {
+      lines.add(
+          "%s of the workers were not judged, so the model's suspects may lack a liar; the run was too short, or compared too few proposals"
+              .formatted(unjudged));
+    }
     return lines;
+  }
+
+  private int unjudgedWorkers() {
+    int count = 0;
+    for (JsonNode worker : outcome.path("workers")) {
+      if (!worker.path("compared").asBoolean() && !worker.hasNonNull("finding")) {
+        count++;
+      }
+    }
+    return count;
   }
 
   /** Returns the ranking of the sources, with the columns of {@code source-findings.csv}. */

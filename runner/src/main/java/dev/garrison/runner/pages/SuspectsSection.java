@@ -79,10 +79,7 @@ final class SuspectsSection {
     if (!measured) {
       return "This run has no record of norms, directions or influence: only the trainers parameter-server and asynchronous keep one, and earlier releases kept none. ";
     }
-    long few =
-        roster.participants().stream()
-            .filter(one -> suspects.concern(one).isEmpty() && !suspects.wasCompared(one))
-            .count();
+    int few = suspects.uncompared().size();
     return few == 0
         ? ""
         : "For %s of the %ss, fewer than %s proposals could be compared with those of two others, which is too few to judge direction and influence. "

@@ -7,7 +7,9 @@ import com.google.common.collect.ListMultimap;
 import com.google.gson.JsonObject;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.records.internal.ProposalStats;
+import dev.garrison.runner.records.internal.ProposalStatsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,8 @@ public final class Suspects {
 
   private final Roster roster;
   private final boolean judged;
+  private final boolean measured;
+  private final boolean ensemble;
   private final Map<Integer, String> holdings;
   private final ProposalEvidence proposals;
   private final IdentityHashMap<Participant, List<Finding>> findings = new IdentityHashMap<>();
@@ -69,6 +73,8 @@ public final class Suspects {
       Roster roster, Path dir, Inequality inequality, boolean judged, Map<Integer, String> holdings)
       throws IOException {
     this.judged = judged;
+    this.measured = Files.exists(dir.resolve(ProposalStatsFile.NAME));
+    this.ensemble = EnsembleFile.isIn(dir);
     this.holdings = holdings;
     this.roster = roster;
     this.proposals = new ProposalEvidence(roster.stats(), inequality);
@@ -136,6 +142,41 @@ public final class Suspects {
     return judged && proposals.suffices(one.stats());
   }
 
+  /**
+   * Returns a sentence on those who have no finding and were not compared either, so that they do
+   * not pass for clean. It is empty if there are none, or if the run does not look for liars.
+   */
+  public Optional<String> notJudged() {
+    List<String> names = uncompared().stream().map(Participant::name).toList();
+    int total = roster.participants().size();
+    if (!judged || ensemble || total < 2 || names.isEmpty()) {
+      return Optional.empty();
+    }
+    String noun = roster.noun();
+    if (!measured) {
+      return Optional.of(
+          "This run keeps no record of the %ss' proposals, so a liar may go unnamed."
+              .formatted(noun));
+    } else if (total == 2) {
+      return Optional.of(
+          "Two %ss are too few to compare, so a liar may go unnamed.".formatted(noun));
+    }
+    String who =
+        names.size() == total
+            ? "any " + noun
+            : noun + (names.size() == 1 ? " " : "s ") + listed(names);
+    return Optional.of(
+        "The run was too short to judge %s, so a liar may go unnamed. Train until each has had %s proposals compared with those of two others."
+            .formatted(who, LEAST_PROPOSALS));
+  }
+
+  /** Returns those without a finding whose proposals were too few to judge. */
+  public List<Participant> uncompared() {
+    return roster.participants().stream()
+        .filter(worker -> concern(worker).isEmpty() && !wasCompared(worker))
+        .toList();
+  }
+
   /** A row's distance to the aggregate, as a multiple of the median worker's. */
   public double relativeDistance(ProposalStats row) {
     return row.distance() / proposals.usual(row).distance();
@@ -168,6 +209,8 @@ public final class Suspects {
   public String headline() {
     if (!judged) {
       return "No worker is judged, since all run in one process and none attacks.";
+    } else if (uncompared().size() == roster.participants().size()) {
+      return "No %s could be judged.".formatted(roster.noun());
     }
     List<Concern> concerns = all().stream().flatMap(one -> concern(one).stream()).toList();
     long faulty = concerns.stream().filter(Concern::isFault).count();
@@ -242,10 +285,11 @@ public final class Suspects {
     String noun = capitalNoun();
     return names.size() == 1
         ? "%s %s is ".formatted(noun, names.get(0))
-        : "%ss %s%s are "
-            .formatted(
-                noun,
-                String.join(", ", Iterables.limit(names, MOST_NAMES)),
-                names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
+        : "%ss %s are ".formatted(noun, listed(names));
+  }
+
+  private static String listed(List<String> names) {
+    return String.join(", ", Iterables.limit(names, MOST_NAMES))
+        + (names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
   }
 }

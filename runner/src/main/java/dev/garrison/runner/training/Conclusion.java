@@ -12,6 +12,7 @@ import dev.garrison.runner.outcome.OutcomeBuilder;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.WorkerTotals;
+import dev.garrison.runner.suspects.SimulatedWorkers;
 import dev.garrison.runner.transport.Evaluator;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -94,6 +95,13 @@ final class Conclusion {
     return outcome;
   }
 
+  /** Returns whether several workers train one model, and are real or under attack. */
+  private boolean mayHaveLiars() {
+    return run.config.population().workers() > 1
+        && !run.config.isEnsemble()
+        && !SimulatedWorkers.areUndisturbed(run.identity, run.config.options());
+  }
+
   private long skipped() {
     return timing.map(TimingReport::skipped).orElse(0L);
   }
@@ -145,6 +153,10 @@ final class Conclusion {
         .sources()
         .ifPresent(report -> report.lines().forEach(text -> line.accept("sources", text)));
     reached.notes().forEach(line);
+    if (dir.isEmpty() && mayHaveLiars()) {
+      summary.append(
+          RunResult.NOT_JUDGED + "A run without a folder names no liar; give --checkpoint-dir.\n");
+    }
     reached.degradation().map(Degradation::line).ifPresent(summary::append);
     reached.privacyStatement().ifPresent(text -> line.accept("privacy", text));
     return new RunResult(

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of a command that trains. {@link RunOutcome} has all that its run concluded.
@@ -48,6 +49,7 @@ public record RunResult(
     Optional<Path> dir,
     String timing,
     ImmutableList<WorkerTotals> workers) {
+  static final String NOT_JUDGED = "not judged: ";
 
   /** {@code top1-X-acc 0.9731}, or {@code test loss 0.1123} for a regression. */
   static String quality(Evaluation evaluation) {
@@ -97,7 +99,7 @@ public record RunResult(
         + outcome.findings().map(Suspects::influenceLines).orElse(List.of()).stream()
             .map(line -> "influence: " + Escape.oneLine(line) + "\n")
             .collect(Collectors.joining())
-        + pageLine(dir, folder -> outcome.findings().map(Suspects::lines).orElse(List.of()))
+        + pageLine(dir, folder -> outcome.findings())
         + line(scores, outcome.degraded())
         + "\n";
   }
@@ -112,21 +114,28 @@ public record RunResult(
 
   /** The line that points to a run's page; empty if it has none. */
   static String pageLine(Optional<Path> dir) {
-    return pageLine(dir, RunResult::suspects);
+    return pageLine(dir, RunResult::findings);
   }
 
-  private static String pageLine(Optional<Path> dir, Function<Path, List<String>> suspects) {
+  private static String pageLine(Optional<Path> dir, Function<Path, Optional<Suspects>> findings) {
     return dir.map(folder -> folder.resolve(RunPage.FILE))
         .filter(Files::exists)
         .map(
             page ->
-                suspects.apply(dir.orElseThrow()).stream()
-                        .map(line -> "suspects: " + Escape.oneLine(line) + "\n")
-                        .collect(Collectors.joining())
+                dir.flatMap(findings).map(RunResult::findingLines).orElse("")
                     + "report: "
                     + page
                     + "\n")
         .orElse("");
+  }
+
+  /** Those who were not judged get their own topic, since scripts take "suspects:" for an alarm. */
+  private static String findingLines(Suspects findings) {
+    return Stream.concat(
+            findings.notJudged().stream().map(NOT_JUDGED::concat),
+            findings.lines().stream().map("suspects: "::concat))
+        .map(line -> Escape.oneLine(line) + "\n")
+        .collect(Collectors.joining());
   }
 
   /** The result line for scripts, without the further scores that the console adds. */
@@ -165,9 +174,9 @@ public record RunResult(
     return line.toString();
   }
 
-  private static List<String> suspects(Path dir) {
+  private static Optional<Suspects> findings(Path dir) {
     try {
-      return RunPage.suspects(dir);
+      return RunOutcome.read(dir).findings();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
