@@ -120,6 +120,7 @@ def test_the_commands_approve_one_task_for_one_run(protocol, server, start):
         ("limits.json", {"max-steps": 5}, "log.jsonl is gone"),
         ("limits.json", {"approve": "yes"}, "expected true or false"),
         ("limits.json", {"format": 2}, "newer"),
+        ("limits.json", {"format": 0}, "damaged"),
         ("limits.json", {"format": None}, "damaged"),
         ("site.json", {"format": 2, "privacy-budget": True}, "privacy"),
     ],

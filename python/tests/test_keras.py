@@ -1,3 +1,5 @@
+import csv
+import json
 import runpy
 import struct
 import subprocess
@@ -26,10 +28,10 @@ def train():
     pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "stderr": subprocess.STDOUT}
     with subprocess.Popen([*java, HOME / "python/tests/Runs.java"], text=True, **pipes) as jvm:
 
-        def train(model, data, folder, status=0, steps=1):
+        def train(model, data, folder, status=0, steps=1, options=SGD):
             outputs = f"--checkpoint-dir {folder}/run --export-dir {folder}/out"
             experiment = f"--experiment saved-model,path:{model},data:({data})"
-            print(experiment, SGD, "--max-step", steps, outputs, file=jvm.stdin, flush=True)
+            print(experiment, options, "--max-step", steps, outputs, file=jvm.stdin, flush=True)
             output = ""
             for line in jvm.stdout:
                 output += line
@@ -113,6 +115,60 @@ def test_a_step_equals_that_of_keras_and_scores_the_same_there(name, train, tmp_
         threshold = {"sigmoid": 0.5, "logit": 0}.get(name)
         said = np.argmax(outputs, -1) if threshold is None else outputs.numpy()[:, 0] > threshold
         assert float(scores["top1-X-acc"]) == pytest.approx(np.mean(said == y), abs=1e-4)
+
+
+CORRECTED = "--nb-workers 3 --aggregator average --lr 0.1 --class-weights balanced-training"
+# Each run's reading of the table, and its further options
+RUNS = {
+    "corrected": ("ignore:note+clinic", ""),
+    "by_source": ("ignore:note", "--source clinic"),
+    "with_text": ("ignore:clinic,text:note,text-buckets:64", ""),
+    # The liar makes every step worse, so an early model is kept
+    "kept_best": (
+        "ignore:note+clinic",
+        "--keep-best --validation-share 0.2 --validation-delta 2"
+        " --local-attack blind-inversion,factor:10 --nb-local-byz-workers 1",
+    ),
+}
+
+
+@pytest.mark.quick("kept_best")
+@pytest.mark.filterwarnings("ignore:the model was trained on standardized")
+@pytest.mark.parametrize("kind", RUNS)
+def test_a_run_and_its_export_give_the_scored_probabilities(kind, train, tmp_path):
+    ill = np.arange(300) % 10 == 0
+    x = (np.random.default_rng(5).random(300) + ill / 2).round(3)
+    rows = (f"{x[i]},{'hello' * (i % 2)},c{i % 3},{ill[i]:d}\n" for i in range(300))
+    (table := tmp_path / "data.csv").write_text("x,note,clinic,ill\n" + "".join(rows))
+    texts = np.zeros((300, 64 if kind == "with_text" else 0))
+    if texts.size:
+        # The MurmurHash3 of "hello"
+        texts[1::2, 0x248BFA47 % 64] = 4
+    keras.utils.set_random_seed(1)
+    model = seq((1 + texts.shape[1],), L.BatchNormalization(), L.Dense(2))
+    export(model, tmp_path / "model")
+    reading, more = RUNS[kind]
+    data = f"csv,file:{table},test-file:{table},label:ill,{reading}"
+    options = f"{CORRECTED} --predictions {tmp_path}/scored.csv {more}".strip()
+    output = train(tmp_path / "model", data, tmp_path, steps=6, options=options)
+    assert "probabilities: corrected" in output
+    assert (int(result(output).get("best-step", 6)) < 6) == (kind == "kept_best")
+
+    lines = (tmp_path / "scored.csv").read_text().splitlines()
+    scored = [float(row["probability_1"]) for row in csv.DictReader(lines)]
+    column = json.loads((tmp_path / "run/schema.json").read_text())["columns"][0]
+    inputs = np.c_[(x - column["mean"]) / column["deviation"], texts]
+    for folder in "run", "out":
+        model.set_weights([0 * weight for weight in model.get_weights()])
+        load_weights(model, tmp_path / folder)
+        # A float's rounding
+        np.testing.assert_allclose(tf.nn.softmax(model(inputs))[:, 1], scored, atol=1e-5)
+
+    for file in tmp_path / "run/run.json", tmp_path / "out/schema.json":
+        for number, cause in (99, "has format 99.*upgrade"), (0, "damaged"), ("next", "damaged"):
+            file.write_text(json.dumps(json.loads(file.read_text()) | {"format": number}))
+            with pytest.raises(GarrisonError, match=cause):
+                load_weights(model, file.parent)
 
 
 def arrays(folder, x, y):

@@ -1,18 +1,21 @@
 """Simulations get the command line's defence, and its class balancing is undone."""
 
+import csv
 import re
 import subprocess
+from pathlib import Path
 
 import numpy as np
 import pytest
 import torch
 from conftest import HOME
+from safetensors.torch import load_file
 from torch import nn
 from torch.nn import functional
 from torch.utils.data import TensorDataset
 
 from garrison import simulate
-from garrison.torch import logit_offset
+from garrison.torch import logit_offset, set_tensors
 
 long = pytest.mark.long
 pytestmark = pytest.mark.usefixtures("simulations")
@@ -38,6 +41,26 @@ def test_the_model_predicts_the_share_of_a_rare_class():
     assert run.model(X).softmax(1)[:, 1].mean().item() == pytest.approx(0.1, abs=0.02)
     loss = functional.cross_entropy(run.model(X), Y).item()
     assert run.outcome.scores["loss"] == pytest.approx(loss, abs=1e-4)
+
+
+@pytest.mark.parametrize("keep_best", [pytest.param(False, marks=long), True])
+def test_the_model_and_its_export_give_the_scored_probabilities(keep_best):
+    options = {"max_step": 6, "export_dir": "out", "predictions": "scored.csv"}
+    if keep_best:
+        # An unchecked liar makes every step worse, so an early model is kept
+        options |= {"keep_best": True, "validation_share": 0.2, "validation_delta": 2}
+        options |= {"aggregator": "average", "class_weights": "balanced-training", "lr": 0.1}
+        options |= {"local_attack": "blind-inversion,factor:20", "nb_local_byz_workers": 1}
+    run = train(nn.Linear(2, 2), **options)
+    assert run.outcome.notes["probabilities"].startswith("corrected")
+    assert (run.outcome.scored_step < 6) == keep_best
+    rows = csv.DictReader(Path("scored.csv").read_text().splitlines())
+    scored = [float(row["probability_1"]) for row in rows]
+    exported = nn.Linear(2, 2)
+    set_tensors(exported, load_file("out/model.safetensors"))
+    for model in run.model, exported:
+        # A float's rounding
+        assert model(X).softmax(1)[:, 1].tolist() == pytest.approx(scored, abs=1e-5)
 
 
 @long

@@ -383,6 +383,9 @@ def test_the_outcome_is_the_folders_unless_that_is_stale_or_damaged():
         file.write_text(json.dumps(stored | {key: 3}))
         with pytest.raises(GarrisonError, match=message):
             Outcome.read(run.folder)
+    (run.folder / "run.json").write_text('{"format": 99}')
+    with pytest.raises(GarrisonError, match="run.json: has format 99"):
+        Outcome.read(run.folder)
 
 
 @long

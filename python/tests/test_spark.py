@@ -16,7 +16,7 @@ from pyspark.ml.evaluation import (
     MulticlassClassificationEvaluator,
     RegressionEvaluator,
 )
-from pyspark.ml.feature import SQLTransformer, StringIndexer, VectorAssembler
+from pyspark.ml.feature import HashingTF, SQLTransformer, StringIndexer, VectorAssembler
 from pyspark.ml.linalg import Vectors
 from pyspark.ml.tuning import TrainValidationSplit
 from pyspark.sql import DataFrame
@@ -105,6 +105,31 @@ def test_a_loaded_pipeline_gives_the_answers_of_predict(saved, new, tmp_path):
         # A float's rounding, which may depend on the row's place in its batch
         right = float(expected[row.member]["probability_yes"])
         assert row.probability[1] == pytest.approx(right, abs=1e-6)
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("kind", ["corrected", "by_source", "with_text"])
+def test_a_fitted_and_a_loaded_model_give_the_scored_probabilities(kind, spark, tmp_path):
+    """There are four different inputs, so the held-out rows have them all."""
+    rows = spark.sql(
+        """SELECT id % 4 / 3 AS x, array('word', string(id % 4)) AS words, id % 7 AS branch,
+          int(id % 17 <= id % 4) AS label FROM range(0, 1400, 1, 2)"""
+    )
+    rows = HashingTF(inputCol="words", outputCol="text").transform(rows)
+    given = {"featuresCols": ["text" if kind == "with_text" else "x"]}
+    if kind == "by_source":
+        given["sourceCol"] = "branch"
+    file = tmp_path / "scored.csv"
+    model = GarrisonClassifier(**given, max_step=6, predictions=file).fit(rows)
+    assert model.outcome.notes["probabilities"].startswith("corrected")
+    assert any("were not judged" in line for line in model.warnings) == (kind != "by_source")
+    scored = [float(row["probability_1"]) for row in csv.DictReader(file.read_text().splitlines())]
+    model.save(str(tmp_path / "model"))
+    for way in model, GarrisonModel.load(str(tmp_path / "model")):
+        answers = [row.probability[1] for row in way.transform(rows).head(4)]
+        # A float's rounding
+        assert all(pytest.approx(answer, abs=1e-5) in scored for answer in answers)
+        assert all(pytest.approx(answer, abs=1e-5) in answers for answer in scored)
 
 
 def test_rows_keep_their_cells_and_their_order(pipeline, new):
@@ -215,6 +240,21 @@ def test_a_damaged_or_later_model_is_refused(saved, tmp_path):
         GarrisonModel.load(str(folder))
     with pytest.raises(GarrisonError, match="has no spark.json"):
         GarrisonModel.load(str(tmp_path))
+
+
+@pytest.mark.parametrize("name", ["run.json", "schema.json", "outcome.json"])
+def test_a_model_with_a_file_of_a_later_format_is_refused(name, spark, saved, tmp_path):
+    (stage,) = saved.glob("stages/1_*")
+    folder = shutil.copytree(stage, tmp_path / "model", ignore=shutil.ignore_patterns("*.crc"))
+    later = json.dumps(json.loads((folder / name).read_text()) | {"format": 99}).encode()
+    (folder / name).write_bytes(later)
+    checksum = spark.sparkContext._jvm.java.util.zip.CRC32C()
+    checksum.update(later, 0, len(later))
+    index = json.loads((folder / "spark.json").read_text())
+    index["crc32c"][name] = checksum.getValue()
+    (folder / "spark.json").write_text(json.dumps(index))
+    with pytest.raises(GarrisonError, match=f"{name} has format 99"):
+        GarrisonModel.load(str(folder))
 
 
 @pytest.mark.parametrize(

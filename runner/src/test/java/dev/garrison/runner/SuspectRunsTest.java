@@ -84,7 +84,7 @@ class SuspectRunsTest {
 
   @Test
   void anAttackedRunWithoutAFolderSaysThatItNamesNobody() {
-    String options = "--aggregator median --until-step 1";
+    String options = "--aggregator median --max-step 1";
     assertEquals(1, lines("not judged: ", 0, "-", options + LIAR).size());
     assertEquals(List.of(), lines("not judged: ", 0, "-", options));
   }

@@ -31,15 +31,18 @@ public final class WeightsMain {
     System.exit(
         Program.<RuntimeException>run(
             () -> {
-              StoredModel model = StoredModel.read(Path.of(args[0]), 1);
-              if (model.isBalanced()) {
-                LogManager.getLogger().warn(ProbabilityNote.BALANCED.text());
-              }
-              ByteBuffer bytes =
-                  ByteBuffer.allocate(Math.multiplyExact(Float.BYTES, model.values().length));
-              bytes.asFloatBuffer().put(model.values());
-              Files.write(Path.of(args[1]), bytes.array());
+              Files.write(Path.of(args[1]), read(Path.of(args[0])));
               return 0;
             }));
+  }
+
+  static byte[] read(Path run) {
+    StoredModel model = StoredModel.read(run, 1);
+    if (model.isBalanced()) {
+      LogManager.getLogger().warn(ProbabilityNote.BALANCED.text());
+    }
+    ByteBuffer bytes = ByteBuffer.allocate(Math.multiplyExact(Float.BYTES, model.values().length));
+    bytes.asFloatBuffer().put(model.values());
+    return bytes.array();
   }
 }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class FindingsTest {
+class UnjudgedWorkersTest {
   @Test
   void workersThatWereNotJudgedGetAWarning() throws IOException {
     String outcome =
