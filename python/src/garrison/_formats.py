@@ -8,7 +8,7 @@ from garrison._errors import GarrisonError
 RUN = 5
 SCHEMA = 4
 OUTCOME = 2
-HOME = 3
+HOME = 4
 HOME_RECORDS = 1
 PRIVACY_LEDGER = 2
 SITES = 1

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.cluster.internal.federation.SiteFeatures;
+import dev.garrison.cluster.internal.site.HomeModels;
 import dev.garrison.cluster.internal.site.MemberOptions;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
@@ -37,6 +38,8 @@ class MemberBiasTest extends MemberFixture {
     // The server has delivered zeros, and hears only that the site joined and got them
     assertEquals(budget, Arrays.equals(new float[saved.length], saved));
     assertEquals(!budget, ProbabilityNote.SITE_BIAS.isIn(export));
+    assertEquals(
+        budget ? export : export.resolve("joint"), HomeModels.asDelivered(home).orElseThrow());
     assertEquals(2, server.heard.size());
   }
 }

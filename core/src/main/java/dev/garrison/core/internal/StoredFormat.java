@@ -32,9 +32,10 @@ public enum StoredFormat {
   /** Machines that were ordered on EC2 and are not listed yet. */
   ORDER(1),
   /**
-   * A home's {@code site.json}. A limit or a budget needs version 2, and a model trained alone 3.
+   * A home's {@code site.json}. A limit or a budget needs version 2, a model trained alone 3, and
+   * the server's model beside a fitted one 4.
    */
-  HOME(3),
+  HOME(4),
   /** A home's limits, the lines of its log, and its notes on its data and its model. */
   HOME_RECORDS(1),
   /** The privacy ledger in a site's home. One without a unit is written as version 1. */

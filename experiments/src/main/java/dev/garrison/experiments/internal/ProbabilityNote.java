@@ -15,7 +15,15 @@ public enum ProbabilityNote {
   /** A site has fitted the output bias of a federation's model. */
   SITE_BIAS(
       "site-bias.txt",
-      "this is a federation's joint model, with an output bias that one site fitted to its own training examples; the probabilities hold for that site, and reveal its class shares");
+      "this is a federation's joint model, with an output bias that one site fitted to its own training examples; the probabilities hold for that site, and reveal its class shares"),
+
+  /**
+   * A home's copy of the model as the server sent it. A site is not told whether that was
+   * corrected.
+   */
+  JOINT(
+      "joint-model.txt",
+      "this is a federation's joint model, without a site's own output bias; its probabilities are those of equally common classes, unless the operator gave --validation-data or --test-data, whose class shares they then follow");
 
   private final String file;
   private final String text;

@@ -180,10 +180,17 @@ final class AcceptedTask implements AutoCloseable {
               new StoredTask(task, offer.files(), model.step(), data, DataVersion.of(experiment)),
               experiment,
               own,
-              bias.note());
+              bias.note(),
+              bias.isFitted() ? Optional.of(model) : Optional.empty());
       member.tell(
           SiteLog.Event.MODEL, "saved the model of step %s in %s".formatted(model.step(), dir));
       kept = Optional.of(own);
+      if (bias.isFitted()) {
+        LOG.info(
+            "that model has this site's own output bias; garrison predict {} --joint uses the server's",
+            dir.getParent());
+      }
+      bias.describeSparedClasses(model).ifPresent(LOG::warn);
     } catch (IOException e) {
       throw new UncheckedIOException(Reason.withFile(e), e);
     } catch (UserException | TensorFlowException | TFInvalidArgumentException e) {

@@ -11,13 +11,14 @@ import java.nio.file.Path;
 
 /**
  * The format in a home's {@code site.json}, which never falls. A home is sealed before it gets a
- * limit or a budget. Format 1 is unsealed, format 2 is sealed, and format 3 is sealed unless the
+ * limit or a budget. Format 1 is unsealed, format 2 is sealed, and later ones are sealed unless the
  * file says otherwise.
  */
 record HomeFormat(int number, boolean sealed) {
   static final HomeFormat FIRST = new HomeFormat(1, false);
   static final HomeFormat WITH_LIMITS = new HomeFormat(2, true);
   static final HomeFormat WITH_OWN_MODEL = new HomeFormat(3, false);
+  static final HomeFormat WITH_SERVERS_MODEL = new HomeFormat(4, false);
 
   private static final String SEALED = "sealed";
 

@@ -29,6 +29,9 @@ public final class HomeModels {
   private static final String ALONE = "trained-alone";
   private static final String TASK = "model-task";
 
+  /** The server's model lies within the one that the site fitted, so that both move as one. */
+  private static final String UNFITTED = "joint";
+
   private final Path home;
   private final Optional<ByteString> mapping;
 
@@ -71,6 +74,26 @@ public final class HomeModels {
         .or(() -> Optional.of(new HomeModels(dir).joint()));
   }
 
+  /**
+   * Returns the export of a home's model as the server sent it. Empty if the folder is no home.
+   *
+   * @throws UserException if the home lacks that model
+   */
+  @Internal
+  public static Optional<Path> asDelivered(Path dir) {
+    if (current(dir).isEmpty()) {
+      return Optional.empty();
+    }
+    HomeModels models = new HomeModels(dir);
+    if (models.unfitted().isEmpty() && ProbabilityNote.SITE_BIAS.isIn(models.joint())) {
+      throw new UserException(
+          dir
+              + ": has the joint model only with this site's output bias, as 0.6.0 saved it; "
+              + ModelOrigin.REMEDY);
+    }
+    return Optional.of(models.unfitted().orElse(models.joint()));
+  }
+
   /** Says which model a result of {@link #current} is. */
   @Internal
   public static String describe(Path export) {
@@ -86,7 +109,7 @@ public final class HomeModels {
   /** Whether a folder is a home's joint model, or was fine-tuned from it, in any of its runs. */
   @Internal
   public static boolean isJoint(Path export) {
-    if (ProbabilityNote.SITE_BIAS.isIn(export)) {
+    if (ProbabilityNote.SITE_BIAS.isIn(export) || ProbabilityNote.JOINT.isIn(export)) {
       // Copies from two homes differ in their biases, so equal weights would not reveal them
       return true;
     }
@@ -112,17 +135,22 @@ public final class HomeModels {
                 : ": this home has no model yet; it gets one when a run that the site takes part in is complete"));
   }
 
+  /** Returns the export of the server's model, if the home keeps it beside a fitted one. */
+  Optional<Path> unfitted() {
+    return Optional.of(joint().resolve(UNFITTED)).filter(Files::isDirectory);
+  }
+
   StoredTask task() throws IOException {
     return StoredTask.read(joint().resolveSibling(TASK));
   }
 
-  ModelValues values(StoredTask stored) throws IOException {
+  static ModelValues values(Path export, StoredTask stored) throws IOException {
     float[] all =
-        InferenceGraph.parse(ModelFile.HERE.read(joint().resolve("saved_model.pb")).read())
-            .readValues(joint(), new ReplicaOptions(stored.task().getWorkerThreads(), false, 0, 0));
+        InferenceGraph.parse(ModelFile.HERE.read(export.resolve("saved_model.pb")).read())
+            .readValues(export, new ReplicaOptions(stored.task().getWorkerThreads(), false, 0, 0));
     int dimension = (int) stored.task().getDimension();
     if (all.length != dimension + stored.task().getStateSize()) {
-      throw new UserException(joint() + ": is not the model that the site saved; restore it");
+      throw new UserException(export + ": is not the model that the site saved; restore it");
     }
     return new ModelValues(
         stored.step(),
@@ -130,13 +158,29 @@ public final class HomeModels {
         Arrays.copyOfRange(all, dimension, all.length));
   }
 
-  /** Saves a run's result. The models before it move to a numbered folder in {@code earlier}. */
+  /**
+   * Saves a run's result. The models before it move to a numbered folder in {@code earlier}.
+   *
+   * @param unfitted the server's model, if the site has changed its bias
+   */
   Path saveJoint(
-      StoredTask task, Experiment experiment, ModelValues model, Optional<ProbabilityNote> note)
+      StoredTask task,
+      Experiment experiment,
+      ModelValues model,
+      Optional<ProbabilityNote> note,
+      Optional<ModelValues> unfitted)
       throws IOException {
     Path draft = Files.createTempDirectory(home, "new-");
     try {
       export(draft.resolve(JOINT), experiment, model, note);
+      if (unfitted.isPresent()) {
+        export(
+            draft.resolve(JOINT).resolve(UNFITTED),
+            experiment,
+            unfitted.get(),
+            Optional.of(ProbabilityNote.JOINT));
+        HomeFormat.WITH_SERVERS_MODEL.raise(home);
+      }
       task.write(Files.createDirectory(draft.resolve(TASK)));
       Durable.sync(draft);
       // In this order, a crash never leaves a model beside the task of another

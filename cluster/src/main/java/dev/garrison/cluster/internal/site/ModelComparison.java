@@ -108,7 +108,7 @@ public final class ModelComparison implements AutoCloseable {
                 LOG.warn(
                     "since the run, {}; if the joint model was trained on some of today's test examples, its scores are too good",
                     change));
-    joint = models.values(stored);
+    joint = HomeModels.values(models.joint(), stored);
     replica = policy.replica(task, experiment);
     training = new LocalTraining(replica, experiment, new Seed(task.getSeed()));
   }
@@ -193,6 +193,17 @@ public final class ModelComparison implements AutoCloseable {
   /** Scores the run's result. */
   public Outcome joint() {
     return outcome(stored.step() + " steps of the federation", answers(joint));
+  }
+
+  /** Scores the server's model, if the home keeps it beside one with the site's own bias. */
+  @Internal
+  public Optional<Outcome> withoutOwnBias() throws IOException {
+    Optional<Path> export = models.unfitted();
+    if (export.isEmpty()) {
+      return Optional.empty();
+    }
+    ModelValues delivered = HomeModels.values(export.get(), stored);
+    return Optional.of(outcome("the server; predict --joint uses it", answers(delivered)));
   }
 
   /** Trains the same model from scratch and scores it; empty if that diverges. */

@@ -6,6 +6,7 @@ import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -30,6 +31,10 @@ public final class ModelOrigin {
   /** As {@link #tell(Path)}, if the folder is one of a home's current exports. */
   public static void tellIfInHome(Path export) {
     Path dir = export.toAbsolutePath().normalize();
+    if (ProbabilityNote.JOINT.isIn(dir) && dir.getParent() != null) {
+      // The server's model lies within the fitted one
+      dir = dir.getParent();
+    }
     Path home = dir.getParent();
     if (home != null && HomeModels.isCurrent(dir) && HomeFiles.isHome(home)) {
       tell(home);

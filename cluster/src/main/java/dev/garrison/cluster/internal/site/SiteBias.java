@@ -1,6 +1,7 @@
 package dev.garrison.cluster.internal.site;
 
 import com.google.common.base.Suppliers;
+import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
@@ -8,23 +9,30 @@ import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.calibration.BiasFit;
 import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.experiments.internal.calibration.OutputBias;
+import dev.garrison.experiments.schema.Label;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /**
  * Undoes a task's class balancing at a site, by fitting each model's output bias. Not thread-safe.
  */
 final class SiteBias {
+  private static final int MAX_NAMES = 10;
+
   private final OfferedTask offer;
   private final Consent consent;
   private final Supplier<Replica> replica;
   private final int batchSize;
+  private final Experiment training;
   private final Supplier<Optional<BiasFit>> fit;
 
   SiteBias(OfferedTask offer, Consent consent, Experiment training, Supplier<Replica> replica) {
     this.offer = offer;
     this.consent = consent;
     this.replica = replica;
+    this.training = training;
     batchSize = training.evalBatchSize();
     fit =
         Suppliers.memoize(
@@ -54,9 +62,38 @@ final class SiteBias {
     return consent.limitsUpdates() ? model : forHome(model);
   }
 
+  /** Returns whether the home's model differs from the server's. */
+  boolean isFitted() {
+    return fit.get().isPresent();
+  }
+
+  /** Returns a line for the member on the classes that were not fitted to their shares, if any. */
+  Optional<String> describeSparedClasses(ModelValues model) {
+    if (!isFitted() || !(training.schema().label() instanceof Label.Classes classes)) {
+      return Optional.empty();
+    }
+    List<Integer> spared;
+    try (Parameters tensors = model.tensors()) {
+      spared = fit.get().orElseThrow().sparedClasses(replica.get(), tensors, batchSize);
+    }
+    if (spared.isEmpty()) {
+      return Optional.empty();
+    }
+    String names =
+        spared.stream()
+            .limit(MAX_NAMES)
+            .map(k -> '"' + PeerText.clean(classes.names().get(k)) + '"')
+            .collect(Collectors.joining(", "));
+    String others =
+        spared.size() > MAX_NAMES ? " and " + (spared.size() - MAX_NAMES) + " more" : "";
+    return Optional.of(
+        "this site has few or no training examples of %s%s; so that the model still finds such a class, its probability stays above its share here; garrison site report --personal chooses a model for this site's own mix"
+            .formatted(names, others));
+  }
+
   /** Returns what the home's export says of its probabilities. */
   Optional<ProbabilityNote> note() {
-    return fit.get().isPresent()
+    return isFitted()
         ? Optional.of(ProbabilityNote.SITE_BIAS)
         : Optional.of(ProbabilityNote.BALANCED).filter(note -> offer.isBalanced());
   }

@@ -166,14 +166,16 @@ class SiteHomeTest {
           new StoredTask(task.build(), ByteString.EMPTY, step, data, version),
           experiment,
           new ModelValues(step, values, new float[0]),
+          Optional.empty(),
           Optional.empty());
     }
     assertEquals(1, new HomeModels(dir.resolve("earlier/1")).task().step());
     assertEquals(2, new HomeModels(dir.resolve("earlier/2")).task().step());
-    assertArrayEquals(values, models.values(models.task()).parameters());
+    assertArrayEquals(values, HomeModels.values(models.joint(), models.task()).parameters());
     StoredTask other =
         new StoredTask(task.setDimension(5).build(), ByteString.EMPTY, 3, data, version);
-    assertRefused("is not the model that the site saved", () -> models.values(other));
+    assertRefused(
+        "is not the model that the site saved", () -> HomeModels.values(models.joint(), other));
   }
 
   @Test

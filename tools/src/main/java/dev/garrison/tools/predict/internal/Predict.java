@@ -14,6 +14,7 @@ import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.output.CsvWriter;
 import dev.garrison.experiments.internal.output.KeptTypes;
 import dev.garrison.experiments.internal.output.OutputEndings;
@@ -52,6 +53,7 @@ public final class Predict {
   private static final String MODEL = "RUN_OR_EXPORT";
   private static final String OUTPUT = "output";
   private static final String EXACT = "keep-exact";
+  private static final String JOINT = "joint";
   private static final String HEADER =
       "Applies a trained model to new examples: a run's latest checkpoint, an export, or the model in a site's home. It needs neither labels nor the training data. Several models, or those of an ensemble, vote.\n\nOptions:";
   private static final String FOOTER =
@@ -102,6 +104,8 @@ public final class Predict {
     all.flag(
         EXACT,
         "kept columns retain their Parquet types, and get no mapping and no apostrophe before a formula");
+    all.flag(
+        JOINT, "in a site's home: use the server's model, without the site's own bias or training");
     all.flag("trusted", "allow a model that may do more than compute, such as use files");
     VoteRequest.declare(all);
     return all.options();
@@ -113,16 +117,25 @@ public final class Predict {
       throw UserException.option(EXACT, "needs --keep; name the columns to copy");
     }
     Optional<VoteRequest> vote = VoteRequest.of(arguments);
+    if (arguments.has(JOINT) && (vote.isPresent() || HomeModels.current(named).isEmpty())) {
+      throw UserException.option(
+          JOINT,
+          "chooses among the models of one site's home; name only that home, or leave it out");
+    }
     if (vote.isPresent()) {
       vote(arguments, vote.get());
       return;
     }
-    Optional<Path> inHome = HomeModels.current(named);
+    Optional<Path> inHome =
+        arguments.has(JOINT) ? HomeModels.asDelivered(named) : HomeModels.current(named);
     inHome.ifPresent(
         export ->
             LogManager.getLogger().info("using {} ({})", export, HomeModels.describe(export)));
     Path dir = inHome.orElse(named);
     ModelOrigin.tellIfInHome(dir);
+    if (ProbabilityNote.JOINT.isIn(dir)) {
+      LogManager.getLogger().warn(ProbabilityNote.JOINT.text());
+    }
     Path input = input(arguments, List.of(dir));
     try (TrainedModel model = load(dir, arguments.has("trusted"))) {
       write(

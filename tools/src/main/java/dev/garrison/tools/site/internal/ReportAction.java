@@ -18,6 +18,7 @@ import dev.garrison.runner.training.Kinds;
 import dev.garrison.tools.common.TextTable;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -111,7 +112,7 @@ final class ReportAction {
     }
   }
 
-  private void compareWithoutTraining(ModelComparison models) {
+  private void compareWithoutTraining(ModelComparison models) throws IOException {
     String reason =
         "all examples are test examples, so nothing can be trained here; give --data with a test-share";
     for (String option : List.of("keep", "personal", "lr", "alone-steps", "fine-tune-steps")) {
@@ -123,7 +124,10 @@ final class ReportAction {
     print(models, List.of(row("constant answer", models.constant()), row("joint", models.joint())));
   }
 
-  private static void print(ModelComparison models, List<List<String>> rows) {
+  private static void print(ModelComparison models, List<List<String>> compared)
+      throws IOException {
+    List<List<String>> rows = new ArrayList<>(compared);
+    models.withoutOwnBias().ifPresent(scores -> rows.add(row("without own bias", scores)));
     Dataset test = models.experiment().test();
     String score = test.shape().isClassification() ? "accuracy" : "RMSE";
     System.out.printf("Scores on this site's %s test examples. Nothing is sent.%n%n", test.size());

@@ -3,15 +3,18 @@ package dev.garrison.tools.site.internal;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.cluster.internal.site.HomeModels;
+import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.state.internal.StoredModel;
 import dev.garrison.runner.training.TrainedModel;
+import dev.garrison.tools.predict.internal.Predicting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +22,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.Future;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +38,7 @@ class ProbabilitiesTest extends SiteCommands {
       "--schema @schema.json --site-data csv,file:@a.csv csv,file:@b.csv csv,file:@c.csv";
   private static final String WARNING = "probabilities are balanced";
   private static final double[] USUAL = {0.7, 0.2, 0.1};
-  private static final double[] UNUSUAL = {0.1, 0.9, 0};
+  private static final double[] UNUSUAL = {0.1, 0.85, 0.05};
 
   /** Short training and small samples; a balanced model is off by over 0.2. */
   private static final double TOLERANCE = 0.04;
@@ -178,6 +182,43 @@ class ProbabilitiesTest extends SiteCommands {
     assertArrayEquals(UNUSUAL, means("c-home/model", "c"), TOLERANCE);
     assertRehearsalIsTheSame(options, TABLE);
     assertTrue(HomeModels.isJoint(Files.move(dir.resolve("a-home/model"), dir.resolve("copy"))));
+  }
+
+  @Test
+  void aHomeKeepsTheJointModelAndTheClassesThatItsSiteLacks() throws Exception {
+    write("c", 0.1, 0.9, 0);
+    String options = "--model jvm-logistic --f 1 --until-step 20";
+    List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
+    train(options + served() + " --export-dir @export");
+    assertComplete(sites);
+
+    List<String> joint = predictions("@export");
+    List<String> own = predictions("@c-home");
+    int[] found =
+        IntStream.range(0, joint.size()).filter(row -> joint.get(row).startsWith("k2,")).toArray();
+    assertTrue(found.length > 0);
+    assertTrue(IntStream.of(found).allMatch(row -> own.get(row).startsWith("k2,")));
+    assertTrue(printed.err().contains("few or no training examples of \"k2\";"), printed::err);
+    assertNotEquals(joint, own);
+    assertRehearsalIsTheSame(options, TABLE);
+
+    assertEquals(0, site("report --home @c-home --keep"), printed::err);
+    assertTrue(printed.out().contains("without own bias"), printed::out);
+    assertEquals(joint, predictions("@c-home --joint"));
+    assertEquals(4, UserJson.read(dir.resolve("c-home/site.json")).get("format").integer());
+    assertEquals(2, Predicting.run(words("@export --joint --input @test.csv")));
+
+    // Without that folder, the home is as 0.6.0 left it
+    assertTrue(
+        HomeModels.isJoint(Files.move(dir.resolve("c-home/model/joint"), dir.resolve("copy"))));
+    assertEquals(2, Predicting.run(words("@c-home --joint --input @test.csv")));
+    assertTrue(printed.err().contains("--deliver-to"), printed::err);
+  }
+
+  private List<String> predictions(String model) throws IOException {
+    assertEquals(
+        0, Predicting.run(words(model + " --input @test.csv --output @answers.csv")), printed::err);
+    return Files.readAllLines(dir.resolve("answers.csv"));
   }
 
   @Test
