@@ -6,7 +6,7 @@ from garrison._errors import GarrisonError
 
 # Java reads or writes these files too. A test compares the numbers with StoredFormat.java.
 RUN = 5
-SCHEMA = 4
+SCHEMA = 5
 OUTCOME = 2
 HOME = 4
 HOME_RECORDS = 1

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 enum KnownFormat {
   INDEX("spark.json", 1),
   RUN("run.json", 5),
-  SCHEMA("schema.json", 4),
+  SCHEMA("schema.json", 5),
   OUTCOME("outcome.json", 2);
 
   final String file;
