@@ -120,12 +120,12 @@ def test_a_step_equals_that_of_keras_and_scores_the_same_there(name, train, tmp_
 CORRECTED = "--nb-workers 3 --aggregator average --lr 0.1 --class-weights balanced-training"
 # Each run's reading of the table, and its further options
 RUNS = {
-    "corrected": ("ignore:note+clinic", ""),
-    "by_source": ("ignore:note", "--source clinic"),
-    "with_text": ("ignore:clinic,text:note,text-buckets:64", ""),
+    "corrected": ("drop:note+clinic", ""),
+    "by_source": ("drop:note", "--source clinic"),
+    "with_text": ("drop:clinic,text:note,text-buckets:64", ""),
     # The liar makes every step worse, so an early model is kept
     "kept_best": (
-        "ignore:note+clinic",
+        "drop:note+clinic",
         "--keep-best --validation-share 0.2 --validation-delta 2"
         " --local-attack blind-inversion,factor:10 --nb-local-byz-workers 1",
     ),

@@ -1,9 +1,7 @@
 """Simulations get the command line's defence, and its class balancing is undone."""
 
-import csv
 import re
 import subprocess
-from pathlib import Path
 
 import numpy as np
 import pytest
@@ -45,7 +43,7 @@ def test_the_model_predicts_the_share_of_a_rare_class():
 
 @pytest.mark.parametrize("keep_best", [pytest.param(False, marks=long), True])
 def test_the_model_and_its_export_give_the_scored_probabilities(keep_best):
-    options = {"max_step": 6, "export_dir": "out", "predictions": "scored.csv"}
+    options = {"max_step": 6, "export_dir": "out"}
     if keep_best:
         # An unchecked liar makes every step worse, so an early model is kept
         options |= {"keep_best": True, "validation_share": 0.2, "validation_delta": 2}
@@ -54,13 +52,12 @@ def test_the_model_and_its_export_give_the_scored_probabilities(keep_best):
     run = train(nn.Linear(2, 2), **options)
     assert run.outcome.notes["probabilities"].startswith("corrected")
     assert (run.outcome.scored_step < 6) == keep_best
-    rows = csv.DictReader(Path("scored.csv").read_text().splitlines())
-    scored = [float(row["probability_1"]) for row in rows]
     exported = nn.Linear(2, 2)
     set_tensors(exported, load_file("out/model.safetensors"))
-    for model in run.model, exported:
-        # A float's rounding
-        assert model(X).softmax(1)[:, 1].tolist() == pytest.approx(scored, abs=1e-5)
+    assert torch.equal(exported(X), run.model(X))
+    # A simulation writes no predictions, so its loss stands for them, up to a float's rounding
+    loss = functional.cross_entropy(exported(X), Y).item()
+    assert run.outcome.scores["loss"] == pytest.approx(loss, abs=1e-5)
 
 
 @long

@@ -118,7 +118,7 @@ def test_a_fitted_and_a_loaded_model_give_the_scored_probabilities(kind, spark, 
     rows = HashingTF(inputCol="words", outputCol="text").transform(rows)
     given = {"featuresCols": ["text" if kind == "with_text" else "x"]}
     if kind == "by_source":
-        given["sourceCol"] = "branch"
+        given |= {"sourceCol": "branch", "class_weights": "balanced-training"}
     file = tmp_path / "scored.csv"
     model = GarrisonClassifier(**given, max_step=6, predictions=file).fit(rows)
     assert model.outcome.notes["probabilities"].startswith("corrected")

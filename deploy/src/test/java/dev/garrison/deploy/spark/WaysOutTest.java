@@ -56,11 +56,11 @@ class WaysOutTest {
   @TempDir private Path dir;
 
   enum Kind {
-    CORRECTED("label:ill,ignore:clinic+note"),
-    BY_SOURCE("label:ill,ignore:note"),
-    WITH_TEXT("label:ill,ignore:clinic,text:note,text-buckets:64"),
-    KEPT_BEST("label:ill,ignore:clinic+note"),
-    SCALED_LABEL("label:ill,ignore:clinic+note,task:regression");
+    CORRECTED("label:ill,drop:clinic+note"),
+    BY_SOURCE("label:ill,drop:note"),
+    WITH_TEXT("label:ill,drop:clinic,text:note,text-buckets:64"),
+    KEPT_BEST("label:ill,drop:clinic+note"),
+    SCALED_LABEL("label:ill,drop:clinic+note,task:regression");
 
     final String reading;
 
@@ -115,6 +115,9 @@ class WaysOutTest {
             .with("checkpoint-dir", dir.resolve("run").toString())
             .with("export-dir", dir.resolve("export").toString())
             .with("predictions", dir.resolve("scored.csv").toString());
+    if (kind != Kind.SCALED_LABEL) {
+      options = options.with("class-weights", "balanced-training");
+    }
     if (kind == Kind.BY_SOURCE) {
       options = options.with("source", "clinic");
     } else if (kind == Kind.KEPT_BEST) {
@@ -124,7 +127,7 @@ class WaysOutTest {
               OptionValues.parse(
                   """
                   {"keep-best": true, "validation-share": 0.2, "validation-delta": 2,
-                   "aggregator": "average", "class-weights": "balanced-training", "learning-rate": 0.02,
+                   "aggregator": "average", "learning-rate": 0.02,
                    "local-attack": "blind-inversion,factor:10", "nb-local-byz-workers": 1}"""));
     }
     return RunConfig.of(options);
