@@ -1,11 +1,12 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
+import java.util.Comparator;
+import java.util.stream.IntStream;
 
 /**
  * Trust by descent: the mean of the rows that lower the loss of the server's own examples most.
@@ -16,8 +17,9 @@ import dev.garrison.core.Plugin;
  * keeps one batch.
  *
  * <p>Requirement: n ≥ f + 1, so most workers may lie, and the server's examples resemble the honest
- * workers'. Ties: the lowest worker id. Rows with a non-finite entry are excluded and each spends
- * one of the f. A row whose loss is not finite ranks last. Rows not averaged are excluded.
+ * workers'. Ties: the shorter row, then the lowest worker id. Rows with a non-finite entry are
+ * excluded and each spends one of the f. A row whose loss is not finite ranks last. Rows not
+ * averaged are excluded.
  *
  * <p>Guarantee: every averaged row scores at least as high as the worst honest one. Harm that the
  * trusted loss does not show, like a backdoor, is not bounded.
@@ -83,7 +85,16 @@ public final class Zeno implements Aggregator {
     for (int i = 0; i < costs.length; i++) {
       costs[i] = lossAfter(rows.row(i)) + rho * lengths[i] * lengths[i];
     }
-    int[] best = KrumScores.least(costs, rows.count() - rows.f());
+    // If honest losses overflow too, the length still keeps huge rows out.
+    Comparator<Integer> ranking =
+        Comparator.<Integer>comparingDouble(i -> costs[i]).thenComparingDouble(i -> lengths[i]);
+    int[] best =
+        IntStream.range(0, costs.length)
+            .boxed()
+            .sorted(ranking)
+            .limit(rows.count() - rows.f())
+            .mapToInt(Integer::intValue)
+            .toArray();
     rows.keep(best);
     RowMeans.mean(rows.select(best), out);
   }

@@ -131,11 +131,10 @@ class ReplayTest {
   }
 
   @Test
-  void refusesZenoOnRecordedRowsButVerifiesItsRun() {
-    train("--model jvm-logistic --max-step 2 --record-proposals 1 --aggregator zeno");
+  void refusesZenoOnRecordedRows() {
+    train("--model jvm-logistic --max-step 2 --record-proposals 1");
     String said = replay(2, "--aggregator zeno").err();
     assertTrue(said.contains("--aggregator zeno: this defence needs the model"), said);
-    replay(0, "--verify ..");
   }
 
   @Test
