@@ -6,6 +6,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -16,19 +17,22 @@ import java.util.Set;
 public final class SchemaAnnotations {
   /** No units, and images as their pixels are stored. */
   public static final SchemaAnnotations NONE =
-      new SchemaAnnotations(ImmutableMap.of(), false, ImmutableSet.of(), false);
+      new SchemaAnnotations(ImmutableMap.of(), false, ImmutableSet.of(), false, Optional.empty());
 
   private final ImmutableMap<String, String> units;
   private final boolean displayedImages;
   private final ImmutableSet<String> constantWords;
   private final boolean fillsMerged;
+  private final Optional<String> sourceColumn;
 
   private SchemaAnnotations(
       ImmutableMap<String, String> units,
       boolean displayedImages,
       ImmutableSet<String> constantWords,
-      boolean fillsMerged) {
+      boolean fillsMerged,
+      Optional<String> sourceColumn) {
     this.fillsMerged = fillsMerged;
+    this.sourceColumn = sourceColumn;
     this.units = units;
     this.displayedImages = displayedImages;
     this.constantWords = constantWords;
@@ -48,23 +52,36 @@ public final class SchemaAnnotations {
   /** A copy with other {@link #units}. */
   public SchemaAnnotations withUnits(Map<String, String> byColumn) {
     return new SchemaAnnotations(
-        ImmutableMap.copyOf(byColumn), displayedImages, constantWords, fillsMerged);
+        ImmutableMap.copyOf(byColumn), displayedImages, constantWords, fillsMerged, sourceColumn);
   }
 
   /** A copy with another value of {@link #displayedImages}. */
   public SchemaAnnotations withDisplayedImages(boolean displayed) {
-    return new SchemaAnnotations(units, displayed, constantWords, fillsMerged);
+    return new SchemaAnnotations(units, displayed, constantWords, fillsMerged, sourceColumn);
   }
 
   /** A copy with other {@link #constantWords}. */
   public SchemaAnnotations withConstantWords(Set<String> columns) {
-    return new SchemaAnnotations(units, displayedImages, ImmutableSet.copyOf(columns), fillsMerged);
+    return new SchemaAnnotations(
+        units, displayedImages, ImmutableSet.copyOf(columns), fillsMerged, sourceColumn);
   }
 
   /** A copy with another value of {@link #fillsMerged}. */
   @Internal
   public SchemaAnnotations withFillsMerged(boolean fills) {
-    return new SchemaAnnotations(units, displayedImages, constantWords, fills);
+    return new SchemaAnnotations(units, displayedImages, constantWords, fills, sourceColumn);
+  }
+
+  /** Returns a copy with another {@link #sourceColumn}. */
+  @Internal
+  public SchemaAnnotations withSourceColumn(Optional<String> name) {
+    return new SchemaAnnotations(units, displayedImages, constantWords, fillsMerged, name);
+  }
+
+  /** Returns the column of the rows' sources. A file that has it is read source by source. */
+  @Internal
+  public Optional<String> sourceColumn() {
+    return sourceColumn;
   }
 
   /** Whether each row of a workbook's merged cell has its value. */
@@ -99,10 +116,10 @@ public final class SchemaAnnotations {
   /**
    * As {@link #toJson}, but marks of missing cells do not raise the format. Release 0.4.0 computes
    * them and refuses format 3, so this is the text for tasks and manifests, which it has to read or
-   * match.
+   * match. It names no column of sources, since a site or a shard is one source.
    */
   @Internal
   public String toEmbeddedJson(Schema schema) {
-    return SchemaWriter.text(schema, this, 1);
+    return SchemaWriter.text(schema, withSourceColumn(Optional.empty()), 1);
   }
 }

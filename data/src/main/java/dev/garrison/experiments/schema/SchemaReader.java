@@ -87,6 +87,7 @@ final class SchemaReader {
                     .ifPresent(unit -> units.put(column.get("name").word(), unit.text())));
     return SchemaAnnotations.NONE
         .withUnits(units)
+        .withSourceColumn(json.find("source").map(UserJson::word))
         .withFillsMerged(json.find("fill-merged").map(UserJson::bool).orElse(false))
         .withConstantWords(
             json.find("columns").stream()
@@ -121,6 +122,7 @@ final class SchemaReader {
         "header",
         "decimal",
         "date-order",
+        "source",
         "fill-merged");
     TableInputs table =
         new TableInputs(

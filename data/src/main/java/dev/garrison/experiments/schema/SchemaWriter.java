@@ -18,6 +18,7 @@ final class SchemaWriter {
   private static final int ANNOTATED = 2;
   private static final int WITH_MARKS = 3;
   private static final int FILLS_MERGED = 3;
+  private static final int SOURCE_COLUMN = 5;
   private static final int STRETCHED_IMAGES = 4;
   private static final int TEXT_COLUMNS = 4;
   private static final int TEXT_REVISION_2 = 5;
@@ -34,6 +35,9 @@ final class SchemaWriter {
   static String text(Schema schema, SchemaAnnotations annotations) {
     boolean marks =
         schema.inputs() instanceof TableInputs table && !MissingMarks.sources(table).isEmpty();
+    if (annotations.sourceColumn().isPresent()) {
+      return text(schema, annotations, SOURCE_COLUMN);
+    }
     return text(schema, annotations, marks ? WITH_MARKS : 1);
   }
 
@@ -62,6 +66,7 @@ final class SchemaWriter {
       members.add(member("header", notation.header()));
       members.add(member("decimal", quoted(word(notation.decimal()))));
       members.add(member("date-order", quoted(word(notation.dates()))));
+      annotations.sourceColumn().ifPresent(name -> members.add(member("source", quoted(name))));
       if (annotations.fillsMerged()) {
         members.add(member("fill-merged", true));
       }

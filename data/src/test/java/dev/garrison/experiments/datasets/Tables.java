@@ -74,7 +74,8 @@ final class Tables {
             text("exclude-sources"),
             text("text"),
             text("text-buckets").stream().mapToInt(Integer::parseInt).findFirst(),
-            text("text-revision").stream().mapToInt(Integer::parseInt).findFirst()));
+            text("text-revision").stream().mapToInt(Integer::parseInt).findFirst(),
+            constant("notation", TableOptions.NotationScope.BY_SOURCE)));
   }
 
   /** A new file, with a line end for each tilde. */

@@ -163,6 +163,9 @@ public final class AddedArguments {
 
   private static PluginSpec withEarlier(PluginDescription plugin, PluginSpec spec, boolean nested) {
     Map<String, String> earlier = earlier(plugin.type());
+    if (plugin.type() == Csv.class && !PluginTree.withoutUnset(spec).args().containsKey("source")) {
+      earlier.remove("notation");
+    }
     if (plugin.type() == Csv.class && !mayEncodeText(spec)) {
       earlier.remove(TextHashing.REVISION_ARGUMENT);
     }

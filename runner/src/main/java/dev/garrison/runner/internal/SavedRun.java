@@ -9,6 +9,7 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
@@ -167,6 +168,19 @@ public final class SavedRun {
             names.add(RFA);
           }
           return names;
+        });
+  }
+
+  /** Returns whether its table has sources, but one notation for all of them. */
+  @Internal
+  public boolean readsSourcesTogether() {
+    return get(
+        run -> {
+          PluginSpec data =
+              PluginTree.withoutUnset(PluginTree.spec(identity().getAsJsonObject("experiment")));
+          return data.name().equals("csv")
+              && data.args().containsKey("source")
+              && !"by-source".equals(data.args().get("notation"));
         });
   }
 

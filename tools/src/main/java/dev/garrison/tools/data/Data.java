@@ -117,7 +117,12 @@ public final class Data {
 
   /** Replaces no other content, which may be an edited schema or the table itself. */
   static void write(Schema schema, SchemaAnnotations annotations, Path file) {
-    byte[] json = annotations.toJson(schema).getBytes(StandardCharsets.UTF_8);
+    // A run records its own column of sources, and earlier releases can read a file without one
+    byte[] json =
+        annotations
+            .withSourceColumn(Optional.empty())
+            .toJson(schema)
+            .getBytes(StandardCharsets.UTF_8);
     try {
       for (SchemaAnnotations known : earlierForms(annotations)) {
         String text = known.toEmbeddedJson(schema);

@@ -175,6 +175,10 @@ final class ColumnSurvey {
     return numbers + dates + words;
   }
 
+  long dates() {
+    return dates;
+  }
+
   long placeholderDates() {
     return placeholderDates;
   }

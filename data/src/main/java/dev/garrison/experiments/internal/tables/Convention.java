@@ -31,6 +31,19 @@ enum Convention {
         : decimal == Notation.Decimal.POINT ? FIRST : SECOND;
   }
 
+  /** Returns the convention with the greater count; {@code MIXED} for a tie above zero. */
+  static Convention ofCounts(int first, int second) {
+    if (first == second) {
+      return first == 0 ? OPEN : MIXED;
+    }
+    return first > second ? FIRST : SECOND;
+  }
+
+  /** Returns the other one of the two decided conventions. */
+  Convention opposite() {
+    return this == FIRST ? SECOND : FIRST;
+  }
+
   /** What both prove together. */
   Convention and(Convention other) {
     return this == OPEN ? other : other == OPEN || other == this ? this : MIXED;

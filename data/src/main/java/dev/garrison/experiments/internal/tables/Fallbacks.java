@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.collect.Maps;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.notes.TableNote;
@@ -13,7 +14,8 @@ import org.apache.logging.log4j.LogManager;
 
 /**
  * Reads a table that is refused in the ways in which version 0.1 accepted it: with the unreadable
- * columns as words, or else literally. Only the notes of the reading that counts are logged.
+ * columns as words, or else literally. If a minority of the sources has a column's unreadable
+ * cells, only those cells are given up. Only the notes of the reading that counts are logged.
  */
 final class Fallbacks {
   private Fallbacks() {}
@@ -39,7 +41,7 @@ final class Fallbacks {
   }
 
   /** A user who has said how cells are written wants to hear of those that do not comply. */
-  private static boolean guessesCells(TableRequest request) {
+  static boolean guessesCells(TableRequest request) {
     TableFormat format = request.format();
     return request.schema().isEmpty()
         && request.missingValues().isEmpty()
@@ -70,8 +72,12 @@ final class Fallbacks {
         || !mistakes.keySet().stream().allMatch(failed.guesses().orElseThrow()::mayBeWords)) {
       return Optional.empty();
     }
-    TableLoader next = new TableLoader(request, options, mistakes.keySet());
-    mistakes.forEach(
+    Set<String> ofFewSources = failed.spoiltByFewSources();
+    Map<String, TableNote> asWords =
+        Maps.filterKeys(mistakes, name -> !ofFewSources.contains(name));
+    TableLoader next = new TableLoader(request, options, asWords.keySet());
+    next.skipMistakesIn(ofFewSources);
+    asWords.forEach(
         (name, mistake) ->
             next.add(
                 mistake.precededBy(

@@ -40,6 +40,9 @@ final class Field {
   private Optional<VectorEncoder> vectors = Optional.empty();
   private Optional<SparseCell> lastText = Optional.empty();
   private boolean anyWord;
+  private boolean skipsMistakes;
+  private Predicate<String> learnable = word -> true;
+  private final Set<String> blamedSources = new LinkedHashSet<>();
   private boolean marksGaps;
   private final Set<String> markers = new LinkedHashSet<>();
   private final Extremes extremes = new Extremes();
@@ -167,6 +170,27 @@ final class Field {
     return lacks;
   }
 
+  /** Shows the row's cell to the parser, unless it is missing. */
+  void observe(Row row) {
+    if (parser.isPresent() && !missing.test(cell(row))) {
+      parser.get().observe(row);
+    }
+  }
+
+  /** Lets all other words count as no category. */
+  void learnOnly(Predicate<String> words) {
+    learnable = words;
+  }
+
+  /** Lets the cells that cannot be read count as missing. */
+  void skipMistakes() {
+    skipsMistakes = true;
+  }
+
+  boolean skipsMistakes() {
+    return skipsMistakes;
+  }
+
   /** The raw value of a cell that is not missing; NaN for a word that the schema lacks. */
   double read(Row row) throws Mistake {
     if (marksGaps) {
@@ -203,13 +227,13 @@ final class Field {
       extremes.add(value, row, position);
       return part.isPresent() ? number(row, part.get().of(value)) : value;
     }
-    return number(row, cell(row));
+    return learnable.test(cell(row)) ? number(row, cell(row)) : Double.NaN;
   }
 
   private double number(Row row, String cell) {
     int number = learns ? vocabulary.learn(cell) : vocabulary.find(cell);
     if (number == Vocabulary.UNKNOWN && unknown++ == 0) {
-      firstUnknown = Notes.quoted(cell) + " in line " + row.line();
+      firstUnknown = Notes.quoted(cell) + " in " + row.place();
     } else if (number != Vocabulary.UNKNOWN && firstRespelt.isEmpty() && !vocabulary.has(cell)) {
       firstRespelt = Notes.quoted(cell) + " as " + Notes.quoted(vocabulary.words().get(number));
     }
@@ -317,6 +341,12 @@ final class Field {
 
   void blame(Mistake found) {
     mistake = mistake.or(() -> Optional.of(found));
+    blamedSources.add(found.source());
+  }
+
+  /** Returns the sources that have a mistake in this column. */
+  Set<String> blamedSources() {
+    return blamedSources;
   }
 
   /** The first mistake among its cells. */

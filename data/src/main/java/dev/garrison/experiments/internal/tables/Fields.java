@@ -54,6 +54,13 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
     all.stream().filter(field -> columns.contains(field.name())).forEach(Field::allowAnyWord);
   }
 
+  /** Lets unreadable cells count as missing in these columns, and in the parts of their dates. */
+  void skipMistakesIn(Set<String> columns) {
+    List<Integer> positions =
+        written().filter(field -> columns.contains(field.name())).map(Field::position).toList();
+    all.stream().filter(field -> positions.contains(field.position())).forEach(Field::skipMistakes);
+  }
+
   /** The units of the cells so far, by column. */
   Map<String, String> units() {
     Map<String, String> units = new LinkedHashMap<>();

@@ -61,6 +61,11 @@ final class Inference {
   private final Optional<SourceColumn> source;
   private Optional<SourceVote> vote = Optional.empty();
   private Optional<Predicate<Row>> strayLabels = Optional.empty();
+  private final Map<Integer, WordFlood> floods = new HashMap<>();
+
+  /** Hashes of the words that count, for each column that a few sources flood. */
+  private final Map<Integer, Set<Integer>> categories = new HashMap<>();
+
   private long rows;
   private boolean summarizes;
   private boolean sharded;
@@ -115,6 +120,8 @@ final class Inference {
     int label = resolve(IntStream.range(0, names.size()).filter(k -> !isSpare(k)).max().orElse(0));
     checkRepeats(label);
     vote.ifPresent(votes -> follow(votes, label));
+    floods.remove(label);
+    floods.forEach(this::outvoteFlood);
     findProse(label);
     treatKeys(search, label);
     file.checkFlat(
@@ -190,6 +197,11 @@ final class Inference {
       int column = k;
       if (!declared.containsKey(k) && (k != label || request.classes().isEmpty())) {
         votes.overrule(k, surveys.get(k)).ifPresent(kind -> declared.put(column, kind));
+        if (options.readsBySource() && k != label && file.statedKind(k).isEmpty()) {
+          votes
+              .overruleQuantity(k, declared.getOrDefault(k, kind(k)))
+              .ifPresent(kind -> declared.put(column, kind));
+        }
       }
     }
     if (!declared.containsKey(label)
@@ -197,6 +209,26 @@ final class Inference {
         && !surveys.get(label).holdsClasses()) {
       strayLabels = votes.strayLabels();
     }
+  }
+
+  /** Keeps a column that only a few sources' words make look like an identifier. */
+  private void outvoteFlood(int k, WordFlood flood) {
+    if (declared.containsKey(k)
+        || surveys.get(k).kind() != Kind.CATEGORY
+        || !isIdentifier(k)
+        || flood.sources().isEmpty()) {
+      return;
+    }
+    declared.put(k, Kind.CATEGORY);
+    categories.put(k, flood.categories());
+    notes.add(
+        TableNote.ofColumn(
+            Harm.MISREAD,
+            names.get(k),
+            "column %s holds categories, except in %s, whose many other words count as none; correct them, or say %s if it holds free text",
+            names.get(k),
+            Notes.sources(flood.sources()),
+            ListArgument.of("text", names.get(k))));
   }
 
   /** Returns whether most sources have outvoted a row's kind of label. */
@@ -218,14 +250,37 @@ final class Inference {
       Optional<String> days = Optional.of(DurationUnit.DAYS.inSchema());
       days.filter(unit -> durations)
           .or(() -> Measures.commonUnit(cells))
+          .or(() -> unitOfMostSources(k))
           .or(() -> days.filter(unit -> asked && DurationCell.areAll(cells)))
           .filter(unit -> asked || cells.size() > ENOUGH)
           .ifPresent(surveys.get(k).parser(Kind.NUMBER)::allowUnit);
     }
   }
 
+  /** Returns the unit that all words of most sources have, among the file's first rows. */
+  private Optional<String> unitOfMostSources(int k) {
+    if (source.isEmpty() || !options.readsBySource() || !Fallbacks.guessesCells(request)) {
+      return Optional.empty();
+    }
+    Map<String, List<Row>> bySource =
+        file.sample().stream()
+            .collect(Collectors.groupingBy(row -> row.cell(source.get().position())));
+    List<String> units =
+        bySource.values().stream()
+            .flatMap(own -> Measures.commonUnit(wordsIn(own, k)).stream())
+            .toList();
+    return units.stream()
+        .distinct()
+        .filter(unit -> 2 * Collections.frequency(units, unit) > bySource.size())
+        .findFirst();
+  }
+
   private List<String> firstWords(int k) {
-    return file.sample().stream()
+    return wordsIn(file.sample(), k);
+  }
+
+  private List<String> wordsIn(List<Row> sample, int k) {
+    return sample.stream()
         .map(row -> row.cell(k))
         .distinct()
         .filter(missing.inNumbers().negate())
@@ -385,11 +440,18 @@ final class Inference {
       }
       if (row.width() == names.size()) {
         search.add(row);
+        if (file.sources().areKnown()) {
+          file.sources().number(row);
+        }
         for (int k : kept) {
           long present = surveys.get(k).present();
+          long dates = surveys.get(k).dates();
           boolean word = surveys.get(k).add(row, k);
           if (vote.isPresent() && surveys.get(k).present() > present) {
-            vote.get().add(row, k, word);
+            vote.get().add(row, k, word, surveys.get(k).dates() > dates);
+            if (options.readsBySource() && (word || floods.containsKey(k))) {
+              floods.computeIfAbsent(k, unused -> new WordFlood()).add(row.source(), row.cell(k));
+            }
           }
           if (word
               && options.identifiers() == TableOptions.Identifiers.DROP
@@ -638,6 +700,9 @@ final class Inference {
       int revision = options.textRevision().orElse(TextHashing.REVISION);
       return Field.ofText(file, k, new Column.Text(names.get(k), buckets, revision), true);
     } else if (kind != Kind.CATEGORY) {
+      if (!sharded && !declared.containsKey(k) && Fallbacks.guessesCells(request)) {
+        survey.parser(kind).bySource().ifPresent(SourceNotation::allowWords);
+      }
       return Field.ofValues(
           k,
           names.get(k),
@@ -672,7 +737,13 @@ final class Inference {
                           names.get(k),
                           Notes.quoted(cell))));
     }
-    return Field.ofWords(
-        k, names.get(k), missing.inWords(usual), new Vocabulary(file.format().literal()), true);
+    Field field =
+        Field.ofWords(
+            k, names.get(k), missing.inWords(usual), new Vocabulary(file.format().literal()), true);
+    Set<Integer> kept = categories.get(k);
+    if (kept != null) {
+      field.learnOnly(word -> kept.contains(word.hashCode()));
+    }
+    return field;
   }
 }

@@ -23,6 +23,7 @@ final class JoinedRows {
   private long multilineTexts;
   private long firstLine;
   private long lastLine;
+  private boolean mayHideRows;
 
   JoinedRows(char separator, String beginning) {
     this.separator = separator;
@@ -50,6 +51,7 @@ final class JoinedRows {
             .filter(text -> !text.isBlank())
             .toList();
     long rows = lines.stream().filter(text -> isRow(text, expected)).count();
+    mayHideRows |= cells.stream().anyMatch(cell -> holdsRow(cell, expected));
     if (expected < 2 || rows < 2 || rows < MIN_ROW_SHARE * lines.size()) {
       multilineTexts++;
       return;
@@ -59,6 +61,18 @@ final class JoinedRows {
       lastLine = line;
     }
     lostRows += rows - 1;
+  }
+
+  /** Returns whether a cell has a later line with enough separators to be a row. */
+  private boolean holdsRow(String cell, int cells) {
+    return cell.lines()
+        .skip(1)
+        .anyMatch(line -> CharMatcher.is(separator).countIn(line) >= cells - 1);
+  }
+
+  /** Returns whether a quoted cell so far could have swallowed a whole row, however unlikely. */
+  boolean mayHideRows() {
+    return mayHideRows;
   }
 
   private boolean isRow(String line, int cells) {

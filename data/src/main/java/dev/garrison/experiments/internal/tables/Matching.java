@@ -8,6 +8,7 @@ import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.MissingMarks;
+import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -45,6 +47,8 @@ final class Matching {
   /** For each column of the schema that the file has. */
   private final Map<String, Integer> positions;
 
+  private boolean surveyed;
+
   Matching(TableFile file, Schema schema, SchemaAnnotations annotations) {
     this.annotations = annotations;
     this.file = file;
@@ -60,6 +64,13 @@ final class Matching {
     marks = MissingMarks.sources(table);
     marks.keySet().removeIf(name -> names.find(name).isPresent());
     positions = table.notation().header() ? byName() : byPosition();
+    if (!file.isPrivate()) {
+      annotations.sourceColumn().flatMap(this::position).ifPresent(file.sources()::readFrom);
+    }
+  }
+
+  private Optional<Integer> position(String name) {
+    return table.notation().header() ? names.find(name) : Optional.ofNullable(positions.get(name));
   }
 
   /** Opens a file in which a schema's columns are expected. */
@@ -67,13 +78,23 @@ final class Matching {
       Path path, TableFormat format, Schema schema, Mapping mapping, Notes notes) {
     TableInputs table = table(schema, notes);
     boolean header = table.notation().header();
-    return TableFile.open(
-        path,
-        format.orHeader(header),
-        header ? known(table, schema.label()) : List.of(),
-        false,
-        mapping,
-        notes);
+    Function<Notes, TableFile> opener =
+        own ->
+            TableFile.open(
+                path,
+                format.orHeader(header),
+                header ? known(table, schema.label()) : List.of(),
+                false,
+                mapping,
+                own);
+    TableFile file = opener.apply(notes);
+    // On some systems, all readers of a descriptor share one position
+    if (notes.isAboutStoredFile()
+        && !path.startsWith("/dev/stdin")
+        && !path.startsWith("/dev/fd")) {
+      file.sources().reopenWith(() -> opener.apply(new Notes(path, unlogged -> {})));
+    }
+    return file;
   }
 
   static TableInputs table(Schema schema, Notes notes) {
@@ -147,8 +168,44 @@ final class Matching {
               + Notes.some(constants));
     }
     Fields fields = new Fields(all, table.ignored());
-    ValueParser.confer(fields.parsers(), table.notation());
+    confer(fields);
     return fields;
+  }
+
+  /** Lets the columns decide for each other. A source's rows can lie anywhere in the file. */
+  private void confer(Fields fields) {
+    ValueParser.confer(fields.parsers(), table.notation());
+    if (!file.sources().areKnown()) {
+      return;
+    }
+    Map<String, Scaling> scalings = scalings();
+    for (Field field : fields.all()) {
+      Scaling scaling = scalings.getOrDefault(field.name(), Scaling.NONE);
+      field.parser().flatMap(ValueParser::bySource).ifPresent(notation -> notation.expect(scaling));
+    }
+    fields.parsers().forEach(parser -> parser.surveyOnDemand(() -> survey(fields)));
+  }
+
+  private void survey(Fields fields) {
+    if (!surveyed) {
+      surveyed = true;
+      file.sources().lookAhead(file, row -> fields.all().forEach(field -> field.observe(row)));
+    }
+  }
+
+  /** Returns the scalings that show the size of the file's numbers, by column. */
+  private Map<String, Scaling> scalings() {
+    Map<String, Scaling> scalings = new HashMap<>();
+    for (Column column : table.columns()) {
+      if (column instanceof Column.Numeric numeric && !ConstantColumns.includes(column)) {
+        scalings.put(column.name(), numeric.scaling());
+      }
+    }
+    if (label instanceof Label.Value value) {
+      scalings.put(label.name(), value.scaling());
+    }
+    scalings.keySet().removeIf(name -> file.conversion(name).isPresent());
+    return scalings;
   }
 
   private Field labelField() {
@@ -163,7 +220,7 @@ final class Matching {
       return Optional.empty();
     }
     Field field = labelField();
-    ValueParser.confer(field.parser().stream().toList(), table.notation());
+    confer(new Fields(List.of(field), table.ignored()));
     return Optional.of(field);
   }
 
@@ -248,7 +305,11 @@ final class Matching {
     Predicate<String> lacks = missing.inNumbers();
     ValueParser parser = new ValueParser(file, position, name, date);
     parser.allowUnit(annotations.units().getOrDefault(name, ""));
-    file.sample().stream().filter(row -> !lacks.test(row.cell(position))).forEach(parser::observe);
+    if (!file.sources().areKnown()) {
+      file.sample().stream()
+          .filter(row -> !lacks.test(row.cell(position)))
+          .forEach(parser::observe);
+    }
     return Field.ofValues(position, name, date ? Kind.DATE : Kind.NUMBER, lacks, parser, false);
   }
 

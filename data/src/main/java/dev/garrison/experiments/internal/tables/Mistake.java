@@ -9,25 +9,31 @@ final class Mistake extends Exception {
   private static final long serialVersionUID = 1L;
 
   private final long line;
+  private final String source;
   private final transient Supplier<TableNote> problem;
 
   Mistake(Row row, Supplier<String> problem) {
-    this(row.line(), () -> TableNote.ofText(Harm.MISREAD, problem.get()));
+    this(row.line(), row.source(), () -> TableNote.ofText(Harm.MISREAD, problem.get()));
   }
 
-  private Mistake(long line, Supplier<TableNote> problem) {
+  private Mistake(long line, String source, Supplier<TableNote> problem) {
     super(null, null, false, false);
     this.line = line;
+    this.source = source;
     this.problem = problem;
   }
 
   /** Returns a mistake in one cell, which a refusal groups with those of other columns. */
   static Mistake inCell(Row row, Supplier<TableNote> problem) {
-    return new Mistake(row.line(), problem);
+    return new Mistake(row.line(), row.source(), problem);
+  }
+
+  String source() {
+    return source;
   }
 
   TableNote note() {
-    return problem.get().precededBy("line " + line + ": ");
+    return problem.get().precededBy(Notes.place(line, source) + ": ");
   }
 
   @Override

@@ -14,6 +14,7 @@ import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -178,6 +179,20 @@ final class Notes {
 
   static String quoted(String cell) {
     return '"' + Escape.excerpt(cell) + '"';
+  }
+
+  /** Names a line, with its source unless that is blank. */
+  static String place(long line, String source) {
+    return "line " + line + (source.isBlank() ? "" : " (source " + quoted(source) + ")");
+  }
+
+  /** Names the first few of some sources, in sorted order. */
+  static String sources(Collection<String> names) {
+    String listed =
+        names.stream().sorted().limit(LISTED).map(Notes::quoted).collect(Collectors.joining(", "));
+    return (names.size() == 1 ? "source " : "sources ")
+        + listed
+        + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
   }
 
   static String number(double value) {

@@ -55,6 +55,13 @@ final class Numbers {
     return cell.length() > LONGEST || !hasDigit(cell) ? Readings.NONE : dressed(ascii(cell));
   }
 
+  /** Guesses the decimal mark of a cell like 1,234, in a column that may have cells like 987. */
+  static Convention guessMark(String cell, char separator, boolean bareIntegers) {
+    boolean decimalComma =
+        !cell.contains(".") && (separator == ';' || (separator != ',' && !bareIntegers));
+    return decimalComma ? Convention.SECOND : Convention.FIRST;
+  }
+
   /** A plain number, whose point may be a comma between semicolons; otherwise NaN. */
   static double literal(String cell, char separator) {
     return plain(separator == ';' ? cell.replace(',', '.') : cell);

@@ -48,9 +48,9 @@ final class Outliers {
       BitSet far = outside(usual.get(), rows, k);
       int first = far.nextSetBit(0);
       String finding =
-          "line %d: %s: %s is far from the other cells, which lie from %s to %s%s"
+          "%s: %s: %s is far from the other cells, which lie from %s to %s%s"
               .formatted(
-                  rows.lines().get(first),
+                  Notes.place(rows.lines().get(first), rows.source(first)),
                   field,
                   field.show(rows.values().get(first)[k]),
                   field.show(usual.get().lowerEndpoint()),

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /**
  * Warns of a number like -999, or a date like 9999-12-31, that probably stands for a missing value.
@@ -24,24 +25,24 @@ final class Placeholders {
   private Placeholders() {}
 
   /** Looks at the least and the greatest value of each column of numbers or dates. */
-  static void check(Fields fields, List<double[]> rows, Notes notes) {
+  static void check(Fields fields, Rows rows, Notes notes) {
     double[] values = new double[rows.size()];
     for (int k = 0; k < fields.all().size(); k++) {
       Field field = fields.all().get(k);
       if (field.kind().isQuantity()) {
         int column = k;
-        Arrays.setAll(values, row -> rows.get(row)[column]);
+        Arrays.setAll(values, row -> rows.values().get(row)[column]);
         DoubleSummaryStatistics all =
             DoubleStream.of(values).filter(Double::isFinite).summaryStatistics();
-        check(fields, field, values, all.getMin(), notes);
-        check(fields, field, values, all.getMax(), notes);
+        check(fields, field, rows, values, all.getMin(), notes);
+        check(fields, field, rows, values, all.getMax(), notes);
       }
     }
   }
 
   /** Zero is never named, since it is the commonest real value of counts and amounts. */
   private static void check(
-      Fields fields, Field field, double[] values, double extreme, Notes notes) {
+      Fields fields, Field field, Rows rows, double[] values, double extreme, Notes notes) {
     boolean date = field.kind() == Kind.DATE;
     if ((extreme == 0 && !date) || Double.isInfinite(extreme)) {
       return;
@@ -75,16 +76,23 @@ final class Placeholders {
             : NINES.matcher(Long.toString((long) extreme)).matches()
                 || NINES.matcher(listed).matches();
     if ((apart || loneNegative) && (recurs || usual)) {
+      List<String> sources =
+          IntStream.range(0, values.length)
+              .filter(row -> values[row] == extreme)
+              .mapToObj(rows::source)
+              .distinct()
+              .toList();
       notes.findings().addPlaceholder(field.name(), extreme);
       notes.add(
           TableNote.ofColumn(
               Harm.MISREAD,
               field.name(),
-              "%s: %s fills %d of %d rows, and the others lie from %s to %s; if it stands for a missing value, say %s and missing:mean",
+              "%s: %s fills %d of %d rows%s, and the others lie from %s to %s; if it stands for a missing value, say %s and missing:mean",
               field,
               Escape.excerpt(cell),
               count,
               values.length,
+              sources.contains("") ? "" : ", from " + Notes.sources(sources),
               field.show(others.getMin()),
               field.show(others.getMax()),
               fields.missingValuesWith(listed)));

@@ -156,7 +156,7 @@ public final class PrivateTable {
       PrivateRows read = new PrivateRows(file, schema, fields, options.splitBy(), unit);
       Rows usable = read.usable(read.all());
       fields.compareUnits(annotations);
-      Placeholders.check(fields, usable.values(), own);
+      Placeholders.check(fields, usable, own);
       Outliers.check(fields, usable, own);
       file.warnOfUnusedValues();
       misfits.add(schema, fields, usable, own);

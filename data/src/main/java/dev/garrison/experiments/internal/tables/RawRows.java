@@ -1,5 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.UserException;
@@ -10,7 +12,9 @@ import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.internal.sparse.SparseCell;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -40,6 +44,10 @@ final class RawRows {
   private long sparseBytes;
   private long dropped;
   private long unlabelled;
+  private final Map<Field, SkippedCells> skipped = new LinkedHashMap<>();
+
+  /** A column's unreadable cells, counted by source. */
+  private record SkippedCells(Mistake first, Multiset<String> sources) {}
 
   RawRows(TableFile file, Fields fields, TableInputs.Missing missing, Optional<SplitKeys> hashes) {
     this.file = file;
@@ -128,14 +136,40 @@ final class RawRows {
     }
     new Fields(fields.inputs(), fields.ignored()).tell(notes, missing == TableInputs.Missing.MEAN);
     fields.label().tellUnknown(notes);
-    Placeholders.check(fields, rows, notes);
-    return new Rows(
-        rows,
-        lines.build(),
-        keys.build(),
-        ImmutableDoubleArray.of(),
-        source.map(SourceColumn::finish),
-        sparse);
+    warnOfSkippedCells();
+    Rows read =
+        new Rows(
+            rows,
+            lines.build(),
+            keys.build(),
+            ImmutableDoubleArray.of(),
+            source.map(SourceColumn::finish),
+            sparse);
+    Placeholders.check(fields, read, notes);
+    return read;
+  }
+
+  private void warnOfSkippedCells() {
+    skipped.forEach(
+        (field, cells) -> {
+          String effect =
+              dropsRowFor(field) ? "such rows are dropped" : "such cells count as missing";
+          notes.add(
+              cells
+                  .first()
+                  .note()
+                  .precededBy(
+                      "%s has %s from %s, and %s: "
+                          .formatted(
+                              field,
+                              Notes.count(cells.sources().size(), "unreadable cell"),
+                              Notes.sources(cells.sources().elementSet()),
+                              effect)));
+        });
+  }
+
+  private boolean dropsRowFor(Field field) {
+    return missing == TableInputs.Missing.DROP || field.equals(fields.label());
   }
 
   Mistakes mistakes() {
@@ -189,12 +223,19 @@ final class RawRows {
     }
     double[] values = new double[lacking.length];
     Mistake first = null;
+    boolean usable = true;
     for (int k = 0; k < values.length; k++) {
       Field field = fields.all().get(k);
       boolean label = k == values.length - 1;
       try {
         values[k] = lacking[k] ? gap(row, field, label) : value(row, field, label);
       } catch (Mistake e) {
+        if (field.skipsMistakes() && !field.cell(row).isEmpty()) {
+          skip(field, e);
+          values[k] = Double.NaN;
+          usable &= !dropsRowFor(field);
+          continue;
+        }
         mistakes.addCell(field, row, e);
         first = first == null ? e : first;
       }
@@ -202,7 +243,16 @@ final class RawRows {
     if (first != null) {
       throw first;
     }
-    return Optional.of(values);
+    return usable ? Optional.of(values) : Optional.empty();
+  }
+
+  private void skip(Field field, Mistake mistake) {
+    if (!field.isComputed()) {
+      skipped
+          .computeIfAbsent(field, unused -> new SkippedCells(mistake, HashMultiset.create()))
+          .sources()
+          .add(mistake.source());
+    }
   }
 
   private double gap(Row row, Field field, boolean label) throws Mistake {

@@ -111,6 +111,9 @@ final class Records implements RowSource {
     try {
       rowLength = 0;
       if (!records.hasNext()) {
+        if (text.guess().isPresent()) {
+          notes.findings().addSharedChoice(SharedChoice.ENCODING, 0);
+        }
         text.guess()
             .ifPresent(
                 guess ->

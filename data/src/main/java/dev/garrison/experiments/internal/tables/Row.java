@@ -11,10 +11,25 @@ import java.util.List;
  * @param written the cells before a mapping replaced any
  * @param lineBreaks the number of line breaks within its cells, including those that were trimmed
  *     off
+ * @param source who supplied it; empty unless the file is read source by source
  */
-record Row(long line, List<String> cells, List<String> written, int lineBreaks) {
+record Row(long line, List<String> cells, List<String> written, int lineBreaks, String source) {
+  Row(long line, List<String> cells, List<String> written, int lineBreaks) {
+    this(line, cells, written, lineBreaks, "");
+  }
+
   Row(long line, List<String> cells) {
     this(line, cells, cells, 0);
+  }
+
+  /** Returns this row as one of a source. */
+  Row from(String name) {
+    return new Row(line, cells, written, lineBreaks, name);
+  }
+
+  /** Returns its line and its source, for a message. */
+  String place() {
+    return Notes.place(line, source);
   }
 
   int width() {

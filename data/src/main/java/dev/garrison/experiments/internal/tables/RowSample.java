@@ -44,6 +44,7 @@ final class RowSample {
   private final BitSet codes = new BitSet();
 
   private long candidates;
+  private String source = "";
 
   /** Takes its columns from the first file, but no rows yet. */
   RowSample(TableFile first, TableRequest request) {
@@ -69,6 +70,11 @@ final class RowSample {
         .toList();
   }
 
+  /** Names the source of the rows that are added next. */
+  void continueWith(String shard) {
+    source = shard;
+  }
+
   void checkColumns(TableFile file) {
     if (!names(file).equals(names)) {
       throw file.notes()
@@ -87,13 +93,13 @@ final class RowSample {
       garbage.after(row);
       sink.accept(row);
       if (isNovel(row)) {
-        novel.add(row);
+        novel.add(row.from(source));
       } else if (candidates++ < size) {
-        drawn.add(row);
+        drawn.add(row.from(source));
       } else {
         long place = random.nextLong(candidates);
         if (place < size) {
-          drawn.set((int) place, row);
+          drawn.set((int) place, row.from(source));
         }
       }
     }

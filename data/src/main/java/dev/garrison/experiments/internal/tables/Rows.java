@@ -42,6 +42,11 @@ record Rows(
     return new Rows(values, lines, newKeys, newTimes, sources, sparse);
   }
 
+  /** Returns a row's source, or an empty string if no column names it. */
+  String source(int row) {
+    return sources.map(all -> all.names().get(all.sourceOf(row))).orElse("");
+  }
+
   int size() {
     return values.size();
   }

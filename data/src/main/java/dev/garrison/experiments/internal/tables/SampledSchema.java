@@ -94,14 +94,16 @@ public final class SampledSchema {
     try (TableFile first = open(request, root, files.get(0))) {
       kinds = new KindVote(first.names(), request, vote, vote.f(files.size()));
     }
-    RowSample sample = sample(request, root, files, Optional.of(kinds));
+    // Where shards can be outvoted, each is a source with its own notation
+    boolean byShard = options.readsBySource() && vote.f(files.size()) > 0;
+    RowSample sample = sample(request, root, files, byShard, Optional.of(kinds));
     TableRequest settled = kinds.decide();
     List<Path> accepted = files.stream().filter(kinds::accepts).toList();
     if (accepted.isEmpty()) {
       throw notes.refusal(
           "every file disagrees with the others in some column; correct them, or give --f 0");
     } else if (accepted.size() < files.size()) {
-      sample = sample(request, root, accepted, Optional.empty());
+      sample = sample(request, root, accepted, byShard, Optional.empty());
     }
     if (typed) {
       sample.takeCategoriesForStrings();
@@ -109,11 +111,14 @@ public final class SampledSchema {
     // Both passes are open together, so that their notes are logged in one order
     try (TableFile surveyed = TableFile.of(sample.rows(), request.format(), notes);
         TableFile file = TableFile.of(sample.rows(), request.format(), notes)) {
+      if (byShard) {
+        surveyed.sources().readFromRows();
+      }
       Inference inference = new Inference(surveyed, settled, options, Set.of());
       Fields fields = inference.fieldsOfShards();
       file.checkConversions(fields);
       Rows rows = readable(file, fields, request, SourceColumn.of(file, options, row -> false));
-      Placeholders.check(fields, rows.values(), notes);
+      Placeholders.check(fields, rows, notes);
       new TableReview(options, fields, Optional.of(inference), notes).ofColumns(rows);
       Outliers.check(fields, rows, notes);
       return fit.of(file, fields, rows);
@@ -121,11 +126,16 @@ public final class SampledSchema {
   }
 
   private static RowSample sample(
-      TableRequest request, Path root, List<Path> files, Optional<KindVote> kinds) {
+      TableRequest request,
+      Path root,
+      List<Path> files,
+      boolean byShard,
+      Optional<KindVote> kinds) {
     RowSample sample = null;
     for (Path path : files) {
       try (TableFile file = open(request, root, path)) {
         sample = sample == null ? new RowSample(file, request) : sample;
+        sample.continueWith(byShard ? root.relativize(path).toString() : "");
         if (kinds.isPresent()) {
           kinds.get().add(path, file, sample);
         } else {

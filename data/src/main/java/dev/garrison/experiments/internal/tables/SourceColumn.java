@@ -47,16 +47,22 @@ public final class SourceColumn {
     this.excluded = excluded;
     this.required = required;
     this.strayLabel = strayLabel;
+    file.sources().exclude(excluded);
   }
 
-  /** Finds the column in the training file; empty if the options name none. */
+  /**
+   * Finds the column in the training file; empty if the options name none. From now on, the file's
+   * rows carry their sources.
+   */
   static Optional<SourceColumn> of(
       TableFile file, TableOptions options, Predicate<Row> strayLabel) {
     Set<String> excluded = SourceList.parse(options.excludeSources().orElse(""));
-    return options
-        .source()
-        .map(name -> file.names().resolve("source", name, file.names().size() - 1))
-        .map(position -> new SourceColumn(file, position, excluded, true, strayLabel));
+    Optional<Integer> found =
+        options.source().map(name -> file.names().resolve("source", name, file.names().size() - 1));
+    if (options.readsBySource()) {
+      found.ifPresent(file.sources()::readFrom);
+    }
+    return found.map(position -> new SourceColumn(file, position, excluded, true, strayLabel));
   }
 
   /**
@@ -80,7 +86,7 @@ public final class SourceColumn {
     return position;
   }
 
-  private String name() {
+  String name() {
     return file.names().get(position);
   }
 

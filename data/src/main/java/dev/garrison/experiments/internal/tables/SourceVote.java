@@ -24,11 +24,15 @@ final class SourceVote {
     /** For each column, the number of words less that of numbers and dates. */
     final int[] words;
 
+    /** For each column, the number of dates less that of numbers. */
+    final int[] dates;
+
     /** The different numeric labels, up to one more than classes can have. */
     final Set<Double> labels = new HashSet<>();
 
     Ballot(int columns) {
       words = new int[columns];
+      dates = new int[columns];
     }
   }
 
@@ -43,9 +47,12 @@ final class SourceVote {
   }
 
   /** Counts a cell that is not missing. */
-  void add(Row row, int column, boolean word) {
+  void add(Row row, int column, boolean word, boolean date) {
     Ballot ballot = ballots.computeIfAbsent(row.cell(source), name -> new Ballot(row.width()));
     ballot.words[column] += word ? 1 : -1;
+    if (!word) {
+      ballot.dates[column] += date ? 1 : -1;
+    }
     if (column == label && ballot.labels.size() <= MAX_CLASSES) {
       number(row).ifPresent(ballot.labels::add);
     }
@@ -67,6 +74,16 @@ final class SourceVote {
     }
     return Optional.of(pooled.valueKind())
         .filter(kind -> lead < 0 && (column != label || !pooled.holdsFewIntegers()));
+  }
+
+  /**
+   * Returns whether most sources have dates or numbers in a column, if that is not the given kind.
+   */
+  Optional<Kind> overruleQuantity(int column, Kind pooled) {
+    int lead =
+        ballots.values().stream().mapToInt(ballot -> Integer.signum(ballot.dates[column])).sum();
+    return Optional.of(lead > 0 ? Kind.DATE : Kind.NUMBER)
+        .filter(kind -> lead != 0 && pooled.isQuantity() && kind != pooled);
   }
 
   /**

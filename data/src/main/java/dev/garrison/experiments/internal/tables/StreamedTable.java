@@ -32,7 +32,8 @@ public final class StreamedTable {
   /** Takes the schema of a table. */
   public StreamedTable(Schema schema, SchemaAnnotations annotations, TableFormat format) {
     this.schema = schema;
-    this.annotations = annotations;
+    // A shard is one source, whatever its rows say
+    this.annotations = annotations.withSourceColumn(Optional.empty());
     this.format = format.fillingMerged(annotations.fillsMerged());
     inputs = (TableInputs) schema.inputs();
     encoder = new RowEncoder(Set.of(), inputs);

@@ -44,6 +44,7 @@ final class TableFile implements AutoCloseable {
   private final List<Row> sample;
   private final Iterator<Row> ahead;
   private final Set<Integer> replaced = new HashSet<>();
+  private final FileSources sources = new FileSources();
   private boolean narrow = true;
   private Row last;
   private boolean differsFromLiteral;
@@ -369,7 +370,7 @@ final class TableFile implements AutoCloseable {
       } else if (!repeatsHeader(row)) {
         checkOrder(row);
         last = row;
-        return row;
+        return sources.attach(row, names.size());
       }
       differsFromLiteral = true;
       skip(row);
@@ -434,6 +435,9 @@ final class TableFile implements AutoCloseable {
   private void warnOfJoinedRows() {
     if (records instanceof Records text) {
       text.joinedRows().warning().ifPresent(notes::add);
+      if (text.joinedRows().mayHideRows()) {
+        notes.findings().addSharedChoice(SharedChoice.JOINED_ROWS, 0);
+      }
     }
   }
 
@@ -497,7 +501,7 @@ final class TableFile implements AutoCloseable {
   private boolean holdsUnits(Row row) {
     return header.isPresent()
         && sample.size() > 1
-        && row.equals(sample.get(0))
+        && row.from("").equals(sample.get(0))
         && !Layout.hasValues(row)
         && Layout.hasValues(sample.get(1));
   }
@@ -537,6 +541,10 @@ final class TableFile implements AutoCloseable {
   /** 0 without a header. */
   long headerLine() {
     return header.map(Row::line).orElse(0L);
+  }
+
+  FileSources sources() {
+    return sources;
   }
 
   ColumnNames names() {

@@ -11,6 +11,7 @@ import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.NoteGroup;
 import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -40,6 +41,7 @@ public final class TableFindings {
   private final SetMultimap<String, Double> placeholders = HashMultimap.create();
   private final Set<String> prose = new LinkedHashSet<>();
   private final LeakReview review = new LeakReview();
+  private final Map<SharedChoice, Integer> margins = new EnumMap<>(SharedChoice.class);
   private Optional<Key> key = Optional.empty();
 
   TableFindings() {}
@@ -78,6 +80,16 @@ public final class TableFindings {
   /** Returns the columns that look like free text, and that no argument names. */
   public List<String> prose() {
     return List.copyOf(prose);
+  }
+
+  /** Returns the choices by which f sources could have changed the other sources' examples. */
+  public List<SharedChoice> choicesOpenTo(int f) {
+    return margins.keySet().stream().filter(choice -> margins.get(choice) <= f).toList();
+  }
+
+  /** Records a choice that it takes at least {@code margin} sources to change. */
+  void addSharedChoice(SharedChoice choice, int margin) {
+    margins.merge(choice, margin, Math::min);
   }
 
   void addProse(String column) {

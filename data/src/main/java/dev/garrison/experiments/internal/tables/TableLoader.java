@@ -14,6 +14,7 @@ import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,7 @@ final class TableLoader {
   private final Set<String> asWords;
   private final List<Runnable> heldBack = new ArrayList<>();
   private final List<Field> used = new ArrayList<>();
+  private Set<String> lenient = Set.of();
   private Optional<String> overview = Optional.empty();
   private Optional<OtherReadings> guesses = Optional.empty();
   private Optional<SourceColumn> source = Optional.empty();
@@ -107,6 +109,27 @@ final class TableLoader {
     return mistakes;
   }
 
+  /** Lets the unreadable cells of these columns count as missing. */
+  void skipMistakesIn(Set<String> columns) {
+    lenient = columns;
+  }
+
+  /**
+   * Returns the columns of numbers or dates in which only a minority of the sources has mistakes.
+   */
+  Set<String> spoiltByFewSources() {
+    int sources = guesses.orElseThrow().file().sources().count();
+    Set<String> columns = new HashSet<>(lenient);
+    for (Field field : used) {
+      Set<String> blamed = field.blamedSources();
+      boolean attributed = !blamed.isEmpty() && !blamed.contains("");
+      if (field.kind().isQuantity() && attributed && 2 * blamed.size() < sources) {
+        columns.add(field.name());
+      }
+    }
+    return columns;
+  }
+
   /** The columns that do not fit the schema. */
   ColumnMisfits misfits() {
     return misfits;
@@ -120,6 +143,12 @@ final class TableLoader {
   /** Reads the table. The annotations are those of an imposed schema. */
   Table load(SchemaAnnotations annotations) {
     checkRequest(request, options, notes);
+    if (request.schema().isEmpty()) {
+      notes.findings().addSharedChoice(SharedChoice.SCHEMA, 0);
+    }
+    if (!options.readsBySource()) {
+      notes.findings().addSharedChoice(SharedChoice.NOTATION, 0);
+    }
     return request.schema().isPresent() ? imposed(annotations) : learnt();
   }
 
@@ -160,14 +189,14 @@ final class TableLoader {
     }
   }
 
-  private Table imposed(SchemaAnnotations annotations) {
+  private Table imposed(SchemaAnnotations given) {
     Schema schema = ImposedSchema.of(request, options, notes);
-    try (TableFile file =
-        Matching.open(request.file(), format(annotations), schema, mapping, notes)) {
+    try (TableFile file = Matching.open(request.file(), format(given), schema, mapping, notes)) {
+      source = SourceColumn.of(file, options, row -> false);
+      SchemaAnnotations annotations = withSource(given);
       Fields fields = new Matching(file, schema, annotations).fields(true);
       ImposedSchema.checkColumns(request, file, fields);
       TableSplit split = new TableSplit(request, options, file, fields);
-      source = SourceColumn.of(file, options, row -> false);
       Rows rows = read(file, fields, Matching.table(schema, notes).missing(), source, split::add);
       fields.compareUnits(annotations);
       file.warnOfUnusedValues();
@@ -214,8 +243,14 @@ final class TableLoader {
               file, fields, request, parts.train().values(), rows.values(), dropsConstants);
       parts.train().sources().ifPresent(fit::bySource);
       Schema schema = fit.schema();
-      return table(schema, fit.annotations(), parts);
+      return table(schema, withSource(fit.annotations()), parts);
     }
+  }
+
+  /** Records the sources' column, so that test files and predictions are read by source too. */
+  private SchemaAnnotations withSource(SchemaAnnotations annotations) {
+    Optional<String> column = source.map(SourceColumn::name).or(annotations::sourceColumn);
+    return annotations.withSourceColumn(column.filter(name -> options.readsBySource()));
   }
 
   private TableReview review(Fields fields) {
@@ -271,6 +306,7 @@ final class TableLoader {
       Consumer<Row> examples) {
     file.checkConversions(fields);
     used.addAll(fields.all());
+    fields.skipMistakesIn(lenient);
     Optional<SplitKeys> keys =
         options.hashes() || memory.isPresent()
             ? Optional.of(new SplitKeys(file, fields, options.splitBy()))

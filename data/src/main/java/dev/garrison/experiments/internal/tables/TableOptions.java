@@ -25,6 +25,7 @@ import java.util.OptionalInt;
  * @param text the columns of free text
  * @param textBuckets the number of inputs that each of them becomes
  * @param textRevision the revision of their encoding
+ * @param notation whose cells decide how a source's cells are read
  */
 public record TableOptions(
     @Arg(
@@ -100,7 +101,15 @@ public record TableOptions(
             max = TextHashing.REVISION,
             help =
                 "of the encoding of text; 1 misses some emoji, and splits words at invisible characters; unset: the schema's, or else 2, but 1 in the files that garrison data writes")
-        OptionalInt textRevision) {
+        OptionalInt textRevision,
+    @Internal
+        @Arg(
+            name = "notation",
+            value = "by-source",
+            earlier = "whole-file",
+            help =
+                "whether each source or shard has its own decimal mark and date order, or all cells decide together")
+        NotationScope notation) {
   /** Every argument's default. */
   public static final TableOptions DEFAULTS =
       new TableOptions(
@@ -115,7 +124,8 @@ public record TableOptions(
           Optional.empty(),
           Optional.empty(),
           OptionalInt.empty(),
-          OptionalInt.empty());
+          OptionalInt.empty(),
+          NotationScope.BY_SOURCE);
 
   /** How test rows are chosen. */
   public enum Method {
@@ -129,6 +139,13 @@ public record TableOptions(
   public enum Identifiers {
     KEEP,
     DROP
+  }
+
+  /** Whose cells decide how a source's cells are read. */
+  @Internal
+  public enum NotationScope {
+    BY_SOURCE,
+    WHOLE_FILE
   }
 
   /** Refuses a contradiction. */
@@ -173,7 +190,8 @@ public record TableOptions(
         excludeSources,
         text,
         textBuckets,
-        OptionalInt.empty());
+        OptionalInt.empty(),
+        NotationScope.BY_SOURCE);
   }
 
   /**
@@ -234,6 +252,10 @@ public record TableOptions(
     return revision > 3;
   }
 
+  boolean readsBySource() {
+    return notation == NotationScope.BY_SOURCE;
+  }
+
   TableOptions withCalendar() {
     return new TableOptions(
         split,
@@ -247,7 +269,8 @@ public record TableOptions(
         excludeSources,
         text,
         textBuckets,
-        textRevision);
+        textRevision,
+        notation);
   }
 
   boolean is(Method method) {

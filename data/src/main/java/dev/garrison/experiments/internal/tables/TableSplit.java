@@ -50,6 +50,9 @@ final class TableSplit {
     } else if (!options.is(TableOptions.Method.INPUTS)) {
       return rows;
     }
+    if (options.groupedBy().isPresent()) {
+      notes.findings().addSharedChoice(SharedChoice.MERGED_GROUPS, 0);
+    }
     InputKeys keys = new InputKeys(rows.values());
     for (int k = 0; k < fields.inputs().size(); k++) {
       Field input = fields.inputs().get(k);

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.primitives.ImmutableDoubleArray;
+import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.leaks.TimeColumn;
 import java.util.List;
@@ -30,6 +31,11 @@ final class TimeCells {
   private final ImmutableDoubleArray.Builder second = ImmutableDoubleArray.builder();
   private Convention proven = Convention.OPEN;
   private boolean ambiguous;
+
+  /** What each source's cells prove, and the source of each row. */
+  private final NotationEvidence evidence = new NotationEvidence();
+
+  private final ImmutableIntArray.Builder sources = ImmutableIntArray.builder();
 
   TimeCells(TableFile file, Fields fields, int position) {
     this.file = file;
@@ -78,6 +84,11 @@ final class TimeCells {
       ambiguous |= readings.isAmbiguous();
       first.add(readings.first());
       second.add(readings.second());
+      if (file.sources().areKnown()) {
+        int source = file.sources().number(row);
+        sources.add(source);
+        evidence.add(source, row.line(), readings);
+      }
     }
   }
 
@@ -92,7 +103,38 @@ final class TimeCells {
   }
 
   private Convention convention() {
-    return Convention.of(dates, file.format().decimal(), file.format().dates()).or(proven);
+    if (!file.sources().areKnown()) {
+      return ordered().or(proven);
+    }
+    NotationVote vote =
+        NotationVote.of(IntStream.range(0, file.sources().count()).mapToObj(evidence::prevailing));
+    return ordered()
+        .or(
+            dates
+                ? vote.leader()
+                : vote.settle(
+                    new NotationVote.Presumption(
+                        Convention.FIRST, false, NotationVote.Fit.DOUBTFUL)));
+  }
+
+  private Convention ordered() {
+    return Convention.of(dates, file.format().decimal(), file.format().dates());
+  }
+
+  private ImmutableDoubleArray times() {
+    Convention usual = convention();
+    if (!file.sources().areKnown() || ordered().isDecided()) {
+      return (usual == Convention.SECOND ? second : first).build();
+    }
+    double[] times = first.build().toArray();
+    ImmutableDoubleArray others = second.build();
+    ImmutableIntArray byRow = sources.build();
+    for (int row = 0; row < times.length; row++) {
+      Readings cell = new Readings(times[row], others.get(row), "");
+      Convention own = evidence.prevailing(byRow.get(row)).or(usual).or(Convention.FIRST);
+      times[row] = cell.isAmbiguous() ? own.pick(cell) : cell.any();
+    }
+    return ImmutableDoubleArray.copyOf(times);
   }
 
   TimeColumn column(Rows rows) {
@@ -102,7 +144,7 @@ final class TimeCells {
         input.isPresent()
             ? ImmutableDoubleArray.copyOf(
                 rows.values().stream().mapToDouble(row -> row[input.getAsInt()]))
-            : (convention() == Convention.SECOND ? second : first).build());
+            : times());
   }
 
   /** Why the rows cannot be ordered by it, if they cannot. */

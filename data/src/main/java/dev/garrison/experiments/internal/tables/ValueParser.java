@@ -16,7 +16,8 @@ import java.util.function.DoubleUnaryOperator;
 /**
  * Reads the numbers or dates of one column. An ambiguous cell is decided by the user's argument,
  * else by the column's other cells, the other columns, or the schema. Failing all, a number is
- * guessed and a date refused. One thread.
+ * guessed and a date refused. If the rows have sources, a {@link SourceNotation} decides for each
+ * of them. One thread.
  */
 final class ValueParser {
   private final TableFile file;
@@ -28,6 +29,16 @@ final class ValueParser {
   private final Optional<Mapping.Entry> mapping;
   private final TimeZones zones;
   private final DurationColumn durations = new DurationColumn();
+  private final Optional<SourceNotation> bySource;
+
+  /** Makes sure that the sources' cells have been observed. */
+  private Runnable survey = () -> {};
+
+  /** Whether cells may come that the survey has not seen, as from a pipe. */
+  private boolean streamed;
+
+  private String usualUnit = "";
+  private String ownerOfUnit = "";
   private String measure = "";
   private Convention proven = Convention.OPEN;
   private Convention suggested = Convention.OPEN;
@@ -51,21 +62,49 @@ final class ValueParser {
     mapping = file.mappingOf(position);
     zones = new TimeZones(column, file.notes());
     ordered = Convention.of(date, file.format().decimal(), file.format().dates());
+    bySource =
+        file.sources().areKnown()
+            ? Optional.of(new SourceNotation(file, column, date))
+            : Optional.empty();
+  }
+
+  Optional<SourceNotation> bySource() {
+    return bySource;
+  }
+
+  /** Puts the survey off until a cell is ambiguous, since it reads the file once more. */
+  void surveyOnDemand(Runnable once) {
+    survey = once;
+    streamed = !file.sources().canReopen();
+  }
+
+  private static List<SourceNotation> notations(List<ValueParser> columns, boolean date) {
+    return columns.stream()
+        .filter(parser -> parser.date == date && !parser.ordered.isDecided())
+        .flatMap(parser -> parser.bySource.stream())
+        .toList();
   }
 
   /** Lets columns decide for each other, and then the notation for those that are left. */
   static void confer(List<ValueParser> columns, Notation notation) {
     Convention numbers = shared(columns, false);
     Convention dates = shared(columns, true);
+    List<SourceNotation> ofNumbers = notations(columns, false);
+    List<SourceNotation> ofDates = notations(columns, true);
     for (ValueParser one : columns) {
-      one.suggested =
-          (one.date ? dates : numbers)
-              .or(Convention.of(one.date, notation.decimal(), notation.dates()));
+      Convention ofSchema = Convention.of(one.date, notation.decimal(), notation.dates());
+      one.suggested = (one.date ? dates : numbers).or(ofSchema);
+      one.bySource.ifPresent(own -> own.confer(one.date ? ofDates : ofNumbers, ofSchema));
+      one.usualUnit = one.bySource.map(SourceNotation::usualUnit).orElse("");
     }
   }
 
   /** The convention of all columns of dates, or of numbers. */
   static Convention shared(List<ValueParser> columns, boolean date) {
+    List<SourceNotation> bySource = notations(columns, date);
+    if (!bySource.isEmpty()) {
+      return SourceNotation.usual(bySource);
+    }
     return columns.stream()
         .filter(one -> one.date == date)
         .map(one -> one.ordered.or(one.proven.and(one.applied)))
@@ -118,6 +157,15 @@ final class ValueParser {
 
   /** Looks at a cell, and keeps what it proves. A stored number proves nothing. */
   Readings observe(Row row) {
+    Readings readings = examine(row);
+    if (bySource.isPresent()) {
+      bySource.get().observe(row, readings);
+    }
+    return readings;
+  }
+
+  /** Reads a cell, and keeps only what it proves about the whole column. */
+  private Readings examine(Row row) {
     if (!date && !Double.isNaN(row.stored(position))) {
       return Readings.of(row.stored(position));
     }
@@ -140,7 +188,7 @@ final class ValueParser {
         value = durations.value(null, value);
       }
     } else {
-      checkPercent(Readings.of(value));
+      checkPercent(row, Readings.of(value));
       // A mapping's factor is meant for the stored numbers
       value = conversion.isPresent() ? value : durations.value(row.typed(position), value);
     }
@@ -148,12 +196,12 @@ final class ValueParser {
   }
 
   private double written(Row row, String cell) throws Mistake {
-    Readings readings = observe(row);
+    Readings readings = examine(row);
     if (!readings.isValid()) {
       return Double.NaN;
     }
     checkUnit(row, cell, readings.unit());
-    checkPercent(readings);
+    checkPercent(row, readings);
     checkYear(cell);
     if (date && row.typed(position) instanceof ZonedCell zoned) {
       zones.add(zoned.offset());
@@ -166,10 +214,15 @@ final class ValueParser {
             file.isPrivate()
                 ? "a site with a privacy budget does not detect the notation, so give %s in --data, or correct the cell"
                     .formatted(Convention.of(readings).argument(date))
-                : "correct one of them";
+                : "correct one of them"
+                    + (bySource.isPresent()
+                        ? ", or leave the argument out to read each source in its own way"
+                        : "");
         throw mistake(row, cell, "does not go with " + ordered.argument(date) + "; " + remedy);
       }
       return ordered.pick(readings);
+    } else if (bySource.isPresent()) {
+      return asItsSource(row, cell, readings);
     }
     if (readings.isAmbiguous() && applied == Convention.OPEN) {
       applied = decide(row, cell, readings);
@@ -178,6 +231,33 @@ final class ValueParser {
       throw mistake(row, cell, "contradicts how earlier cells were read; " + remedy());
     }
     return readings.isAmbiguous() ? applied.pick(readings) : readings.any();
+  }
+
+  private double asItsSource(Row row, String cell, Readings readings) throws Mistake {
+    SourceNotation notation = bySource.orElseThrow();
+    if (streamed) {
+      if (notation.refutes(row, readings)) {
+        throw mistake(
+            row,
+            cell,
+            "contradicts how the source's earlier cells were read; save the rows as one file, or "
+                + remedy());
+      }
+      notation.observe(row, readings);
+    }
+    if (!readings.isAmbiguous()) {
+      return readings.any();
+    }
+    survey.run();
+    Convention settled = notation.settle(row, cell, readings);
+    if (!settled.isDecided()) {
+      throw unknownOrder(row, cell);
+    }
+    return settled.pick(readings);
+  }
+
+  private Mistake unknownOrder(Row row, String cell) {
+    return mistake(row, cell, "may begin with the day or with the month; " + remedy());
   }
 
   private Convention decide(Row row, String cell, Readings readings) throws Mistake {
@@ -190,19 +270,17 @@ final class ValueParser {
               + remedy()
               + " to find the others");
     } else if (date && !known.isDecided()) {
-      throw mistake(row, cell, "may begin with the day or with the month; " + remedy());
+      throw unknownOrder(row, cell);
     }
     boolean point = cell.contains(".");
-    boolean decimalComma =
-        !point && (file.separator() == ';' || (file.separator() != ',' && !bareIntegers));
-    Convention chosen = known.or(decimalComma ? Convention.SECOND : Convention.FIRST);
+    Convention chosen = known.or(Numbers.guessMark(cell, file.separator(), bareIntegers));
     boolean ordinary =
         !date
             && point
             && chosen == Convention.FIRST
             && (known.isDecided() || (file.separator() != ';' && !bareIntegers));
     if (!ordinary) {
-      Convention other = chosen == Convention.FIRST ? Convention.SECOND : Convention.FIRST;
+      Convention other = chosen.opposite();
       String reading = about(row, cell, chosen.pick(readings));
       if (proven.isDecided()) {
         file.notes()
@@ -217,7 +295,7 @@ final class ValueParser {
                     column,
                     "%s; if it means %s, say " + other.argument(date),
                     reading,
-                    show(other.pick(readings))));
+                    show(date, other.pick(readings))));
       }
     }
     return chosen;
@@ -232,7 +310,12 @@ final class ValueParser {
     if (found.isEmpty() || found.equals(unit)) {
       return;
     }
-    if (!unit.isEmpty() && mixesUnits) {
+    if (!usualUnit.isEmpty() && !found.equals(usualUnit)) {
+      throw mistake(
+          row,
+          cell,
+          "has another unit than the " + usualUnit + " of most sources; convert the column to one");
+    } else if (!unit.isEmpty() && mixesUnits) {
       file.notes()
           .add(
               TableNote.ofColumn(
@@ -247,9 +330,14 @@ final class ValueParser {
       throw mistake(
           row,
           cell,
-          "has another unit than the " + unit + " of earlier cells; convert the column to one");
+          "has another unit than the "
+              + unit
+              + " of earlier cells"
+              + ownerOfUnit
+              + "; convert the column to one");
     }
     unit = found;
+    ownerOfUnit = row.source().isBlank() ? "" : ", as in " + row.place();
     file.notes()
         .add(
             TableNote.ofColumn(
@@ -310,7 +398,7 @@ final class ValueParser {
     return unit.isEmpty() ? "no unit" : "the unit " + Notes.quoted(unit);
   }
 
-  private void checkPercent(Readings readings) {
+  private void checkPercent(Row row, Readings readings) {
     unitless |= readings.unit().isEmpty() && readings.any() != 0;
     if (unitless && unit.equals("%") && !warnedOfPercent) {
       warnedOfPercent = true;
@@ -319,8 +407,12 @@ final class ValueParser {
               TableNote.ofColumn(
                   Harm.MISREAD,
                   column,
-                  "column %s: only some cells have a percent sign; 5%% is read as 0.05, but 5 as 5",
-                  column));
+                  "column %s: only some cells have a percent sign%s; 5%% is read as 0.05, but 5 as 5",
+                  column,
+                  ownerOfUnit
+                      + (readings.unit().isEmpty() && !row.source().isBlank()
+                          ? ", and unlike " + row.place()
+                          : "")));
     }
   }
 
@@ -340,10 +432,10 @@ final class ValueParser {
 
   private String about(Row row, String cell, double value) {
     return "line %d: column %s: %s is read as %s"
-        .formatted(row.line(), column, Notes.quoted(cell), show(value));
+        .formatted(row.line(), column, Notes.quoted(cell), show(date, value));
   }
 
-  private String show(double value) {
+  static String show(boolean date, double value) {
     return date
         ? LocalDate.ofEpochDay((long) Math.floor(value)).toString()
         : BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();

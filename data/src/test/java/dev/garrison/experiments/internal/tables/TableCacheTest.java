@@ -31,7 +31,8 @@ class TableCacheTest {
           Optional.empty(),
           Optional.empty(),
           OptionalInt.empty(),
-          OptionalInt.empty());
+          OptionalInt.empty(),
+          TableOptions.NotationScope.BY_SOURCE);
 
   @TempDir private Path folder;
   private final TableCache cache = new TableCache();

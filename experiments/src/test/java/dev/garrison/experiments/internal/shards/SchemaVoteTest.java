@@ -12,6 +12,7 @@ import dev.garrison.experiments.internal.tables.TableSummary;
 import dev.garrison.experiments.internal.votes.Vote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
@@ -106,6 +107,17 @@ class SchemaVoteTest {
 
   private static Column.Numeric column(Schema schema, int k) {
     return (Column.Numeric) ((TableInputs) schema.inputs()).columns().get(k);
+  }
+
+  @Test
+  void oneShardsDecimalCommaDoesNotBecomeTheSchemas() throws IOException {
+    for (int k = 0; k < rows.size(); k++) {
+      rows.get(k)[0] = k == 0 ? "\"7,4\"" : "7." + (300 + k % 97);
+    }
+    Schema schema = ManifestMaker.of(write("label:y"), vote).schema();
+    assertEquals(Notation.Decimal.POINT, ((TableInputs) schema.inputs()).notation().decimal());
+    // The cells lie from 7.3 to 7.4
+    assertEquals(7.35, column(schema, 0).scaling().mean(), 0.05);
   }
 
   private static void assertAlike(Schema clean, Schema voted) {

@@ -56,6 +56,9 @@ final class ChosenReading {
               : Set.of(
                   "revision", "task", "text", "text-buckets", "text-revision", "split", "split-by");
       Maps.filterKeys(earlier.get().data().args(), keys::contains).forEach(args::putIfAbsent);
+      if (earlier.get().resumed() && earlier.get().sourcesTogether()) {
+        args.putIfAbsent("notation", "whole-file");
+      }
       return CodeColumns.inherit(
           new PluginSpec(spec.name(), ImmutableMap.copyOf(args)), earlier.get().data());
     } else if (isFree(given)) {

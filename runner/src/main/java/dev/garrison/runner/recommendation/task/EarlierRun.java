@@ -19,8 +19,9 @@ import java.util.Optional;
  *
  * @param options as that run stored them
  * @param resumed false if only its weights are used
+ * @param sourcesTogether whether it read all sources of its table in one notation
  */
-record EarlierRun(OptionValues options, boolean resumed) {
+record EarlierRun(OptionValues options, boolean resumed, boolean sourcesTogether) {
   private static final ImmutableList<RunOption<?>> OF_THE_METHOD =
       ImmutableList.of(
           Flags.PRE_AGGREGATORS,
@@ -36,13 +37,13 @@ record EarlierRun(OptionValues options, boolean resumed) {
         .filter(
             dir -> !HostFlags.OVERWRITE.isGiven(given) && Files.exists(dir.resolve("checkpoint")))
         .flatMap(SavedRun::findIntact)
-        .map(run -> new EarlierRun(run.options(), true))
+        .map(run -> new EarlierRun(run.options(), true, run.readsSourcesTogether()))
         .or(
             () ->
                 HostFlags.INIT_FROM
                     .get(given)
                     .flatMap(SavedRun::findIntact)
-                    .map(run -> new EarlierRun(run.options(), false)))
+                    .map(run -> new EarlierRun(run.options(), false, run.readsSourcesTogether())))
         .filter(
             run ->
                 run.data().name().equals(data.name())
