@@ -58,9 +58,12 @@ public enum StoredFormat {
   /** A manifest of shards. One without newer contents is written as version 1. */
   @Internal
   MANIFEST(2),
-  /** The list of models in the run or the export of an ensemble. */
+  /**
+   * The list of models in the run or the export of an ensemble. One without sources is written as
+   * version 1.
+   */
   @Internal
-  ENSEMBLE(1),
+  ENSEMBLE(2),
   /** A rehearsal's folder, marked in {@code rehearsal.json}. */
   @Internal
   REHEARSAL(1),

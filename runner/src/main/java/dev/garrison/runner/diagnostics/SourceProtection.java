@@ -12,6 +12,7 @@ import dev.garrison.experiments.internal.sources.SourcePacking;
 import dev.garrison.experiments.internal.tables.SourceScaling;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceProperties;
+import dev.garrison.runner.internal.vote.Ensemble;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.List;
@@ -117,14 +118,19 @@ final class SourceProtection {
     String text =
         "the run tolerates %s bad source%s, with whole sources in %s workers"
             .formatted(tolerated(), tolerated() == 1 ? "" : "s", count);
+    Optional<String> condition = parts.ensemble().flatMap(Ensemble::condition);
+    text += condition.map(", but only if "::concat).orElse("");
     if (audit.suspects().size() > 1 && spoiltWorkers() == 1) {
       text +=
           "; the %s suspects share a worker, and count as one".formatted(audit.suspects().size());
     }
-    return text
-        + (parts.config().isEnsemble() && SourcePacking.dependsOnList(names, count)
-            ? "; its certificates hold for this list of sources"
-            : "");
+    if (parts.config().isEnsemble() && SourcePacking.dependsOnList(names, count)) {
+      text +=
+          condition.isPresent()
+              ? "; its certificates also depend on this list of sources"
+              : "; its certificates hold for this list of sources";
+    }
+    return text;
   }
 
   /** Returns a line if the run protects less than {@code --source} suggests. */

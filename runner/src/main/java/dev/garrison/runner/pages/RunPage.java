@@ -11,6 +11,7 @@ import dev.garrison.runner.figures.FigureFile;
 import dev.garrison.runner.internal.PrivacyClaim;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.scores.DataNames;
+import dev.garrison.runner.internal.vote.CertificateCondition;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.records.Plots;
@@ -105,7 +106,8 @@ public final class RunPage {
     Optional<VerdictSection> verdict =
         curves.diverged().isPresent()
             ? Optional.empty()
-            : Optional.of(new VerdictSection(outcome, identity));
+            : Optional.of(
+                new VerdictSection(outcome, identity, CertificateCondition.storedIn(dir)));
     verdict.ifPresent(section -> section.addTo(page));
     remarks(page);
     outcome.sources().ifPresent(report -> SourcesSection.summary(page, report));

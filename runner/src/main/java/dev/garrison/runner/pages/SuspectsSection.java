@@ -3,6 +3,7 @@ package dev.garrison.runner.pages;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import com.google.gson.JsonObject;
+import dev.garrison.runner.internal.vote.CertificateCondition;
 import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.records.internal.ProposalStats;
 import dev.garrison.runner.records.internal.ProposalStatsFile;
@@ -27,6 +28,7 @@ final class SuspectsSection {
   private final WorkersSection workers;
   private final boolean measured;
   private final boolean ensemble;
+  private final String proviso;
 
   SuspectsSection(Suspects suspects, Path dir, JsonObject identity) {
     this.suspects = suspects;
@@ -34,6 +36,7 @@ final class SuspectsSection {
     workers = new WorkersSection(roster, identity);
     measured = Files.exists(dir.resolve(ProposalStatsFile.NAME));
     ensemble = EnsembleFile.isIn(dir);
+    proviso = CertificateCondition.storedIn(dir).map(", but only if "::concat).orElse("");
   }
 
   /** Sentences that name the suspects; none if there are none. */
@@ -45,7 +48,9 @@ final class SuspectsSection {
   void findings(Html page) {
     if (ensemble && suspects.all().isEmpty()) {
       page.note(
-          "An ensemble does not look for liars. Its certified scores hold whichever f workers lie. "
+          "An ensemble does not look for liars. Its certified scores hold whichever f workers lie"
+              + proviso
+              + ". "
               + workers.simulated());
       return;
     }

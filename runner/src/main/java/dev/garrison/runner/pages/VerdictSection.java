@@ -19,9 +19,11 @@ final class VerdictSection {
   private final boolean ofMedians;
   private final RunOutcome outcome;
   private final Scorecard card;
+  private final Optional<String> condition;
   private final Map<String, Double> values;
 
-  VerdictSection(RunOutcome outcome, JsonObject identity) {
+  VerdictSection(RunOutcome outcome, JsonObject identity, Optional<String> condition) {
+    this.condition = condition;
     this.outcome = outcome;
     ofMedians = DataNames.areOnlyAtSites(identity);
     card = outcome.scorecard();
@@ -65,6 +67,9 @@ final class VerdictSection {
       plain("Test loss %.4g.", Metric.LOSS.key()).ifPresent(parts::add);
     }
     plain("Attack success %.4f.", EvaluationLine.ATTACK_SUCCESS).ifPresent(parts::add);
+    if (values.containsKey(VoteScores.ACCURACY) || values.containsKey(VoteScores.RMSE)) {
+      condition.ifPresent(text -> parts.add("The following bounds hold only if " + text + "."));
+    }
     plain("Certified accuracy %.4f: no f models can push the vote below it.", VoteScores.ACCURACY)
         .ifPresent(parts::add);
     plain("For the worst class, it is %.4f.", VoteScores.WORST_RECALL).ifPresent(parts::add);

@@ -3,6 +3,7 @@ package dev.garrison.tools.upgrade;
 import static dev.garrison.tools.upgrade.StoredFolder.contents;
 import static dev.garrison.tools.upgrade.StoredFolder.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
@@ -12,12 +13,14 @@ import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.MetricsFile;
+import dev.garrison.tools.predict.internal.Predict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,6 +43,7 @@ class StoredChoicesTest {
         "source",
         "short-source",
         "short-text",
+        "mixed-notation",
         "ensemble"
       })
   void aRunIsRepeatedToTheBitAndResumesAsUnderItsRelease(String name) throws IOException {
@@ -71,6 +75,14 @@ class StoredChoicesTest {
     stored.remove("ended");
     read.remove("ended");
     assertEquals(stored, read);
+  }
+
+  @Test
+  void anEnsembleBySourcePredictsWithTheConditionThatItsReleaseLeftOut() throws IOException {
+    Path dir = StoredFolder.copy("93f77dac/mixed-notation", folder).dir();
+    String said =
+        run(0, Predict.class, dir, "--input", "src/test/resources/releases/clinics.csv").err();
+    assertTrue(said.contains("but only if in training no bad source has influenced"), said);
   }
 
   private static JsonObject outcome(Path dir) throws IOException {

@@ -155,10 +155,15 @@ public final class TableReader implements AutoCloseable {
    */
   @Internal
   public static List<KeptColumn> labels(
-      Path path, Schema schema, String arguments, List<String> keep, LabelVisitor each) {
+      Path path,
+      Schema schema,
+      SchemaAnnotations annotations,
+      String arguments,
+      List<String> keep,
+      LabelVisitor each) {
     try (TableFile file = file(path, schema, arguments, Optional.empty(), true);
         KeptColumns kept = new KeptColumns(file, keep)) {
-      Optional<Field> label = new Matching(file, schema, SchemaAnnotations.NONE).label();
+      Optional<Field> label = new Matching(file, schema, annotations).label();
       for (Row row = file.next(); row != null; row = file.next()) {
         each.accept(
             kept.next(row),

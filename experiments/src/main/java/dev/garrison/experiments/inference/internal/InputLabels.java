@@ -12,6 +12,7 @@ import dev.garrison.experiments.internal.tables.LabelVisitor;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,12 +33,17 @@ public final class InputLabels {
    * @return the kept columns
    */
   public static List<KeptColumn> read(
-      Path input, Schema schema, String tableFormat, List<String> keep, LabelVisitor each) {
+      Path input,
+      Schema schema,
+      SchemaAnnotations annotations,
+      String tableFormat,
+      List<String> keep,
+      LabelVisitor each) {
     ToDoubleFunction<String> parser = parser(schema.label());
     boolean table = DataFormat.of(input).hasColumns();
     boolean pictures = Files.isDirectory(input) ? !table : ImageExamples.isImage(input);
     if (table && !pictures) {
-      return TableReader.labels(input, schema, tableFormat, keep, each);
+      return TableReader.labels(input, schema, annotations, tableFormat, keep, each);
     } else if (!keep.isEmpty()) {
       throw UserException.option("keep", "the input is not a table; leave the option out");
     } else if (pictures) {

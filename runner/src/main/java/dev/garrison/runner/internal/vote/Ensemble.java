@@ -19,9 +19,11 @@ import java.util.stream.IntStream;
  *
  * @param workers by id
  * @param replica closed by its creator
+ * @param condition the {@link CertificateCondition}, if it has one
  */
 @Internal
-public record Ensemble(List<WorkerExperiment> workers, Replica replica, int f) {
+public record Ensemble(
+    List<WorkerExperiment> workers, Replica replica, int f, Optional<String> condition) {
   /** Lets every model answer some examples of the run's experiment. */
   public Ballots ballots(Parameters packed, Dataset examples) {
     double[][] votes = new double[examples.size()][workers.size()];
@@ -79,7 +81,11 @@ public record Ensemble(List<WorkerExperiment> workers, Replica replica, int f) {
 
   /** What a folder needs beside the models. */
   public EnsembleFile file() {
-    return new EnsembleFile(f, workers.stream().map(WorkerExperiment::schema).toList());
+    return new EnsembleFile(
+        f,
+        workers.stream().map(WorkerExperiment::schema).toList(),
+        condition,
+        workers.get(0).annotations().sourceColumn());
   }
 
   /** Writes a new folder with an export for each model that has not failed. */

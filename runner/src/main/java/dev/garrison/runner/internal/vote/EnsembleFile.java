@@ -5,6 +5,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
@@ -15,15 +16,19 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Marks a run's folder or an export as an ensemble. Immutable.
  *
  * @param f the number of hostile models that it was declared for
  * @param schemas each worker's
+ * @param condition the {@link CertificateCondition}, if it has one
+ * @param sourceColumn the column by whose sources its table was read, if any
  */
 @Internal
-public record EnsembleFile(int f, List<Schema> schemas) {
+public record EnsembleFile(
+    int f, List<Schema> schemas, Optional<String> condition, Optional<String> sourceColumn) {
   /** The file's name. */
   public static final String NAME = "ensemble-models.json";
 
@@ -44,7 +49,8 @@ public record EnsembleFile(int f, List<Schema> schemas) {
    */
   public static EnsembleFile read(Path dir) {
     Path file = dir.resolve(NAME);
-    if (UserJson.read(file).tree() instanceof JsonObject json
+    UserJson stored = UserJson.read(file);
+    if (stored.tree() instanceof JsonObject json
         && StoredFormat.ENSEMBLE.check(file, json).isPresent()
         && json.get("f") instanceof JsonPrimitive f
         && f.toString().matches("\\d{1,9}")
@@ -54,7 +60,9 @@ public record EnsembleFile(int f, List<Schema> schemas) {
           f.getAsInt(),
           schemas.asList().stream()
               .map(one -> Schema.parse(one.toString(), file.toString()))
-              .toList());
+              .toList(),
+          stored.find("condition").map(UserJson::text).map(Escape::oneLine),
+          stored.find("source").map(UserJson::text));
     }
     throw new UserException(file + ": is damaged; copy the whole folder again");
   }
@@ -62,6 +70,12 @@ public record EnsembleFile(int f, List<Schema> schemas) {
   /** Replaces a folder's file. */
   public void write(Path dir) {
     JsonObject json = StoredFormat.ENSEMBLE.newObject();
+
+    if (condition.isEmpty() && sourceColumn.isEmpty()) {
+      json.addProperty(StoredFormat.KEY, 1);
+    }
+    condition.ifPresent(text -> json.addProperty("condition", text));
+    sourceColumn.ifPresent(name -> json.addProperty("source", name));
     json.addProperty("f", f);
     JsonArray all = new JsonArray();
     schemas.forEach(schema -> all.add(JsonParser.parseString(schema.toJson())));

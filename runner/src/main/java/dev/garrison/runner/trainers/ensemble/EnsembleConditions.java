@@ -4,16 +4,20 @@ import com.google.common.collect.Iterables;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.internal.tables.SharedChoice;
 import dev.garrison.experiments.schema.Label;
+import dev.garrison.runner.internal.vote.CertificateCondition;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.trainers.TrainerParts;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
@@ -83,6 +87,26 @@ final class EnsembleConditions {
         }
       }
     }
+  }
+
+  /** Returns what the certificates rest on, and adds it to the run's notes. */
+  static Optional<String> stateCondition(TrainerParts parts) {
+    Dataset train = parts.experiment().train();
+    List<SharedChoice> open =
+        new ArrayList<>(
+            CertificateCondition.openChoices(train, parts.config().population().declared()));
+    if (train.rowSources().isPresent() && parts.hasTemporarySchema()) {
+      // The schema of the initial weights was adapted to all rows
+      open.add(0, SharedChoice.SCHEMA);
+    }
+    Optional<String> condition = CertificateCondition.of(open);
+    if (condition.isPresent()) {
+      String line =
+          "all certified scores and answers, and the exact floor, hold only if %s; %s"
+              .formatted(condition.get(), CertificateCondition.remedy(open));
+      parts.notes().put(CertificateCondition.TOPIC, line);
+    }
+    return condition;
   }
 
   /** Names the classes that fewer than 2f + 1 workers know. */

@@ -116,7 +116,8 @@ public final class EnsembleTrainer implements Trainer {
     models = Stream.generate(() -> new WorkerModel(replica)).limit(roles.workers()).toList();
     List<WorkerExperiment> own =
         IntStream.range(0, roles.workers()).mapToObj(this::experimentOf).toList();
-    parts.vote(new Ensemble(own, replica, roles.declared()));
+    parts.vote(
+        new Ensemble(own, replica, roles.declared(), EnsembleConditions.stateCondition(parts)));
     buffers = new ParameterBuffers(packedLength);
     training = plan.training(own);
     training.reportStatisticsTo((values, id) -> models.get(id).observe(step, values));

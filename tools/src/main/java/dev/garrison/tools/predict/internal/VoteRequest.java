@@ -5,7 +5,9 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.internal.vote.CertificateCondition;
 import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.internal.vote.VoteSize;
 import dev.garrison.runner.options.internal.Parsers;
@@ -149,6 +151,26 @@ record VoteRequest(
           CLASSES, "at least two names, each once", String.join(" ", words));
     }
     return names;
+  }
+
+  /**
+   * Returns what the certificates rest on, if the models are an ensemble or its workers' exports.
+   */
+  Optional<String> condition() {
+    if (ensemble.isPresent()) {
+      return CertificateCondition.storedIn(folders.get(0));
+    }
+    List<Path> parents =
+        folders.stream()
+            .map(dir -> dir.toAbsolutePath().resolve("..").normalize())
+            .distinct()
+            .toList();
+    return parents.size() == 1 ? CertificateCondition.storedIn(parents.get(0)) : Optional.empty();
+  }
+
+  /** Returns how the input's labels are read. No handed-over model has a say in that. */
+  SchemaAnnotations annotations() {
+    return SchemaAnnotations.NONE.withSourceColumn(ensemble.flatMap(EnsembleFile::sourceColumn));
   }
 
   /** The number of models, including those that will be missing. */

@@ -81,12 +81,13 @@ final class VoteTable {
   List<String> summary() {
     List<String> lines = new ArrayList<>();
     lines.add(
-        "%d of %d answers are certified, with %d models and f = %d%s"
+        "%d of %d answers are certified, with %d models and f = %d%s%s"
             .formatted(
                 certified,
                 rows,
                 request.models(),
                 request.f(),
+                request.condition().map(text -> ", but only if in training " + text).orElse(""),
                 certified == rows || request.uncertified()
                     ? ""
                     : "; the others are left empty, unless you give --uncertified"));

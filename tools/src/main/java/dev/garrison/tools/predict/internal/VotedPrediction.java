@@ -65,6 +65,7 @@ final class VotedPrediction implements Closeable {
         InputLabels.read(
             input,
             task.schema(),
+            request.annotations(),
             request.tableFormat(),
             request.keep(),
             (cells, label, text) -> rows++);
@@ -112,6 +113,7 @@ final class VotedPrediction implements Closeable {
       InputLabels.read(
           input,
           task.schema(),
+          request.annotations(),
           request.tableFormat(),
           request.keep(),
           (cells, label, text) -> {

@@ -124,7 +124,7 @@ class VotedPredictionTest {
     assertFalse(predict("@run --f 2 --uncertified").out().contains("\n,"));
     Files.writeString(input, "town\nt1\n");
     assertSays(predict("@run"), 2, "only 0 of 5 models", "lacks the column area");
-    Files.writeString(folder.resolve("run").resolve(EnsembleFile.NAME), "{\"format\": 2}");
+    Files.writeString(folder.resolve("run").resolve(EnsembleFile.NAME), "{\"format\": 3}");
     assertSays(predict("@run"), 2, "upgrade Garrison");
   }
 
