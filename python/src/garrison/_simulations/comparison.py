@@ -40,6 +40,9 @@ def compare(
     loss: Callable[..., Any],
     *,
     defences: Sequence[Any] | Mapping[str, Any],
+    percent: bool = False,
+    spread: str | None = None,
+    bold: bool = False,
     **options: Any,
 ) -> Comparison:
     """Runs `redteam` on each defence, and prints the scores' intervals and paired differences.
@@ -48,7 +51,12 @@ def compare(
     tables. There, a defence may also be a dictionary of options, which without an `aggregator` is
     the recommended defence. The other arguments are those of `redteam`, but by default there are
     three seeds, the attacks are `"standard"`, and the plain average runs only if it is listed.
+
+    In the summary, `percent` gives percentages, and `bold` marks each row's best defence. `spread`
+    is `"sd"` for standard deviations, or `"ci"` for 95% confidence intervals, which is the default.
     """
+    if spread not in (None, "ci", "sd"):
+        raise GarrisonError(f'spread: expected "ci" or "sd", got {spread!r}')
     if options.get("aggregator") is not None:
         raise GarrisonError("aggregator: compare takes several; put it into defences")
     named = {name: _options(name, defence) for name, defence in _named(defences).items()}
@@ -63,8 +71,11 @@ def compare(
         red_teams[name] = redteam(model, datasets, loss, report_dir=folder / str(k), **common | own)
         print()
     (folder / "defences.txt").write_text("".join(f"{name}\n" for name in named), "utf-8")
-    Program.tool("dev.garrison.tools.redteam.CompareDefences", str(folder))
-    print("Means over the seeds, with their 95% intervals:")
+    wanted = {"--percent": percent, f"--spread={spread}": spread, "--bold": bold}
+    style = [word for word, is_given in wanted.items() if is_given]
+    Program.tool("dev.garrison.tools.redteam.CompareDefences", str(folder), *style)
+    beside = "standard deviations" if spread == "sd" else "95% intervals"
+    print(f"Means over the seeds, with their {beside}:")
     print((folder / "summary.txt").read_text("utf-8"))
     if len(named) > 1:
         print("Differences over equal seeds:")

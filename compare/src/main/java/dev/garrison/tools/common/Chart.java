@@ -3,6 +3,7 @@ package dev.garrison.tools.common;
 import com.google.common.collect.ImmutableList;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.FigureFile;
 import dev.garrison.runner.internal.DurableFiles;
@@ -10,11 +11,13 @@ import java.awt.Rectangle;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.pdfbox.pdmodel.PDDocument;
 import org.apache.pdfbox.pdmodel.PDPage;
 import org.apache.pdfbox.pdmodel.PDPageContentStream;
 import org.apache.pdfbox.pdmodel.common.PDRectangle;
+import org.apache.pdfbox.util.Matrix;
 
 /**
  * A figure and the numbers behind it.
@@ -33,20 +36,33 @@ public record Chart(String title, Supplier<Figure> figure, TextTable numbers) {
    * @throws UserException if this Java cannot draw
    */
   public void write(Path name) throws IOException {
+    write(name, Optional.empty());
+  }
+
+  /** Writes all formats, for a paper if a width is given. */
+  @Internal
+  public void write(Path name, Optional<PrintWidth> width) throws IOException {
     DurableFiles.write(Path.of(name + ".csv"), numbers.in(TextTable.Format.CSV));
-    FigureFile.write(name, figure);
-    DurableFiles.write(Path.of(name + ".pdf"), pdf(figure.get()));
+    if (width.isPresent()) {
+      width.get().write(name, figure);
+    } else {
+      FigureFile.write(name, figure);
+      DurableFiles.write(Path.of(name + ".pdf"), pdf(figure.get(), 1));
+    }
   }
 
   /** Letters become outlines, so the file needs no font. */
-  private static byte[] pdf(Figure figure) throws IOException {
+  static byte[] pdf(Figure figure, float pointsPerPixel) throws IOException {
     try (PDDocument document = new PDDocument()) {
-      PDPage page = new PDPage(new PDRectangle(figure.width(), figure.height()));
+      PDPage page =
+          new PDPage(
+              new PDRectangle(pointsPerPixel * figure.width(), pointsPerPixel * figure.height()));
       document.addPage(page);
       PdfBoxGraphics2D graphics = new PdfBoxGraphics2D(document, figure.width(), figure.height());
       figure.chart().draw(graphics, new Rectangle(figure.width(), figure.height()));
       graphics.dispose();
       try (PDPageContentStream content = new PDPageContentStream(document, page)) {
+        content.transform(Matrix.getScaleInstance(pointsPerPixel, pointsPerPixel));
         content.drawForm(graphics.getXFormObject());
       }
       ByteArrayOutputStream bytes = new ByteArrayOutputStream();

@@ -5,10 +5,14 @@ import com.google.common.base.Enums;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.console.Table;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -69,28 +73,48 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
 
   /** The whole table. */
   public String in(Format format) {
+    return in(format, (row, column) -> false);
+  }
+
+  /**
+   * Returns the whole table with some cells in bold. Plain text gives them a star, and CSV nothing.
+   */
+  @Internal
+  public String in(Format format, BiPredicate<Integer, Integer> bold) {
     return switch (format) {
-      case TEXT -> Table.text(columns, rows, column -> false);
+      case TEXT -> Table.text(columns, styled(cell -> cell, "%s *", bold).rows, column -> false);
       case CSV -> lines(TextTable::csv, "");
       case MARKDOWN ->
-          lines(
-              row ->
-                  row.stream()
-                      .map(cell -> ESTIMATE.matcher(cell).matches() ? cell : Escape.markdown(cell))
-                      .collect(Collectors.joining(" | ", "| ", " |")),
-              "|---".repeat(columns.size()) + "|\n");
+          styled(TextTable::markdown, "**%s**", bold)
+              .lines(
+                  row -> "| " + String.join(" | ", row) + " |",
+                  "|---".repeat(columns.size()) + "|\n");
       case LATEX ->
           "\\begin{tabular}{"
               + "l".repeat(columns.size())
               + "}\n"
-              + lines(
-                  row ->
-                      row.stream()
-                          .map(Escape::latex)
-                          .collect(Collectors.joining(" & ", "", " \\\\")),
-                  "\\hline\n")
+              + styled(Escape::latex, "\\textbf{%s}", bold)
+                  .lines(row -> String.join(" & ", row) + " \\\\", "\\hline\n")
               + "\\end{tabular}\n";
     };
+  }
+
+  private TextTable styled(
+      UnaryOperator<String> escape, String emphasis, BiPredicate<Integer, Integer> bold) {
+    List<List<String>> styled = new ArrayList<>();
+    for (List<String> row : rows) {
+      List<String> cells = new ArrayList<>();
+      for (String cell : row) {
+        String escaped = escape.apply(cell);
+        cells.add(bold.test(styled.size(), cells.size()) ? emphasis.formatted(escaped) : escaped);
+      }
+      styled.add(cells);
+    }
+    return new TextTable(columns.stream().map(escape).toList(), styled);
+  }
+
+  private static String markdown(String cell) {
+    return ESTIMATE.matcher(cell).matches() ? cell : Escape.markdown(cell);
   }
 
   private String lines(Function<List<String>, String> line, String rule) {

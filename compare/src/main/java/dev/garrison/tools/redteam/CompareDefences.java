@@ -1,15 +1,21 @@
 package dev.garrison.tools.redteam;
 
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.internal.Criterion;
+import dev.garrison.tools.sweep.results.EstimateStyle;
+import dev.garrison.tools.sweep.results.EstimateTable;
 import dev.garrison.tools.sweep.results.SeedTables;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +34,20 @@ public final class CompareDefences {
    * Runs the program and ends the process with its status.
    *
    * @param words a folder whose {@code defences.txt} has a defence's name on each line; the red
-   *     team of line K is in its subfolder K
+   *     team of line K is in its subfolder K. The options of the summary's style may follow
    */
   public static void main(String[] words) {
-    System.exit(TypedNames.run(words, () -> write(Path.of(words[0]))));
+    System.exit(TypedNames.run(words, () -> write(Path.of(words[0]), options(words))));
   }
 
-  private static int write(Path dir) throws IOException {
+  private static OptionValues options(String[] words) {
+    OptionSet set = new OptionSet();
+    EstimateStyle.addOptions(set);
+    set.flag("bold", "each row's best cells in bold");
+    return Arguments.parse(set.options(), Arrays.copyOfRange(words, 1, words.length));
+  }
+
+  private static int write(Path dir, OptionValues options) throws IOException {
     List<String> names = Files.readAllLines(dir.resolve("defences.txt"));
     List<Path> folders =
         IntStream.rangeClosed(1, names.size()).mapToObj(k -> dir.resolve("" + k)).toList();
@@ -44,7 +57,13 @@ public final class CompareDefences {
       redTeams.put(names.get(k), Comparison.rows(folders.get(k), metric));
     }
     DefenceTables tables = new DefenceTables(redTeams);
-    write(dir, "summary", tables.summary());
+    EstimateStyle style = EstimateStyle.of(options);
+    if (style.percent() && !metric.isShare()) {
+      System.err.println(
+          "warn: percent is ignored, since %s is not a share".formatted(metric.label()));
+      style = new EstimateStyle(style.spread(), false, true);
+    }
+    writeSummary(dir, tables.summary(style, options.has("bold")));
     write(dir, "scores", tables.scores());
     write(dir, "differences", tables.differences());
     if (names.size() > 1) {
@@ -52,6 +71,12 @@ public final class CompareDefences {
           .ifPresent(warning -> System.err.println("warn: " + warning));
     }
     return 0;
+  }
+
+  private static void writeSummary(Path dir, EstimateTable table) throws IOException {
+    DurableFiles.write(dir.resolve("summary.csv"), table.in(TextTable.Format.CSV));
+    DurableFiles.write(dir.resolve("summary.tex"), table.in(TextTable.Format.LATEX));
+    DurableFiles.write(dir.resolve("summary.txt"), table.in(TextTable.Format.TEXT));
   }
 
   private static void write(Path dir, String name, TextTable table) throws IOException {

@@ -1,13 +1,18 @@
 package dev.garrison.tools.redteam;
 
 import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.sweep.results.EstimateStyle;
+import dev.garrison.tools.sweep.results.EstimateTable;
 import dev.garrison.tools.sweep.results.SeedTables;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Compares the red teams of several defences over their seeds. Immutable. */
@@ -23,6 +28,10 @@ final class DefenceTables {
 
     List<Trial> trials(Row row) {
       return row.trials().stream().filter(trial -> !Double.isNaN(of(trial))).toList();
+    }
+
+    double mean(Row row) {
+      return Arrays.stream(values(row)).average().orElse(Double.NaN);
     }
 
     double[] values(Row row) {
@@ -73,8 +82,8 @@ final class DefenceTables {
         lines);
   }
 
-  /** A column for each defence. */
-  TextTable summary() {
+  /** A column for each defence, perhaps with each row's best cells in bold. */
+  EstimateTable summary(EstimateStyle style, boolean bold) {
     List<List<String>> lines = new ArrayList<>();
     measured.forEach(
         (measure, rows) ->
@@ -82,9 +91,36 @@ final class DefenceTables {
                 joined(
                     List.of(measure.attack(), measure.score()),
                     defences.stream()
-                        .map(name -> rows.containsKey(name) ? brief(measure, rows.get(name)) : "")
+                        .map(
+                            name ->
+                                rows.containsKey(name) ? brief(measure, rows.get(name), style) : "")
                         .toList())));
-    return new TextTable(joined(List.of("attack", "score"), defences), lines);
+    List<String> labels = List.of("attack", "score");
+    List<Measure> measures = List.copyOf(measured.keySet());
+    IntStream seeds =
+        measures.stream()
+            .flatMapToInt(
+                measure ->
+                    measured.get(measure).values().stream()
+                        .mapToInt(row -> measure.values(row).length));
+    BiPredicate<Integer, Integer> isBold =
+        (row, column) ->
+            bold
+                && column >= labels.size()
+                && isBest(measures.get(row), defences.get(column - labels.size()), style);
+    return new EstimateTable(
+        new TextTable(joined(labels, defences), lines), style, style.legend(seeds), isBold);
+  }
+
+  private boolean isBest(Measure measure, String defence, EstimateStyle style) {
+    Map<String, Row> rivals = measured.get(measure);
+    if (!rivals.containsKey(defence)) {
+      return false;
+    }
+    Row own = rivals.get(defence);
+    int sign = measure.score().equals(SUCCESS) ? -1 : own.metric().sign();
+    return style.isBest(
+        measure.mean(own), rivals.values().stream().mapToDouble(measure::mean), sign);
   }
 
   /** The first defence less each other one, over equal seeds. */
@@ -115,9 +151,9 @@ final class DefenceTables {
         .toArray();
   }
 
-  private static String brief(Measure measure, Row row) {
+  private static String brief(Measure measure, Row row, EstimateStyle style) {
     String remark = remark(measure, row);
-    return SeedTables.brief(measure.values(row)) + (remark.isEmpty() ? "" : " (" + remark + ")");
+    return style.brief(measure.values(row)) + (remark.isEmpty() ? "" : " (" + remark + ")");
   }
 
   private static String remark(Measure measure, Row row) {

@@ -14,8 +14,10 @@ import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.common.Chart;
+import dev.garrison.tools.common.PrintWidth;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.internal.batch.LockProbe;
+import dev.garrison.tools.sweep.results.EstimateTable;
 import dev.garrison.tools.sweep.results.Query;
 import dev.garrison.tools.sweep.results.SqlIndex;
 import dev.garrison.tools.sweep.store.Engine;
@@ -109,9 +111,12 @@ public final class Sweep {
           SqlIndex.select(sweep, store, arguments.text("sql").orElseThrow()).in(format));
       return;
     }
-    if (arguments.has("out") && !arguments.has("figure")) {
-      throw UserException.option("out", "goes with --figure KIND");
+    for (String option : List.of("out", PrintWidth.OPTION)) {
+      if (arguments.has(option) && !arguments.has("figure")) {
+        throw UserException.option(option, "goes with --figure KIND");
+      }
     }
+    Optional<PrintWidth> width = PrintWidth.of(arguments);
     Query query = new Query(sweep, store, arguments);
     Optional<Chart> chart = arguments.text("figure").map(query::chart);
     print(query, format);
@@ -125,13 +130,16 @@ public final class Sweep {
                   .orElseThrow()
                   .replaceFirst("\\.(png|svg|pdf|csv)$", ""));
       OutputPlace.checkFile("out", Path.of(name + ".csv"));
-      chart.get().write(name);
+      chart.get().write(name, width);
       System.err.println("wrote " + name + ".png, .svg, .pdf, .csv");
     }
   }
 
   static void print(Query query, TextTable.Format format) {
-    TextTable table = query.table(format);
+    EstimateTable table = query.estimates(format);
+    if (format == TextTable.Format.CSV && query.hasBoldCells()) {
+      System.err.println("warn: --bold is ignored, since CSV has no bold");
+    }
     query.warnings().forEach(warning -> System.err.println("warn: " + warning));
     boolean forPeople = format == TextTable.Format.TEXT || format == TextTable.Format.MARKDOWN;
     String title =
@@ -139,6 +147,14 @@ public final class Sweep {
     System.out.print(forPeople ? title + ":\n\n" + table.in(format) + "\n" : table.in(format));
     if (forPeople) {
       query.note().ifPresent(note -> System.out.println(note + "\n"));
+    }
+    if (table.legend().isEmpty()) {
+      return;
+    }
+    if (forPeople) {
+      System.out.println(table.legend() + "\n");
+    } else {
+      System.err.println(table.legend());
     }
   }
 }

@@ -5,6 +5,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.tools.common.PrintWidth;
 import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.sweep.grid.Where;
 import dev.garrison.tools.sweep.results.Query;
@@ -87,6 +88,7 @@ final class SweepOptions {
     Query.addOptions(set);
     set.one("figure", "KIND", "also draw a map, curves or a breakdown");
     set.one("out", "NAME", "where it goes, as .png, .svg, .pdf and .csv; default: its kind");
+    PrintWidth.addOption(set);
     set.one("sql", "SELECT", "query the tables runs, settings and evaluations");
   }
 

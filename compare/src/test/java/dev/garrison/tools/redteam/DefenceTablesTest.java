@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.sweep.results.EstimateStyle;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -28,7 +30,20 @@ class DefenceTablesTest {
   void eachDefenceHasItsOwnWorstAttack() {
     assertEquals(
         List.of("worst", "accuracy", "0.6000 ± 0.2484 (little)", "0.4000 ± 0.0000 (empire)"),
-        tables.summary().rows().get(2));
+        tables.summary(EstimateStyle.DEFAULT, false).cells().rows().get(2));
+  }
+
+  @Test
+  void theSummarySaysWhatItsSpreadIsAndMarksEachRowsBest() {
+    assertEquals(
+        "Mean ± 95% confidence interval over 3 seeds.",
+        tables.summary(EstimateStyle.DEFAULT, false).legend());
+    EstimateStyle style = new EstimateStyle(EstimateStyle.Spread.DEVIATION, true, true);
+    assertEquals(
+        List.of(
+            "| little | accuracy | 60.0 ± 10.0 | **80.0 ± 0.0** |",
+            "| empire | accuracy | **90.0 ± 0.0** | 40.0 ± 0.0 |"),
+        tables.summary(style, true).in(TextTable.Format.MARKDOWN).lines().toList().subList(2, 4));
   }
 
   /** With t = √12 and two degrees of freedom, p = 1 − √(12/14). */

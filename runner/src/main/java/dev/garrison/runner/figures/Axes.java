@@ -96,7 +96,7 @@ public final class Axes {
     Range values = values(panels, x, Double.POSITIVE_INFINITY);
     double least = values.getLowerBound();
     // The means of a constant differ in their last bits, which no ticks could show.
-    if (values.getLength() <= Math.ulp((float) least)) {
+    if (values.getLength() <= Math.max(Float.MIN_VALUE, Math.ulp(1f) * Math.abs(least))) {
       values = new Range(least, least);
     }
     boolean wide = values.getUpperBound() > WIDE * Math.max(1, least);

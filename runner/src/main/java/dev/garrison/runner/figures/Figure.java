@@ -73,7 +73,7 @@ public record Figure(JFreeChart chart, int width, int height) {
   }
 
   /** The width of the longest legend entry, since a legend does not wrap names. */
-  private static int widest(LegendItemCollection curves) {
+  static int widest(LegendItemCollection curves) {
     FontRenderContext context = new FontRenderContext(null, true, true);
     return IntStream.range(0, curves.getItemCount())
         .map(

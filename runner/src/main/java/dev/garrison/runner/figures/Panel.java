@@ -61,6 +61,17 @@ public final class Panel {
     plot().addDomainMarker(new ValueMarker((double) x, colour, Look.dashed(1.5f, 6, 4)));
   }
 
+  /** Takes less room for the title and between the numbers, as a small panel must. */
+  void tighten() {
+    if (chart.getTitle() != null) {
+      chart.getTitle().setFont(Look.font(LABEL));
+    }
+    chart.setPadding(new RectangleInsets(2, 0, 0, 8));
+    plot().setInsets(new RectangleInsets(6, 0, 2, 8));
+    plot().getDomainAxis().setTickLabelInsets(new RectangleInsets(2, 6, 0, 6));
+    plot().getRangeAxis().setTickLabelInsets(new RectangleInsets(4, 1, 4, 4));
+  }
+
   /** Makes the label of the y axis smaller where it would be cut off. */
   void fit(double height) {
     ValueAxis y = plot().getRangeAxis();

@@ -22,6 +22,10 @@ final class PanelGrid extends Plot {
     this.rows = rows;
   }
 
+  ImmutableList<ImmutableList<Panel>> rows() {
+    return rows;
+  }
+
   @Override
   public void draw(
       Graphics2D g, Rectangle2D area, Point2D anchor, PlotState state, PlotRenderingInfo info) {
@@ -55,7 +59,12 @@ final class PanelGrid extends Plot {
 
   @Override
   public LegendItemCollection getLegendItems() {
-    return rows.get(0).get(0).plot().getLegendItems();
+    // Only some panels may have further curves, after the common ones
+    return rows.stream()
+        .flatMap(ImmutableList::stream)
+        .map(panel -> panel.plot().getLegendItems())
+        .reduce((most, next) -> next.getItemCount() > most.getItemCount() ? next : most)
+        .orElseThrow();
   }
 
   @Override

@@ -25,6 +25,9 @@ public final class NoteSummary {
   /** Marks a note among the metrics of a plot or a sweep. */
   public static final String PREFIX = "note:";
 
+  /** The squares of greater values would overflow in a band's deviation. */
+  private static final double MAX_DRAWN = 1e150;
+
   /** Whose numbers count. Those of a whole step are only among {@link #ALL}. */
   public enum Workers {
     ALL,
@@ -137,10 +140,8 @@ public final class NoteSummary {
         .stretches
         .forEach(
             (step, values) -> {
-              // Greater values would overflow the arithmetic of an axis.
               double value =
-                  Doubles.constrainToRange(
-                      statistic.applyAsDouble(values), -Float.MAX_VALUE, Float.MAX_VALUE);
+                  Doubles.constrainToRange(statistic.applyAsDouble(values), -MAX_DRAWN, MAX_DRAWN);
               points.add(new Point(step, value));
             });
     return points;

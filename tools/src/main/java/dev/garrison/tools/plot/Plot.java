@@ -2,7 +2,6 @@ package dev.garrison.tools.plot;
 
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.figures.Figure;
-import dev.garrison.runner.figures.FigureFile;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.tools.redteam.Comparison;
@@ -92,7 +91,7 @@ public final class Plot {
 
   private static void write(Path out, View view, Supplier<Figure> figure) {
     try {
-      FigureFile.write(out, () -> view.sized(figure.get())).forEach(System.out::println);
+      view.write(out, figure).forEach(System.out::println);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -2,6 +2,7 @@ package dev.garrison.tools.plot;
 
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.tools.common.PrintWidth;
 import org.apache.commons.cli.Options;
 
 /** The options of {@code bin/plot}. */
@@ -56,14 +57,16 @@ final class PlotOptions {
     all.one(
         "metrics",
         "LIST",
-        "runs: what is drawn, comma-separated: acc, loss, training-loss; default all there is");
+        "runs: what is drawn, comma-separated: acc, loss, training-loss, note:NAME; default the first three");
     all.one("xlim", "A,B", "draw steps or epochs A to B only, like 0,50");
     all.flag(
-        "log", "losses on a logarithmic axis; default: if the greatest is 100 times the least");
+        "log",
+        "losses and positive notes on a logarithmic axis; default: if the greatest is 100 times the least");
     all.one(
         "size",
         "WxH",
         "width and height in pixels, like 800x600; a PNG has twice as many each way");
+    PrintWidth.addOption(all);
     all.one(
         "labels",
         "LIST",
@@ -76,7 +79,7 @@ final class PlotOptions {
     all.one(
         "out",
         "FILE",
-        "where the figure goes: .png, .svg, or neither for both; default"
+        "where the figure goes: .png, .svg, or neither for both; with --width also .pdf; default"
             + " <results>/plots/..., with the"
             + " filters given in its name");
     return all.options();

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.tools.common.PrintWidth;
 import dev.garrison.tools.signsgd.DataName;
 import dev.garrison.tools.signsgd.Method;
 import dev.garrison.tools.signsgd.StudyArguments;
@@ -66,6 +67,7 @@ sealed interface PlotRequest {
    * @param labels one per folder, or none
    * @param title may be empty
    * @param metrics rows
+   * @param notes the names of plugins' notes, for further rows
    * @param view display options
    */
   record Runs(
@@ -73,6 +75,7 @@ sealed interface PlotRequest {
       ImmutableList<String> labels,
       String title,
       ImmutableList<RunMetric> metrics,
+      ImmutableList<String> notes,
       View view,
       Optional<Path> out)
       implements PlotRequest {}
@@ -129,6 +132,7 @@ sealed interface PlotRequest {
     Optional<Path> out = arguments.path("out");
     out.ifPresent(file -> OutputPlace.checkFile("out", file));
     out.map(file -> file.getFileName().toString())
+        .filter(name -> !(arguments.has(PrintWidth.OPTION) && name.endsWith(".pdf")))
         .filter(name -> !name.matches(".*\\.(png|svg)") && name.matches(".*\\.[A-Za-z]{2,4}"))
         .ifPresent(
             name ->

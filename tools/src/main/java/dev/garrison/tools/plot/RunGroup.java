@@ -9,6 +9,7 @@ import dev.garrison.runner.records.Curves;
 import dev.garrison.runner.records.Point;
 import dev.garrison.runner.records.RunChange;
 import dev.garrison.runner.records.RunCurves;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
@@ -22,9 +23,14 @@ import org.jfree.data.xy.YIntervalSeries;
  *
  * @param label the label in the legend
  * @param runs at least one
+ * @param folders those of the runs
  * @param changes steps at which the settings of all these runs changed
  */
-record RunGroup(String label, ImmutableList<RunCurves> runs, ImmutableList<RunChange> changes) {
+record RunGroup(
+    String label,
+    ImmutableList<RunCurves> runs,
+    List<Path> folders,
+    ImmutableList<RunChange> changes) {
   /**
    * If runs were evaluated at different steps, values are averaged over this many equal stretches
    * of steps.

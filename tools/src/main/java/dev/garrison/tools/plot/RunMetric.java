@@ -51,6 +51,8 @@ enum RunMetric {
         .orElseThrow(
             () ->
                 new UserException(
-                    "--metrics: expected acc, loss or training-loss, got \"" + text + "\""));
+                    "--metrics: expected acc, loss, training-loss or note:NAME, got \""
+                        + text
+                        + "\""));
   }
 }

@@ -112,7 +112,10 @@ final class RunShelf {
       label += ", changed at step " + changes.get(changes.size() - 1).step();
     }
     return new RunGroup(
-        label, runs.stream().map(curves::get).collect(ImmutableList.toImmutableList()), changes);
+        label,
+        runs.stream().map(curves::get).collect(ImmutableList.toImmutableList()),
+        runs.stream().map(request.folders()::get).toList(),
+        changes);
   }
 
   private String label(int run) {

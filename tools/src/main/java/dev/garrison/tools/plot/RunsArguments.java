@@ -5,10 +5,12 @@ import com.google.common.collect.Iterables;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.runner.records.NoteSummary;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
 
 /** Reads the command lines of {@code bin/plot runs} and {@code bin/plot redteams}. */
 final class RunsArguments {
@@ -54,16 +56,22 @@ final class RunsArguments {
       folders.add(folder);
     }
     ImmutableList<Path> all = folders.build();
+    Set<RunMetric> metrics = new LinkedHashSet<>();
+    Set<String> notes = new LinkedHashSet<>();
+    for (String name :
+        PlotRequest.list(arguments.text("metrics").orElse("acc,loss,training-loss"))) {
+      if (name.startsWith(NoteSummary.PREFIX)) {
+        notes.add(name.substring(NoteSummary.PREFIX.length()));
+      } else {
+        metrics.add(RunMetric.parse(name));
+      }
+    }
     return new PlotRequest.Runs(
         all,
         labels(arguments, all),
         arguments.text("title").orElse(""),
-        arguments
-            .text("metrics")
-            .map(list -> PlotRequest.list(list).stream().map(RunMetric::parse))
-            .orElseGet(() -> Stream.of(RunMetric.values()))
-            .distinct()
-            .collect(ImmutableList.toImmutableList()),
+        ImmutableList.copyOf(metrics),
+        ImmutableList.copyOf(notes),
         View.read(arguments),
         PlotRequest.out(arguments));
   }

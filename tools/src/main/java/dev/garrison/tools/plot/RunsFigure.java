@@ -7,6 +7,7 @@ import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.Look;
 import dev.garrison.runner.figures.Panel;
 import dev.garrison.runner.records.Curves;
+import dev.garrison.runner.records.NoteSummary;
 import dev.garrison.runner.records.RunChange;
 import dev.garrison.runner.records.RunCurves;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jfree.chart.axis.ValueAxis;
 import org.jfree.data.Range;
 import org.jfree.data.xy.YIntervalSeriesCollection;
 
@@ -27,6 +29,7 @@ final class RunsFigure {
   private final List<RunGroup> groups;
   private final long last;
   private final double ceiling;
+  private final List<NoteCurves> pluginNotes;
 
   /**
    * Reads the runs.
@@ -42,6 +45,8 @@ final class RunsFigure {
     if (last < 0) {
       throw new UserException("DIR: the runs have made no step and no evaluation yet");
     }
+    this.pluginNotes =
+        request.notes().stream().map(name -> new NoteCurves(name, groups, last)).toList();
     this.ceiling =
         Curves.ceiling(
             runs.stream().flatMap(run -> Stream.of(run.testLoss(), run.training())).toList());
@@ -54,8 +59,9 @@ final class RunsFigure {
    */
   Figure draw() {
     ImmutableList<ImmutableList<Panel>> rows =
-        request.metrics().stream()
-            .flatMap(metric -> panel(metric).stream())
+        Stream.concat(
+                request.metrics().stream().flatMap(metric -> panel(metric).stream()),
+                pluginNotes.stream().map(this::notePanel))
             .map(ImmutableList::of)
             .collect(ImmutableList.toImmutableList());
     if (rows.isEmpty()) {
@@ -89,18 +95,43 @@ final class RunsFigure {
                     ceiling,
                     request.view().logarithmic()),
             curves);
+    return Optional.of(withChanges(panel));
+  }
+
+  private Panel notePanel(NoteCurves note) {
+    YIntervalSeriesCollection curves =
+        note.curves(attackedGroups(), request.metrics().isEmpty() && pluginNotes.size() == 1);
+    Range steps = request.view().x().orElse(Axes.upTo(last));
+    ValueAxis values =
+        Axes.anyValues(note.name(), List.of(curves), steps, request.view().logarithmic());
+    return withChanges(new Panel("", Axes.counts("Step (updates made)", steps), values, curves));
+  }
+
+  private List<RunGroup> attackedGroups() {
+    return groups.stream()
+        .filter(group -> pluginNotes.stream().anyMatch(note -> note.hasAttackers(group)))
+        .toList();
+  }
+
+  private Panel withChanges(Panel panel) {
     for (int i = 0; i < groups.size(); i++) {
       for (RunChange change : groups.get(i).changes()) {
         panel.mark(change.step(), Look.colour(i));
       }
     }
-    return Optional.of(panel);
+    return panel;
   }
 
   private List<String> notes() {
     List<String> notes = new ArrayList<>();
     if (groups.stream().anyMatch(group -> group.runs().size() > 1)) {
       notes.add("Lines: mean of the runs; bands: their least and greatest value");
+    }
+    if (!attackedGroups().isEmpty()) {
+      notes.add("The notes of honest and of Byzantine workers are averaged separately");
+    }
+    if (!pluginNotes.isEmpty() && Curves.stretch(last) > 1) {
+      notes.add(NoteSummary.smoothing(last).strip());
     }
     for (RunGroup group : groups) {
       group

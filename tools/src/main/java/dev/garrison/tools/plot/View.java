@@ -3,8 +3,14 @@ package dev.garrison.tools.plot;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.figures.Figure;
+import dev.garrison.runner.figures.FigureFile;
+import dev.garrison.tools.common.PrintWidth;
 import java.awt.Dimension;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jfree.data.Range;
@@ -15,16 +21,22 @@ import org.jfree.data.Range;
  * @param size width and height in pixels; empty for the figure's default
  * @param x range of steps or epochs to show; empty for all
  * @param logarithmic whether loss axes are always logarithmic
+ * @param width that on paper; empty for a figure with a title and a caption
  */
-record View(Optional<Dimension> size, Optional<Range> x, boolean logarithmic) {
+record View(
+    Optional<Dimension> size, Optional<Range> x, boolean logarithmic, Optional<PrintWidth> width) {
   private static final Pattern SIZE = Pattern.compile("([1-9]\\d{0,3})x([1-9]\\d{0,3})");
   private static final Pattern LIMITS = Pattern.compile("(\\d{1,9}),(\\d{1,9})");
 
   static View read(Arguments arguments) {
+    if (arguments.has(PrintWidth.OPTION) && arguments.has("size")) {
+      throw UserException.option("size", "does not go with --width; leave one of the two out");
+    }
     return new View(
         arguments.text("size").map(View::size),
         arguments.text("xlim").map(View::limits),
-        arguments.has("log"));
+        arguments.has("log"),
+        PrintWidth.of(arguments));
   }
 
   private static Dimension size(String text) {
@@ -45,8 +57,14 @@ record View(Optional<Dimension> size, Optional<Range> x, boolean logarithmic) {
     return new Range(Long.parseLong(limits.group(1)), Long.parseLong(limits.group(2)));
   }
 
-  /** The figure in the requested size. */
-  Figure sized(Figure figure) {
+  /** Writes the figure in the requested size, and returns its files. */
+  List<Path> write(Path out, Supplier<Figure> figure) throws IOException {
+    return width.isPresent()
+        ? width.get().write(out, figure)
+        : FigureFile.write(out, () -> sized(figure.get()));
+  }
+
+  private Figure sized(Figure figure) {
     return size.map(figure::resized).orElse(figure);
   }
 }

@@ -33,6 +33,7 @@ class PlotOptionsTest {
             --xlim 0,50
             --log
             --size 800x600
+            --width 8cm
             --labels a | only runs . | so
             --by-parent | only redteams .
             --out here

@@ -71,6 +71,25 @@ class RunsPlotTest {
   }
 
   @Test
+  void drawsANoteOfHonestAndByzantineWorkersForAPaper() throws IOException {
+    Path run = run("own", 1, 2, 1);
+    Files.writeString(
+        run.resolve("plugin-notes.csv"), "1,trust,0,0,70\n1,trust,1,1,-70\n2,trust,0,0,NaN\n");
+    Outcome outcome =
+        plot("runs %s --metrics note:trust --width 8cm --out %s/n".formatted(run, folder));
+    assertEquals(0, outcome.status(), outcome.err());
+    String svg = svg("n.svg");
+    assertTrue(
+        svg.contains(">own, honest<") && svg.contains(">own, Byzantine<") && svg.contains(">-50<"),
+        svg);
+    assertFalse(svg.contains("digits"), "the title");
+    assertTrue(outcome.err().startsWith("caption: digits"), outcome.err());
+    assertTrue(Files.exists(folder.resolve("n.pdf")));
+    assertTrue(
+        plot("runs %s --metrics note:rust".formatted(run)).err().contains("notes are trust"));
+  }
+
+  @Test
   void runsThatDifferByTheirSeedAloneAreOneCurveWithItsRange() throws IOException {
     Path a = run("krum", 1, 2, 1.5, 1, 0.8, 0.6, 0.5, 0.4, 0.3, 0.2, 0.1);
     Path b = run("krum", 2, 2, 1.6, 1.2, 1, 0.8, 0.6, 0.5, 0.4, 0.3, 0.2);

@@ -8,6 +8,7 @@ import dev.garrison.tools.sweep.grid.Setting;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,7 +30,7 @@ import java.util.stream.Stream;
 record Answer(
     String title,
     Score score,
-    boolean bootstrap,
+    EstimateStyle style,
     List<String> axes,
     List<String> picked,
     List<Line> lines) {
@@ -38,8 +39,12 @@ record Answer(
    * @param validation of the cell, or the worst of those that it is the worst of
    */
   record Line(Cell cell, SortedMap<Long, Double> values, double validation) {
+    double[] samples() {
+      return Doubles.toArray(values.values());
+    }
+
     double mean() {
-      return Statistics.mean(Doubles.toArray(values.values()));
+      return Statistics.mean(samples());
     }
 
     String get(String key) {
@@ -51,7 +56,7 @@ record Answer(
       List<Cell> cells,
       List<String> axes,
       Score score,
-      boolean bootstrap,
+      EstimateStyle style,
       boolean atBestStep,
       Optional<Criterion> chooser) {
     Comparator<Cell> order = (one, other) -> 0;
@@ -63,7 +68,7 @@ record Answer(
     return new Answer(
         score.title(),
         score,
-        bootstrap,
+        style,
         axes,
         List.of(),
         cells.stream()
@@ -73,11 +78,11 @@ record Answer(
   }
 
   Statistics.Interval interval(double... values) {
-    return bootstrap ? Statistics.bootstrap(values) : Statistics.student(values);
+    return style.interval(values);
   }
 
   Statistics.Interval interval(Line line) {
-    return interval(Doubles.toArray(line.values().values()));
+    return interval(line.samples());
   }
 
   /** A sentence on the constant answer's score, after a space; empty if that is unknown. */
@@ -129,6 +134,20 @@ record Answer(
         group -> greatest(group, Line::validation));
   }
 
+  /** Returns the settings of the lines that are best among those that differ only along an axis. */
+  Set<Setting> winners(String axis) {
+    Set<Setting> winners = new HashSet<>();
+    List<String> rest = axes.stream().filter(key -> !Setting.isUnder(axis, key)).toList();
+    for (List<Line> rivals : by(rest).values()) {
+      for (Line line : rivals) {
+        if (style.isBest(line.mean(), rivals.stream().mapToDouble(Line::mean), score.sign())) {
+          winners.add(line.cell().setting());
+        }
+      }
+    }
+    return winners;
+  }
+
   private static Line greatest(List<Line> group, ToDoubleFunction<Line> merit) {
     return group.stream()
         .filter(line -> !Double.isNaN(merit.applyAsDouble(line)))
@@ -155,7 +174,7 @@ record Answer(
     return new Answer(
         title + ", " + words,
         score,
-        bootstrap,
+        style,
         rest,
         Stream.concat(picked.stream(), axes.stream().filter(key -> !rest.contains(key))).toList(),
         kept);

@@ -2,6 +2,7 @@ package dev.garrison.tools.sweep.results;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.figures.Axes;
@@ -9,6 +10,7 @@ import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.HeatMap;
 import dev.garrison.runner.figures.Panel;
 import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.runner.records.NoteSummary;
 import dev.garrison.tools.common.Chart;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.internal.Criterion;
@@ -21,7 +23,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.data.Range;
@@ -31,7 +35,6 @@ import org.jfree.data.xy.YIntervalSeriesCollection;
 
 /** An answer as a figure. */
 final class Charts {
-  private static final String BANDS = "Line: mean over the seeds. Band: 95% confidence interval.";
 
   private static final double BELOW_THE_AXIS = -2;
 
@@ -41,6 +44,7 @@ final class Charts {
   static Chart map(Answer answer, String axis) {
     ImmutableList.Builder<HeatMap.Row> rows = ImmutableList.builder();
     boolean share = answer.score().share();
+    boolean percent = share || answer.style().percent();
     answer
         .by(answer.others(axis))
         .forEach(
@@ -55,7 +59,7 @@ final class Charts {
                                         Answer.find(group, axis, value)
                                             .map(Answer.Line::mean)
                                             .orElse(Double.NaN),
-                                        share))
+                                        percent))
                             .collect(ImmutableList.toImmutableList()))));
     List<String> values = List.copyOf(answer.values(axis));
     List<String> labels =
@@ -65,13 +69,11 @@ final class Charts {
     HeatMap map = new HeatMap(ImmutableList.copyOf(named ? labels : values), rows.build());
     String note =
         (named || values.equals(List.of("")) ? "" : "Columns: " + Setting.shortName(axis) + ". ")
-            + "Mean over the seeds";
+            + (percent ? "Mean over the seeds, in percent." : "Mean over the seeds.")
+            + answer.constantNote();
     return new Chart(
         answer.title(),
-        () ->
-            share
-                ? map.figure(answer.title(), note + ", in percent." + answer.constantNote())
-                : map.plainFigure(answer.title(), note + "." + answer.constantNote()),
+        () -> share ? map.figure(answer.title(), note) : map.plainFigure(answer.title(), note),
         Tables.list(answer));
   }
 
@@ -107,7 +109,8 @@ final class Charts {
                                 curve,
                                 Double.parseDouble(line.get(axis)),
                                 answer.interval(line),
-                                score));
+                                score,
+                                answer.style()));
                     curves.addSeries(curve);
                   });
           Panel panel =
@@ -117,12 +120,12 @@ final class Charts {
                       Setting.shortName(axis),
                       x,
                       Arrays.stream(places).allMatch(place -> place == Math.rint(place))),
-                  y(score.title(), score, List.of(curves), x),
+                  y(score.title(), score, answer.style(), List.of(curves), x),
                   curves);
           return Figure.of(
               answer.title(),
               ImmutableList.of(ImmutableList.of(panel)),
-              BANDS + answer.constantNote());
+              bands(answer) + answer.constantNote());
         },
         Tables.list(answer));
   }
@@ -143,9 +146,19 @@ final class Charts {
         answer.score().share()
             && answer.lines().stream().anyMatch(line -> line.cell().has(EvaluationLine.ACCURACY));
     Criterion shown = answer.score().metric().orElse(share ? Criterion.ACCURACY : Criterion.LOSS);
-    Score score = Score.named(shown.label());
-    String metric = shown.key();
-    String title = "Test " + shown;
+    Optional<NoteMetric> note = answer.score().note();
+    Score score = note.isPresent() ? answer.score() : Score.named(shown.label());
+    String title = note.map(NoteMetric::label).orElse("Test " + shown);
+    long lastStep =
+        answer.lines().stream()
+            .flatMap(line -> line.cell().steps().stream())
+            .max(Long::compare)
+            .orElse(1L);
+    Function<Cell, Map<Long, double[]>> samples =
+        cell ->
+            note.isPresent()
+                ? note.get().curve(cell, lastStep)
+                : Maps.asMap(cell.steps(), step -> cell.at(step, shown.key()));
     Map<Setting, YIntervalSeriesCollection> panels = new LinkedHashMap<>();
     List<List<String>> rows = new ArrayList<>();
     answer
@@ -159,17 +172,21 @@ final class Charts {
                     .map(Answer.Line::cell)
                     .ifPresent(
                         cell -> {
-                          for (long step : cell.steps()) {
-                            Statistics.Interval interval = answer.interval(cell.at(step, metric));
-                            add(curve, (double) step, interval, score);
+                          for (Map.Entry<Long, double[]> point : samples.apply(cell).entrySet()) {
+                            long step = point.getKey();
+                            double[] values = point.getValue();
+                            add(
+                                curve,
+                                (double) step,
+                                answer.interval(values),
+                                score,
+                                answer.style());
                             rows.add(
                                 Tables.row(
                                     cell.setting().only(answer.axes()).values().values(),
-                                    Stream.of(
-                                        "" + step,
-                                        TextTable.number(interval.mean()),
-                                        TextTable.number(interval.low()),
-                                        TextTable.number(interval.high()))));
+                                    Stream.concat(
+                                        Stream.of("" + step),
+                                        answer.style().cells(values).stream())));
                           }
                         });
                 panels
@@ -177,12 +194,10 @@ final class Charts {
                     .addSeries(curve);
               }
             });
-    Range x =
-        Axes.upTo(
-            answer.lines().stream()
-                .flatMap(line -> line.cell().steps().stream())
-                .max(Long::compare)
-                .orElse(1L));
+    if (note.isPresent() && !rows.isEmpty()) {
+      dropEmpty(panels.values());
+    }
+    Range x = Axes.upTo(lastStep);
     return new Chart(
         title,
         () ->
@@ -195,13 +210,33 @@ final class Charts {
                                 new Panel(
                                     panel.getKey().toString(),
                                     Axes.counts("Step", x),
-                                    y(title, score, panels.values(), x),
+                                    y(title, score, answer.style(), panels.values(), x),
                                     panel.getValue()))
                         .toList()),
-                BANDS + (answer.score().validation() ? "" : answer.constantNote())),
+                bands(answer)
+                    + (note.isPresent() ? NoteSummary.smoothing(lastStep) : "")
+                    + (answer.score().validation() ? "" : answer.constantNote())),
         new TextTable(
-            Tables.row(Answer.names(answer.axes()), Stream.of("step", "mean", "95% from", "to")),
+            Tables.row(
+                Answer.names(answer.axes()),
+                Stream.concat(Stream.of("step"), answer.style().columns("mean").stream())),
             rows));
+  }
+
+  /** Drops the panels and legend entries of the rules and attacks that lack a note. */
+  private static void dropEmpty(Collection<YIntervalSeriesCollection> panels) {
+    int count = panels.iterator().next().getSeriesCount();
+    for (int i = count - 1; i >= 0; i--) {
+      int series = i;
+      if (panels.stream().allMatch(curves -> curves.getItemCount(series) == 0)) {
+        panels.forEach(curves -> curves.removeSeries(series));
+      }
+    }
+    panels.removeIf(DatasetUtils::isEmptyOrNull);
+  }
+
+  private static String bands(Answer answer) {
+    return "Line: mean over the seeds. Band: " + answer.style().spreadName() + ".";
   }
 
   private static ImmutableList<ImmutableList<Panel>> grid(List<Panel> panels) {
@@ -211,7 +246,14 @@ final class Charts {
   }
 
   private static ValueAxis y(
-      String label, Score score, Collection<YIntervalSeriesCollection> panels, Range x) {
+      String label,
+      Score score,
+      EstimateStyle style,
+      Collection<YIntervalSeriesCollection> panels,
+      Range x) {
+    if (score.note().isPresent()) {
+      return Axes.anyValues(style.percent() ? label + ", in %" : label, panels, x, false);
+    }
     if (mayBeNegative(score)) {
       Range values =
           panels.stream()
@@ -230,13 +272,18 @@ final class Charts {
   }
 
   private static void add(
-      YIntervalSeries curve, double x, Statistics.Interval interval, Score score) {
+      YIntervalSeries curve,
+      double x,
+      Statistics.Interval interval,
+      Score score,
+      EstimateStyle style) {
     DoubleUnaryOperator drawn =
         value -> {
-          double known =
-              Math.max(
-                  mayBeNegative(score) ? BELOW_THE_AXIS : 0,
-                  Double.isFinite(value) ? value : interval.mean());
+          double finite = Double.isFinite(value) ? value : interval.mean();
+          if (score.note().isPresent()) {
+            return style.percent() ? 100 * finite : finite;
+          }
+          double known = Math.max(mayBeNegative(score) ? BELOW_THE_AXIS : 0, finite);
           return score.share() ? 100 * Math.min(1, known) : known;
         };
     if (Double.isFinite(interval.mean())) {

@@ -7,6 +7,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.vote.VoteScores;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.tools.common.Chart;
@@ -30,6 +31,7 @@ public final class Query {
   private final List<Cell> cells;
   private final Set<String> keys = new LinkedHashSet<>();
   private final Answer answer;
+  private final Set<Setting> bold;
 
   /** Adds the options of a query. */
   public static void addOptions(OptionSet set) {
@@ -44,6 +46,8 @@ public final class Query {
     set.one("columns", "AXIS", "a column for each value; in curves, a line");
     set.many("compare", "AXIS A B", "paired tests of two values over equal seeds");
     set.flag("bootstrap", "BCa intervals in place of Student's t; for ten seeds or more");
+    EstimateStyle.addOptions(set);
+    set.one("bold", "AXIS", "the best cells along an axis in bold, like aggregator");
     set.flag("tuning", "the runs of the tuning stage in place of the final ones");
   }
 
@@ -91,7 +95,7 @@ public final class Query {
                         cells.stream().map(cell -> cell.setting().get(key)).distinct().count() > 1)
                 .toList(),
             score(),
-            options.has("bootstrap"),
+            EstimateStyle.of(options),
             reportsBestStep(options),
             chooser(options));
     for (String axis : options.all("worst")) {
@@ -105,6 +109,7 @@ public final class Query {
     }
     answer = all;
     columns();
+    bold = winners();
     if (options.has("compare")) {
       compared();
     }
@@ -183,7 +188,23 @@ public final class Query {
                 Cell.require(cells, EvaluationLine.VALIDATION, metric);
               }
             });
-    return Score.named(name);
+    Score score = Score.named(name);
+    score.note().ifPresent(note -> note.check(options, cells));
+    if (options.has("percent") && !score.share() && score.note().isEmpty()) {
+      throw UserException.option(
+          "percent", "the metric %s is not a share; leave it out".formatted(name));
+    }
+    return score;
+  }
+
+  private Set<Setting> winners() {
+    if (options.has("bold") && options.has("compare")) {
+      throw UserException.option("bold", "does not go with --compare; leave one of the two out");
+    }
+    return options
+        .text("bold")
+        .map(name -> answer.winners(reducible("bold", name, answer)))
+        .orElse(Set.of());
   }
 
   /** An axis, or a key with a single value. One that follows another axis would reduce nothing. */
@@ -235,18 +256,40 @@ public final class Query {
 
   /** The numbers. */
   public TextTable table() {
-    if (options.has("compare")) {
-      return Tables.comparison(
-          answer, compared(), options.all("compare").get(1), options.all("compare").get(2));
-    }
-    return options.has("columns") ? Tables.pivot(answer, columns()) : Tables.list(answer);
+    return table(TextTable.Format.CSV);
   }
 
   /**
    * The table for a format. CSV is for programs, and has the same columns for any number of seeds.
    */
   public TextTable table(TextTable.Format format) {
-    return format == TextTable.Format.CSV ? table() : table().withoutEmpty(Tables.INTERVAL);
+    return estimates(format).cells();
+  }
+
+  /** Returns the table for a format, with its legend and its bold cells. */
+  @Internal
+  public EstimateTable estimates(TextTable.Format format) {
+    EstimateStyle style = answer.style();
+    EstimateTable table;
+    if (options.has("compare")) {
+      List<String> words = options.all("compare");
+      TextTable tests = Tables.comparison(answer, compared(), words.get(1), words.get(2));
+      table = new EstimateTable(tests, style, style.unit(), (row, column) -> false);
+    } else if (options.has("columns")) {
+      return Tables.pivot(answer, columns(), bold);
+    } else {
+      table = Tables.list(answer, bold);
+    }
+    List<String> estimate = style.columns("mean");
+    return format == TextTable.Format.CSV
+        ? table
+        : table.withoutEmpty(estimate.subList(1, estimate.size()));
+  }
+
+  /** Returns whether the table has cells in bold. */
+  @Internal
+  public boolean hasBoldCells() {
+    return !bold.isEmpty();
   }
 
   private String compared() {

@@ -5,6 +5,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.internal.PrivacyClaim;
 import dev.garrison.runner.internal.vote.VoteScores;
 import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.runner.records.NoteSummary;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.tools.internal.Criterion;
 import java.util.Objects;
@@ -20,9 +21,10 @@ import java.util.regex.Pattern;
  * A number for each run of a cell.
  *
  * @param share whether it lies in [0, 1]
- * @param sign 1 if more is better, else -1
+ * @param sign 1 if more is better, -1 if less is, 0 if that is unknown
  * @param metric the model's score that it shows, if it is one
  * @param validation whether that is taken on the validation examples
+ * @param note the plugin's note that it shows, if it is one
  */
 record Score(
     String title,
@@ -30,9 +32,10 @@ record Score(
     int sign,
     Function<Cell, ToDoubleFunction<FinishedRun>> measure,
     Optional<Criterion> metric,
-    boolean validation) {
+    boolean validation,
+    Optional<NoteMetric> note) {
   static final String NAMES =
-      "last, best, validated, validation, nodes, attack-success, attack-ceiling, epsilon, train-loss, taken, step-ms, rule-ms, steps-to:0.9, seconds-to:0.9, mb-to:0.9; or a score, alone or after best:, validated: or validation:, namely "
+      "last, best, validated, validation, nodes, attack-success, attack-ceiling, epsilon, train-loss, taken, step-ms, rule-ms, steps-to:0.9, seconds-to:0.9, mb-to:0.9, note:NAME; or a score, alone or after best:, validated: or validation:, namely "
           + Criterion.NAMES;
   private static final Pattern AT_STEP =
       Pattern.compile("(last|best|validated|validation)(?::(.+))?");
@@ -42,10 +45,13 @@ record Score(
       boolean share,
       int sign,
       Function<Cell, ToDoubleFunction<FinishedRun>> measure) {
-    this(title, share, sign, measure, Optional.empty(), false);
+    this(title, share, sign, measure, Optional.empty(), false, Optional.empty());
   }
 
   static Score named(String name) {
+    if (name.startsWith(NoteSummary.PREFIX)) {
+      return NoteMetric.parse(name).score();
+    }
     if (name.matches("(steps|seconds|mb)-to:(1|0?\\.\\d+)")) {
       double goal = Double.parseDouble(name.substring(name.indexOf(':') + 1));
       String toGoal = " to a test accuracy of " + goal;
@@ -120,7 +126,8 @@ record Score(
           return run -> run.at(step, validation ? heldOut : metric.key());
         },
         Optional.of(metric),
-        validation);
+        validation,
+        Optional.empty());
   }
 
   /** The constant answer's mean score; NaN if the runs have not recorded it. */

@@ -1,13 +1,13 @@
 package dev.garrison.tools.sweep.results;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.tools.common.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -24,24 +24,7 @@ public final class SeedTables {
 
   /** The number of values, their mean, and the ends of Student's interval. */
   public static List<String> estimate(double... values) {
-    return estimate(values.length, Statistics.student(values));
-  }
-
-  private static List<String> estimate(int seeds, Statistics.Interval interval) {
-    return Tables.row(
-        List.of("" + seeds), numbers(interval.mean(), interval.low(), interval.high()));
-  }
-
-  /** The mean and half of Student's interval, for one cell. */
-  public static String brief(double... values) {
-    return brief(Statistics.student(values));
-  }
-
-  static String brief(Statistics.Interval interval) {
-    return TextTable.number(interval.mean())
-        + (Double.isNaN(interval.low())
-            ? ""
-            : " ± " + TextTable.number(interval.high() - interval.mean()));
+    return Tables.row(List.of("" + values.length), EstimateStyle.DEFAULT.cells(values).stream());
   }
 
   /**
@@ -53,14 +36,14 @@ public final class SeedTables {
    */
   public static TextTable paired(
       List<String> names, String heading, Map<List<String>, double[]> differences) {
-    return paired(names, heading, differences, Statistics::student);
+    return paired(names, heading, differences, EstimateStyle.DEFAULT);
   }
 
   static TextTable paired(
       List<String> names,
       String heading,
       Map<List<String>, double[]> differences,
-      Function<double[], Statistics.Interval> interval) {
+      EstimateStyle style) {
     double[] raw = differences.values().stream().mapToDouble(Statistics::paired).toArray();
     double[] adjusted = Statistics.holm(raw);
     List<List<String>> rows = new ArrayList<>();
@@ -69,21 +52,18 @@ public final class SeedTables {
             rows.add(
                 Tables.row(
                     name,
-                    Stream.concat(
-                        estimate(some.length, interval.apply(some)).stream(),
+                    Streams.concat(
+                        Stream.of("" + some.length),
+                        style.cells(some).stream(),
                         numbers(
                             raw[rows.size()], adjusted[rows.size()], Statistics.signFlip(some))))));
     return new TextTable(
         Tables.row(
             names,
-            Stream.of(
-                "seeds",
-                heading,
-                "95% from",
-                "to",
-                "p",
-                "p, Holm over " + raw.length,
-                "p, sign flips")),
+            Streams.concat(
+                Stream.of("seeds"),
+                style.columns(heading).stream(),
+                Stream.of("p", "p, Holm over " + raw.length, "p, sign flips"))),
         rows);
   }
 

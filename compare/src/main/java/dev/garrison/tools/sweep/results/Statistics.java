@@ -40,6 +40,13 @@ final class Statistics {
     return new Interval(mean, mean - half, mean + half);
   }
 
+  /** The mean, plus and minus the sample standard deviation. */
+  static Interval deviation(double... values) {
+    double mean = mean(values);
+    double deviation = values.length < 2 ? Double.NaN : Stats.of(values).sampleStandardDeviation();
+    return new Interval(mean, mean - deviation, mean + deviation);
+  }
+
   private static double error(double[] values) {
     return Stats.of(values).sampleStandardDeviation() / Math.sqrt(values.length);
   }

@@ -110,11 +110,12 @@ public final class SweepReport {
     Map<String, Chart> charts = new LinkedHashMap<>();
     map(charts, "map", answer);
     Answer worst = answer;
-    if (answer.axes().contains("attack") && answer.axes().size() > 1) {
+    boolean isRanked = answer.score().sign() != 0;
+    if (isRanked && answer.axes().contains("attack") && answer.axes().size() > 1) {
       worst = answer.worst("attack");
       map(charts, "worst-of", worst);
     }
-    if (worst.axes().contains("aggregator") && worst.axes().size() > 1) {
+    if (isRanked && worst.axes().contains("aggregator") && worst.axes().size() > 1) {
       map(charts, "best-of", worst.best("aggregator"));
     }
     String f = Query.usualColumns(worst);

@@ -14,13 +14,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An answer as a table. */
 final class Tables {
-  /** The columns of the confidence interval, which one seed leaves empty. */
+  /** The columns of the spread, which one seed leaves empty. */
   static final ImmutableList<String> INTERVAL = ImmutableList.of("95% from", "to");
 
   private Tables() {}
@@ -41,9 +42,11 @@ final class Tables {
         keys.stream(),
         (name, key) -> columns.put(name, line -> line.get(key)));
     columns.put("seeds", line -> "" + line.values().size());
-    columns.put("mean", line -> TextTable.number(line.mean()));
-    columns.put("95% from", line -> TextTable.number(answer.interval(line).low()));
-    columns.put("to", line -> TextTable.number(answer.interval(line).high()));
+    EstimateStyle style = answer.style();
+    List<String> estimate = style.columns("mean");
+    for (String name : estimate) {
+      columns.put(name, line -> style.cells(line.samples()).get(estimate.indexOf(name)));
+    }
     Set<String> always = Set.copyOf(columns.keySet());
     List<String> defence =
         answer.axes().stream().filter(key -> !Setting.isUnder("attack", key)).toList();
@@ -53,18 +56,17 @@ final class Tables {
         line ->
             Answer.find(alike.get(line.cell().setting().only(defence)), "attack", Setting.NONE)
                 .filter(clean -> !clean.equals(line))
-                .map(clean -> TextTable.number(line.mean() - clean.mean()))
+                .map(clean -> style.number(line.mean() - clean.mean()))
                 .orElse(""));
     Score success = Score.named(EvaluationLine.ATTACK_SUCCESS);
     if (!answer.score().title().equals(success.title())) {
       columns.put(
           EvaluationLine.ATTACK_SUCCESS,
-          line ->
-              TextTable.number(Statistics.mean(Doubles.toArray(success.of(line.cell()).values()))));
+          line -> style.number(Statistics.mean(Doubles.toArray(success.of(line.cell()).values()))));
     }
     columns.put(Setting.PUBLISHED, line -> line.get(Setting.PUBLISHED));
     columns.put("remark", line -> remark(line.cell()));
-    columns.put("constant answer", line -> TextTable.number(answer.score().constant(line.cell())));
+    columns.put("constant answer", line -> style.number(answer.score().constant(line.cell())));
     columns.put(
         "useless",
         line ->
@@ -82,6 +84,18 @@ final class Tables {
         answer.lines().stream()
             .map(line -> columns.values().stream().map(column -> column.apply(line)).toList())
             .toList());
+  }
+
+  /** The same with a legend, and with the means of some settings in bold. */
+  static EstimateTable list(Answer answer, Set<Setting> bold) {
+    TextTable table = list(answer);
+    int means = table.columns().indexOf("mean");
+    return new EstimateTable(
+        table,
+        answer.style(),
+        answer.style().unit(),
+        (row, column) ->
+            column == means && bold.contains(answer.lines().get(row).cell().setting()));
   }
 
   private static String remark(Cell cell) {
@@ -125,17 +139,26 @@ final class Tables {
         rows);
   }
 
+  /** The same with a legend, and with the cells of some settings in bold. */
+  static EstimateTable pivot(Answer answer, String axis, Set<Setting> bold) {
+    List<List<Answer.Line>> rows = List.copyOf(answer.by(answer.others(axis)).values());
+    List<String> values = answer.values(axis);
+    int labels = answer.others(axis).size();
+    BiPredicate<Integer, Integer> isBold =
+        (row, column) ->
+            column >= labels
+                && Answer.find(rows.get(row), axis, values.get(column - labels))
+                    .filter(line -> bold.contains(line.cell().setting()))
+                    .isPresent();
+    String legend =
+        answer.style().legend(answer.lines().stream().mapToInt(line -> line.values().size()));
+    return new EstimateTable(pivot(answer, axis), answer.style(), legend, isBold);
+  }
+
   private static String brief(Answer answer, Answer.Line line) {
-    Statistics.Interval interval = answer.interval(line);
+
     String remark = remark(line.cell());
-    String estimate =
-        answer.bootstrap() && !Double.isNaN(interval.low())
-            ? "%s [%s, %s]"
-                .formatted(
-                    TextTable.number(interval.mean()),
-                    TextTable.number(interval.low()),
-                    TextTable.number(interval.high()))
-            : SeedTables.brief(interval);
+    String estimate = answer.style().brief(line.samples());
     return (estimate + (remark.isEmpty() ? "" : " (" + remark + ")")).strip();
   }
 
@@ -163,7 +186,7 @@ final class Tables {
           "no two finished runs differ only in that; reduce other axes with --where, --worst or --best");
     }
     return SeedTables.paired(
-        Answer.names(answer.others(axis)), first + " - " + second, differences, answer::interval);
+        Answer.names(answer.others(axis)), first + " - " + second, differences, answer.style());
   }
 
   private static Map<Long, Double> values(List<Answer.Line> group, String axis, String value) {

@@ -1,5 +1,6 @@
 package dev.garrison.tools.site.internal;
 
+import com.google.common.collect.Iterables;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -102,6 +104,10 @@ final class SummaryActions {
             ? "no merged summary differs much from the schema"
             : new TextTable(List.of("summary", "column", "difference"), differences)
                 .in(TextTable.Format.TEXT));
+    if (Stream.concat(merge.overview().stream(), differences.stream())
+        .anyMatch(row -> Iterables.getLast(row).contains(" ± "))) {
+      System.out.println("A column of numbers is given as its mean ± its standard deviation.");
+    }
     System.out.println("wrote " + out);
   }
 
