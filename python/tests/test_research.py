@@ -49,6 +49,8 @@ def test_objects_get_the_verdicts_of_the_bundled_clipping_and_shrink(capsys):
         defences={"own_rule": own, "bundled": "centered-clipping,tau:0.3"},
         attacks=["none", "shrink", Shrink()],
         metric="loss",
+        spread="sd",
+        bold=True,
         seeds=2,
         max_step=8,
         evaluation_delta=8,
@@ -59,6 +61,7 @@ def test_objects_get_the_verdicts_of_the_bundled_clipping_and_shrink(capsys):
     assert [row["difference"] for row in found.differences] == pytest.approx([0] * 4, abs=2e-3)
     assert own.centre == 0 and "Clipping:" not in capsys.readouterr().err
     assert r"own\_rule & bundled" in found.latex
+    assert r"\textbf{" in found.latex and "standard deviation over 2 seeds" in found.latex
 
 
 class Momentum:

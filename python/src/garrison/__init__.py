@@ -6,6 +6,7 @@ from typing import TYPE_CHECKING
 
 from garrison._bridge.adversary_view import AdversaryView
 from garrison._bridge.attack import Attack
+from garrison._bridge.notes import note
 from garrison._bridge.rule import PreAggregator, Rule
 from garrison._bridge.server_view import ServerView, TrustedExamples
 from garrison._errors import Diverged, GarrisonError, NotEnoughRows, extra
@@ -39,6 +40,7 @@ __all__ = [
     "Vote",
     "advise",
     "compare",
+    "note",
     "redteam",
     "simulate",
     "site_count",

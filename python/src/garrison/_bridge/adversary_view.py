@@ -10,6 +10,7 @@ from numpy.typing import NDArray
 
 from garrison._bridge.callbacks import Callbacks, read_with_memory, write_with_memory
 from garrison._bridge.connection import Connection
+from garrison._bridge.notes import Notes
 from garrison._bridge.rows import floats
 from garrison._bridge.step_view import Answer, StepView, slices
 from garrison._errors import GarrisonError
@@ -176,13 +177,17 @@ def forge(jvm: Connection, callbacks: Callbacks, answer: Answer, model: KnownMod
     """Answers a request for rows. `answer` serves the JVM's own requests meanwhile."""
     part = callbacks.functions.part(jvm.read_text())
     view = AdversaryView(part.name, jvm, answer, model)
+    notes = Notes(view.attackers, view.honest_workers)
 
     def use(attack: Any) -> _Floats:
         call = getattr(attack, "forge", attack)
-        return part.unwritten.around(lambda: view._forged(call(view)), view._length, view.honest)
+        with notes.collecting():
+            return part.unwritten.around(
+                lambda: view._forged(call(view)), view._length, view.honest
+            )
 
     try:
         rows, memory = callbacks.call(part, use, view._memory, view.seed, None)
-        write_with_memory(view._connection(), ["ok"], rows, memory)
+        write_with_memory(view._connection(), [*notes.message, "ok"], rows, memory)
     finally:
         view._jvm = None

@@ -11,6 +11,7 @@ from numpy.typing import NDArray
 from garrison._bridge.connection import Connection, Value
 from garrison._bridge.functions import Functions
 from garrison._bridge.hidden_state import Result
+from garrison._bridge.notes import Notes
 from garrison._bridge.part import Part, Use
 from garrison._bridge.rows import floats
 from garrison._bridge.server_view import VIEWS, ServerViews
@@ -75,13 +76,14 @@ class Callbacks:
         workers = jvm.read_ints()
         rows, memory = read_with_memory(jvm, len(workers), length)
         reason = "left no row"
+        notes = Notes(workers)
 
         def use(function: Any) -> NDArray[np.float32]:
             nonlocal reason
             offered = {"f": f, "workers": list(workers), **views}
             try:
                 # Attacks send huge values on purpose
-                with np.errstate(over="ignore", invalid="ignore"):
+                with np.errstate(over="ignore", invalid="ignore"), notes.collecting():
                     result = function(rows.copy(), **{k: offered[k] for k in part.keywords})
             except NotEnoughRows as error:
                 reason = str(error)
@@ -97,10 +99,10 @@ class Callbacks:
         if not len(result):
             write_with_memory(jvm, ["rows", f"{part.name}: {reason}"], result, memory)
         elif is_rule:
-            write_with_memory(jvm, ["ok"], result, memory)
+            write_with_memory(jvm, [*notes.message, "ok"], result, memory)
         else:
             senders = [workers[k] for k in _origins(part, result, rows)]
-            write_with_memory(jvm, ["ok", senders], result, memory)
+            write_with_memory(jvm, [*notes.message, "ok", senders], result, memory)
 
 
 def read_with_memory(jvm: Connection, count: int, length: int) -> Result:

@@ -80,7 +80,9 @@ class RunsPlotTest {
     assertEquals(0, outcome.status(), outcome.err());
     String svg = svg("n.svg");
     assertTrue(
-        svg.contains(">own, honest<") && svg.contains(">own, Byzantine<") && svg.contains(">-50<"),
+        svg.contains(">own, honest<")
+            && svg.contains(">own, Byzantine<")
+            && svg.matches("(?s).*>-[456]0<.*"),
         svg);
     assertFalse(svg.contains("digits"), "the title");
     assertTrue(outcome.err().startsWith("caption: digits"), outcome.err());

@@ -100,7 +100,11 @@ final class PythonPart {
                   python, IntStream.of(finite).mapToObj(proposals::row).toArray(float[][]::new));
               String status = python.readText();
               while (!status.equals(PythonConnection.OK) && !status.equals(SKIPPED)) {
-                server.orElseThrow().answer(status, python, proposals);
+                if (status.equals(PythonNotes.REQUEST)) {
+                  PythonNotes.receive(python, proposals);
+                } else {
+                  server.orElseThrow().answer(status, python, proposals);
+                }
                 status = python.readText();
               }
               if (status.equals(SKIPPED)) {

@@ -8,6 +8,7 @@ import dev.garrison.aggregators.internal.python.ExampleField;
 import dev.garrison.aggregators.internal.python.PythonCaller;
 import dev.garrison.aggregators.internal.python.PythonConnection;
 import dev.garrison.aggregators.internal.python.PythonMemory;
+import dev.garrison.aggregators.internal.python.PythonNotes;
 import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.ColludingAttack;
@@ -75,6 +76,7 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
     float[] row = new float[view.honest().dimension()];
     switch (asked) {
       case PREVIOUS -> python.reply(previous);
+      case PythonNotes.REQUEST -> PythonNotes.receive(python, view.honest());
       case "defence" -> {
         python.readRows(forged);
         python.reply(tryDefence(view, forged, row) ? row : new float[0]);
