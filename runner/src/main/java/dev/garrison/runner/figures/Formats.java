@@ -39,19 +39,24 @@ final class Formats {
   static byte[] png(Figure figure) {
     int width = figure.width();
     int height = figure.height();
-    // ImageIO encodes bytes without alpha twice as fast as packed pixels
     int type = isOpaque(figure) ? BufferedImage.TYPE_3BYTE_BGR : BufferedImage.TYPE_INT_ARGB;
     BufferedImage image = new BufferedImage(PIXELS * width, PIXELS * height, type);
     Graphics2D graphics = image.createGraphics();
     graphics.scale(PIXELS, PIXELS);
     figure.chart().draw(graphics, new Rectangle(width, height));
     graphics.dispose();
+    try {
+      return isOpaque(figure) ? OpaquePng.encode(image) : translucentPng(image);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  private static byte[] translucentPng(BufferedImage image) throws IOException {
     ByteArrayOutputStream png = new ByteArrayOutputStream();
     // By default, ImageIO would buffer in a temporary file
     try (ImageOutputStream out = new MemoryCacheImageOutputStream(png)) {
       ImageIO.write(image, "png", out);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     return png.toByteArray();
   }
