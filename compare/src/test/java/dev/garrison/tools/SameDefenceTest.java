@@ -6,15 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.internal.shards.ManifestMaker;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.cli.internal.ShortForm;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.recommendation.Recommendation;
+import dev.garrison.runner.recommendation.task.ShardedTask;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.Outcome;
@@ -132,6 +136,36 @@ class SameDefenceTest {
     }
     assertEquals(printed(brief), printed(redTeam));
     assertEquals(brief.result("loss"), train(printed(brief).toString()).result("loss"));
+  }
+
+  @Test
+  void sparkGetsTheRuleAndTheScheduleOfTheShortForm() throws IOException {
+    Path table = folder.resolve("t.csv");
+    Path shards = Files.createDirectory(folder.resolve("shards"));
+    List<String> lines = Files.readAllLines(table);
+    List<List<String>> parts = Lists.partition(lines.subList(1, lines.size()), 120);
+    for (int k = 0; k < parts.size(); k++) {
+      Files.write(shards.resolve(k + ".csv"), Iterables.concat(lines.subList(0, 1), parts.get(k)));
+    }
+    Path manifest =
+        Files.writeString(
+            folder.resolve("manifest.json"),
+            ManifestMaker.of(PluginSpec.parse("csv,label:kind,file:" + shards)).toJson());
+    PluginSpec data = PluginSpec.parse("shards,file:%s,test-file:%s".formatted(manifest, table));
+    String given = "--model jvm-logistic --nb-workers 5 --f 1 --max-step 5 --checkpoint-dir -";
+
+    OptionValues spark;
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
+      OptionValues task =
+          new ShardedTask(Request.arguments(words(given)), true).complete(registry, data);
+      spark = task.with(Recommendation.of(registry, task).chosen());
+    }
+
+    // Shards are their workers' own data, so they count as an uneven partition.
+    OptionValues brief =
+        printed(train(table + " --label kind --partition dirichlet,alpha:3 " + given));
+    assertEquals(chain(brief), chain(spark));
+    assertEquals(brief.all("learning-rate"), spark.all("learning-rate"));
   }
 
   @Test

@@ -6,6 +6,7 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
@@ -68,6 +69,19 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
       run.choose(HostFlags.UDP_FILL, "zero");
     }
     return new Recommendation(run.chosen(), List.copyOf(run.notes), List.copyOf(run.warnings));
+  }
+
+  /**
+   * Returns the part of the defence that depends on the task of a table in shards. The run itself
+   * gets the rest from {@link #of}.
+   *
+   * @param given the user's options
+   * @param task the options that were chosen for the task
+   * @param largeBatches whether the task has traded steps for large batches
+   */
+  public static OptionValues forShardedTask(
+      OptionValues given, OptionValues task, Dataset train, boolean largeBatches) {
+    return ShardChoice.make(given, task, train, largeBatches);
   }
 
   /** Reads a run's data. */

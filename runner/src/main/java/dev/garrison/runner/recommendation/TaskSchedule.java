@@ -2,7 +2,6 @@ package dev.garrison.runner.recommendation;
 
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.List;
 import java.util.Optional;
@@ -11,8 +10,7 @@ import java.util.Optional;
  * Makes the learning rate of a short form's task fall to zero at the end of a run of a given
  * length. The task's trials chose the peak and the speed of the decay, so both are kept.
  */
-@Internal
-public final class TaskSchedule {
+final class TaskSchedule {
   private TaskSchedule() {}
 
   /** Replaces a constant rate, or one that halves at intervals, in a run that has an end. */
@@ -25,7 +23,7 @@ public final class TaskSchedule {
   }
 
   /** Returns the schedule that takes the place of such a rate; empty if there are no steps. */
-  public static Optional<FallingRate> endingAt(PluginSpec rate, long steps) {
+  static Optional<FallingRate> endingAt(PluginSpec rate, long steps) {
     // With this power, the polynomial starts to fall as fast as the halving rate would
     long power =
         argument(rate, "decay-step")

@@ -8,21 +8,19 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
-import dev.garrison.experiments.internal.sources.PackedSources;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.runner.options.internal.ValidationOptions;
-import dev.garrison.runner.recommendation.TaskSchedule;
+import dev.garrison.runner.recommendation.Recommendation;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Gives a table in shards the short form's optimizer, schedule and length. There are no trials of
@@ -188,8 +186,10 @@ public final class ShardedTask {
     if (stopsEarly()) {
       chosen = chosen.with(only(all, STOPPING)).with(only(all, List.of(Flags.UNTIL_STEP)));
     }
-    chosen = hasOwnUpdate() ? chosen : chosen.with(endingAtZero(only(all, UPDATE)));
-    return suitsLargeBatches(data) ? withLargeBatches(chosen, data) : chosen;
+    chosen = hasOwnUpdate() ? chosen : chosen.with(only(all, UPDATE));
+    boolean largeBatches = suitsLargeBatches(data);
+    OptionValues task = largeBatches ? withLargeBatches(chosen) : chosen;
+    return task.with(Recommendation.forShardedTask(given, task, data.train(), largeBatches));
   }
 
   /**
@@ -207,38 +207,15 @@ public final class ShardedTask {
   }
 
   /** Trades steps for larger batches, whose lower noise lets the rate fall sooner. */
-  private OptionValues withLargeBatches(OptionValues chosen, DataSummary data) {
-    OptionValues large =
-        chosen
-            .with(Flags.BATCH_SIZE.name(), LARGE_BATCH)
-            .with(Flags.UNTIL_STEP.name(), LARGE_BATCH_STEPS)
-            .with(
-                Flags.LEARNING_RATE.name(),
-                Flags.LEARNING_RATE
-                    .get(chosen)
-                    .set("decay-step", Integer.toString(LARGE_BATCH_HALF_LIFE)));
-    // Rows that are dealt by their hash have one mix of classes, and balancing reads them one by
-    // one
-    return classification
-            && !Flags.AGGREGATOR.isGiven(given)
-            && PackedSources.of(data.train()).isEmpty()
-        ? large.with(Flags.CLASS_WEIGHTS.name(), "none")
-        : large;
-  }
-
-  /** Lets the recommended defence's rate fall to zero within a given number of steps. */
-  private OptionValues endingAtZero(OptionValues update) {
-    long steps =
-        Stream.of(Flags.MAX_STEP.name(), Flags.MAX_STEPS.name(), Flags.UNTIL_STEP.name())
-            .mapToLong(name -> given.whole(name, 0))
-            .max()
-            .orElseThrow();
-    return Flags.LEARNING_RATE
-        .find(update)
-        .filter(rate -> !Flags.AGGREGATOR.isGiven(given))
-        .flatMap(rate -> TaskSchedule.endingAt(rate, steps))
-        .map(rate -> update.with(Flags.LEARNING_RATE.name(), rate.spec()))
-        .orElse(update);
+  private static OptionValues withLargeBatches(OptionValues chosen) {
+    return chosen
+        .with(Flags.BATCH_SIZE.name(), LARGE_BATCH)
+        .with(Flags.UNTIL_STEP.name(), LARGE_BATCH_STEPS)
+        .with(
+            Flags.LEARNING_RATE.name(),
+            Flags.LEARNING_RATE
+                .get(chosen)
+                .set("decay-step", Integer.toString(LARGE_BATCH_HALF_LIFE)));
   }
 
   /** Returns some of the options, under their full names. */
