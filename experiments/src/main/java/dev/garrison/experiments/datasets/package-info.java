@@ -1,2 +1,5 @@
-/** Where examples come from: drawn digits, the MNIST files, synthetic regressions. */
+/**
+ * Downloads, reads and generates examples, and holds the pipeline that decodes, crops and augments
+ * images. The entry to tables, {@code CsvTable}, is in the module {@code data}.
+ */
 package dev.garrison.experiments.datasets;

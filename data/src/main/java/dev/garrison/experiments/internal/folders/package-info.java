@@ -1,2 +1,5 @@
-/** Reads the logs that say which files of a folder are current. Not an API. */
+/**
+ * Finds out which files of a folder belong to a table, by their names and by commit logs. Not an
+ * API.
+ */
 package dev.garrison.experiments.internal.folders;

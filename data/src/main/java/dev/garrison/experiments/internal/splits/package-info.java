@@ -1,2 +1,5 @@
-/** Divides examples for training, validation and tests. Not API. */
+/**
+ * Divides examples for training, validation and tests, and into the units that privacy samples. Not
+ * an API.
+ */
 package dev.garrison.experiments.internal.splits;
