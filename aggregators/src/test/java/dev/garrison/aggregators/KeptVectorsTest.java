@@ -8,7 +8,6 @@ import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Stateful;
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,8 +36,7 @@ class KeptVectorsTest {
       Bindings bindings =
           HostBindings.of(N, cohort)
               .with(Copies.class, new Distinct().copies(N))
-              .with(PluginRegistry.class, registry)
-              .with(ServerParameters.class, into -> Arrays.fill(into, 1));
+              .with(PluginRegistry.class, registry);
       PluginSpec spec = PluginSpec.parse(name);
       Aggregator defence =
           registry.knows(Aggregator.KIND, spec.name())

@@ -68,8 +68,8 @@ class ZenoTest extends ServerAggregatorContract {
   @Test
   void aContextWithoutARateOrALossIsRefusedByName() {
     RuleContext whole = RuleContext.of(2, 1).withParameters(SERVER).withTrustedGradient(TRUSTED);
-    assertRefused(whole.withParameters(SERVER::copyTo), "overrides rate");
-    assertRefused(whole.withTrustedGradient(TRUSTED::compute), "overrides gradient");
+    assertRefused(whole.withParameters(out -> Arrays.fill(out, 1)), "overrides rate");
+    assertRefused(whole.withTrustedGradient(Rows::trusted), "overrides gradient");
   }
 
   private static void assertRefused(RuleContext context, String remedy) {

@@ -44,6 +44,8 @@ class ClientSamplingTest {
     Outcome outcome = run("--aggregator multi-krum --max-step 1");
     assertEquals(2, outcome.status());
     assertTrue(outcome.err().contains("with --round-f 3"), outcome.err());
+    String recommended = run("--max-step 1").err();
+    assertTrue(recommended.contains("with --round-f 4"), recommended);
   }
 
   @Test

@@ -29,9 +29,13 @@ final class ChainChoice {
           n == run.config.population().workers()
               ? Flags.NB_WORKERS
               : run.config.arrivals().isPresent() ? Flags.BUFFER : Flags.PARTICIPATION;
+      String orRoundF =
+          size.equals(Flags.PARTICIPATION) && n >= 3
+              ? ", or expect fewer attackers in a sample with --round-f " + (n - 1) / 2
+              : "";
       throw Flags.NB_DECL_BYZ_WORKERS.refusal(
-          "the recommended defence needs 2f + 1 = %d workers in a step, got %d; lower it, or raise %s"
-              .formatted(2L * f + 1, n, size));
+          "the recommended defence needs 2f + 1 = %d workers in a step, got %d; lower it, or raise %s%s"
+              .formatted(2L * f + 1, n, size, orRoundF));
     } else if (f == 0) {
       run.notes.add("with --f 0, the defence withstands no Byzantine worker");
     } else if (n == 2L * f + 1) {
