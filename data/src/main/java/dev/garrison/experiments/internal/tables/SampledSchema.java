@@ -4,6 +4,7 @@ import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.internal.sparse.SparseCell;
 import dev.garrison.experiments.internal.votes.Vote;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -161,6 +162,7 @@ public final class SampledSchema {
     List<String> sources = new ArrayList<>();
     RawRows reader = new RawRows(file, fields, request.missing(), Optional.empty());
     List<double[]> values = new ArrayList<>();
+    List<List<SparseCell>> sparse = new ArrayList<>();
     int mistakes = 0;
     ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
     for (Row row = file.next(); row != null; row = file.next()) {
@@ -168,6 +170,7 @@ public final class SampledSchema {
         Optional<double[]> read = reader.values(row);
         if (read.isPresent()) {
           values.add(read.get());
+          sparse.add(fields.lastSparseCells());
           lines.add(row.line());
           if (source.isPresent()) {
             sources.add(row.cell(source.get().position()));
@@ -189,6 +192,6 @@ public final class SampledSchema {
         ImmutableLongArray.of(),
         ImmutableDoubleArray.of(),
         source.map(column -> RowSources.of(sources)),
-        List.of());
+        sparse);
   }
 }
