@@ -67,7 +67,12 @@ final class KeptColumns implements AutoCloseable {
       Optional<String> stored = storedText(row.written(), position, plain.isPresent());
       boolean replaced =
           position < row.width() && !row.cell(position).equals(row.written().get(position));
-      cells.add(new KeptCell(stored, replaced ? unlessEmpty(row.cell(position)) : stored, plain));
+      Optional<String> trimmed =
+          stored.isPresent() && row.written() instanceof VerbatimText.Cells padded
+              ? unlessEmpty(padded.trimmed(position))
+              : stored;
+      Optional<String> mapped = replaced ? unlessEmpty(row.cell(position)) : trimmed;
+      cells.add(new KeptCell(stored, mapped, plain, !replaced && !trimmed.equals(stored)));
     }
     return cells;
   }

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.base.CharMatcher;
 import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 
 /**
@@ -14,14 +15,21 @@ final class VerbatimText {
   static final class Cells extends AbstractList<String> {
     private final List<String> tidy;
     private final List<String> verbatim;
+    private final BitSet unquoted;
 
-    Cells(List<String> tidy, List<String> verbatim) {
+    Cells(List<String> tidy, List<String> verbatim, BitSet unquoted) {
       this.tidy = tidy;
       this.verbatim = verbatim;
+      this.unquoted = unquoted;
     }
 
     String verbatim(int position) {
       return verbatim.get(position);
+    }
+
+    /** Returns a cell as it is written, but without the blanks that no quotes protect. */
+    String trimmed(int position) {
+      return unquoted.get(position) ? Words.trim(verbatim(position)) : verbatim(position);
     }
 
     @Override
@@ -37,6 +45,7 @@ final class VerbatimText {
 
   private final StringBuilder text = new StringBuilder();
   private final char separator;
+  private final BitSet unquoted = new BitSet();
   private int at;
 
   VerbatimText(char separator) {
@@ -55,22 +64,29 @@ final class VerbatimText {
   /** Takes the parser's next row, and returns a copy whose cells have their blanks. */
   List<String> restore(List<String> parsed) {
     String[] cells = parsed.toArray(String[]::new);
+    unquoted.clear();
     while (at < text.length() && isLineBreak(text.charAt(at))) {
       at++;
     }
     for (int k = 0; k < cells.length && at < text.length(); k++) {
-      cells[k] = nextCell(cells[k]);
+      cells[k] = nextCell(k, cells[k]);
       at = Math.min(at + 1, text.length());
     }
     return Arrays.asList(cells);
   }
 
-  private String nextCell(String parsed) {
+  /** Returns the positions of the latest row's cells that had no quotes. */
+  BitSet unquoted() {
+    return (BitSet) unquoted.clone();
+  }
+
+  private String nextCell(int position, String parsed) {
     int start = at;
     while (isInCell() && Character.isWhitespace(text.charAt(at))) {
       at++;
     }
     boolean quoted = isInCell() && text.charAt(at) == '"';
+    unquoted.set(position, !quoted);
     at += parsed.length() + (quoted ? 2 + CharMatcher.is('"').countIn(parsed) : 0);
     while (isInCell()) {
       at++;

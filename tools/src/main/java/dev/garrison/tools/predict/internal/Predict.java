@@ -103,7 +103,7 @@ public final class Predict {
         "keep", "COLUMN", "copy columns of a table, such as an ID, in front of each prediction");
     all.flag(
         EXACT,
-        "kept columns retain their Parquet types, and get no mapping and no apostrophe before a formula");
+        "kept columns retain their blanks and Parquet types, and get no mapping and no apostrophe before a formula");
     all.flag(
         JOINT, "in a site's home: use the server's model, without the site's own bias or training");
     all.flag("trusted", "allow a model that may do more than compute, such as use files");
@@ -190,7 +190,9 @@ public final class Predict {
     boolean exact = arguments.has(EXACT);
     Rows table =
         out -> {
-          long count = predictions.writeTo(out);
+          TrimmedColumns trimmed = new TrimmedColumns(out);
+          long count = predictions.writeTo(exact ? out : trimmed);
+          trimmed.warn();
           if (arguments.has("keep")) {
             warnOfChanges(out, exact);
           }

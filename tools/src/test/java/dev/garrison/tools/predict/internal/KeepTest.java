@@ -108,15 +108,31 @@ class KeepTest {
   }
 
   @Test
-  void csvKeepsBlanksAndAccentsAndOnRequestFormulas() throws IOException {
+  void csvKeepsQuotedBlanksAndAccentsAndOnRequestAllElse() throws IOException {
     String decomposed = Normalizer.normalize("é", Normalizer.Form.NFD);
     Path input =
         Files.writeString(
             folder.resolve("keys.csv"), "id,x\nA1  ,1\n\" A1\",2\n" + decomposed + ",3\n@ann,2\n");
     // The abbreviation is older than --keep-exact
     Outcome guarded = predict(input, "--kee", "id");
-    assertEquals(List.of("\"A1  \"", "\" A1\"", decomposed, "'@ann"), keptText(guarded));
+    assertEquals(List.of("A1", "\" A1\"", decomposed, "'@ann"), keptText(guarded));
     assertTrue(guarded.err().contains("--keep id: cells that a spreadsheet"), guarded.err());
-    assertEquals("@ann", keptText(predict(input, "--keep", "id", "--keep-exact")).get(3));
+    Outcome exact = predict(input, "--keep", "id", "--keep-exact");
+    assertEquals(List.of("\"A1  \"", "\" A1\"", decomposed, "@ann"), keptText(exact));
+    assertFalse(exact.err().contains("--keep"), exact.err());
+  }
+
+  @Test
+  void theBlankAfterASeparatorIsNoPartOfAKeptCell() throws IOException {
+    Path input =
+        Files.writeString(folder.resolve("spaced.csv"), "x, y\n1.5, a\n2.5, \" b\"\n2, \n");
+    Outcome outcome = predict(input, "--keep", "y");
+    assertEquals(List.of("a", "\" b\"", ""), keptText(outcome));
+    assertTrue(outcome.err().contains("--keep y: the blanks around"), outcome.err());
+    Path output = folder.resolve("spaced.parquet");
+    predict(input, "--keep", "y", "--output", output.toString());
+    try (ParquetTable table = new ParquetTable(output, List.of(output))) {
+      assertEquals("a", table.next()[0]);
+    }
   }
 }
