@@ -28,6 +28,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -118,9 +119,12 @@ class ReferencePagesIT {
   @NeedsFonts
   @Tag("gate")
   void filesAndColumnsAreThoseThatRunsWrite() throws Exception {
+    String rule = Desk.ROOT.resolve("runner/src/test/resources/noting/Noting.java").toString();
+    String[] javac = {"-proc:none", "-d", folder + "/plugins", rule};
+    assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, javac));
     train(
         0,
-        "--aggregator median --pre-aggregators reputation --record-proposals 1 --checkpoint-dir @a --predictions @predictions.csv");
+        "--plugins @plugins --aggregator noting --pre-aggregators reputation --record-proposals 1 --checkpoint-dir @a --predictions @predictions.csv");
     train(
         0,
         "--aggregator median --assignment groups --pre-aggregators vote --nb-real-byz-workers 1 --attack zero --checkpoint-dir @b");

@@ -75,12 +75,20 @@ public final class Panel {
   /** Makes the label of the y axis smaller where it would be cut off. */
   void fit(double height) {
     ValueAxis y = plot().getRangeAxis();
-    double length =
-        Look.font(LABEL)
-            .getStringBounds(y.getLabel(), new FontRenderContext(null, true, true))
-            .getWidth();
-    double share = Math.min(1, (height - BELOW) / length);
+
+    double share = Math.min(1, (height - BELOW) / labelLength());
     y.setLabelFont(Look.font(LABEL).deriveFont((float) (LABEL * share)));
+  }
+
+  /** Returns the height from which {@link #fit} leaves the label as it is. */
+  double heightForLabel() {
+    return labelLength() + BELOW;
+  }
+
+  private double labelLength() {
+    return Look.font(LABEL)
+        .getStringBounds(plot().getRangeAxis().getLabel(), new FontRenderContext(null, true, true))
+        .getWidth();
   }
 
   /** Room that numbers and label of the y axis need. */

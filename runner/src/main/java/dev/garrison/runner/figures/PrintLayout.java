@@ -83,9 +83,12 @@ public record PrintLayout(Figure figure, String caption) {
     int columns = rows.get(0).size();
     int width = Ints.max(wanted, columns * MIN_PANEL_WIDTH, Figure.widest(given.getLegendItems()));
     double panelWidth = (double) width / columns;
+    double panelHeight =
+        Doubles.constrainToRange(PANEL_ASPECT * panelWidth, MIN_PANEL_HEIGHT, MAX_PANEL_HEIGHT);
     double titleHeight = 0;
     for (Panel panel : Iterables.concat(rows)) {
       panel.tighten();
+      panelHeight = Math.max(panelHeight, panel.heightForLabel());
       if (panel.chart().getTitle() != null) {
         titleHeight =
             Math.max(
@@ -93,8 +96,7 @@ public record PrintLayout(Figure figure, String caption) {
                 height(g, panel.chart().getTitle(), panelWidth - panel.beside(g, UNBOUNDED)));
       }
     }
-    double panelHeight =
-        Doubles.constrainToRange(PANEL_ASPECT * panelWidth, MIN_PANEL_HEIGHT, MAX_PANEL_HEIGHT);
+
     legend.setPosition(RectangleEdge.BOTTOM);
     legend.setItemLabelPadding(new RectangleInsets(1, 2, 1, 8));
     JFreeChart chart = new JFreeChart(null, null, new PanelGrid(rows), false);
