@@ -65,7 +65,9 @@ public record TaskChoice(
     return ChosenReading.keepCopiesTogether(registry, data, given, notes);
   }
 
-  /** An imported model has a fixed number of inputs. */
+  /**
+   * Returns whether a given model takes the data. A user's own may have a fixed number of inputs.
+   */
   private static boolean fitsGivenModel(
       PluginRegistry registry, DataSummary data, OptionValues given) {
     Optional<String> model = given.text(Flags.MODEL.name());
