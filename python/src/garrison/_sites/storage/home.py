@@ -119,7 +119,8 @@ class Home:
         return self.has_budget() or bool(self.limits.in_force())
 
     def _marks(self) -> dict[str, Any]:
-        return read_json(self.path / "site.json", _formats.HOME) if self._has_own("site.json") else {}
+        file = self.path / "site.json"
+        return read_json(file, _formats.HOME) if self._has_own(file.name) else {}
 
     def _has_own(self, name: str) -> bool:
         return os.path.lexists(self.path / name) and name not in foreign_files(self.path)

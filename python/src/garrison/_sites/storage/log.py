@@ -45,7 +45,13 @@ class Log:
             return
         time = datetime.now(UTC).isoformat(timespec="milliseconds").replace("+00:00", "Z")
         entry: dict[str, Any] = dict(
-            format=_formats.HOME_RECORDS, time=time, run=run, kind=kind, step=step, bytes=size, text=text
+            format=_formats.HOME_RECORDS,
+            time=time,
+            run=run,
+            kind=kind,
+            step=step,
+            bytes=size,
+            text=text,
         )
         if kind == "update":
             entry |= self.charges
