@@ -19,14 +19,21 @@ class Held(NamedTuple):
 
 def optimizers() -> list[Any]:
     """Returns all optimizers, since a loop of the member's own does not hand them over."""
+    # Start from the few classes that define this method, since the whole test is slow.
+    roots = [kind for kind in _with_subclasses([object]) if "zero_grad" in vars(kind)]
+    wanted = {id(kind): kind for kind in _with_subclasses(roots) if _is_optimizer(kind)}
+    return [value for value in gc.get_referrers(*wanted.values()) if id(type(value)) in wanted]
+
+
+def _with_subclasses(roots: list[type]) -> list[type]:
+    """Returns the classes and all that inherit from them, each once."""
     kinds: dict[int, type] = {}
-    pending: list[type] = [object]
+    pending = list(roots)
     for kind in pending:
         if id(kind) not in kinds:
             kinds[id(kind)] = kind
             pending += type.__subclasses__(kind)
-    wanted = {key: kind for key, kind in kinds.items() if _is_optimizer(kind)}
-    return [value for value in gc.get_referrers(*wanted.values()) if id(type(value)) in wanted]
+    return list(kinds.values())
 
 
 def _is_optimizer(kind: type) -> bool:
