@@ -29,13 +29,21 @@ def git_files(command: str, *args: str) -> list[str]:
     return subprocess.check_output(["git", command, "-z", *args], text=True).split("\0")[:-1]
 
 
+def without_module(name: str) -> str:
+    return re.sub(r"^[^/]+/src/", "src/", name)
+
+
 def added_sources(commit: str) -> list[Path]:
+    # Git takes a file for a new one if it has changed much and moved to another module.
+    earlier = {without_module(name) for name in git_files("ls-tree", "-r", "--name-only", commit)}
     added = git_files("diff", "--name-only", "--find-renames", "--diff-filter=A", commit)
     untracked = git_files("ls-files", "--others", "--exclude-standard")
     return [
         Path(name)
         for name in added + untracked
-        if name.endswith((".java", ".py", ".sh")) and not EXEMPT.search(name)
+        if name.endswith((".java", ".py", ".sh"))
+        and not EXEMPT.search(name)
+        and without_module(name) not in earlier
     ]
 
 

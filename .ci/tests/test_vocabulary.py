@@ -48,3 +48,11 @@ class VocabularyTest(unittest.TestCase):
             @Override public List<String> doubts() {}
             """
         self.assertEqual((0, ""), self.check(text))
+
+    def test_a_rewritten_file_in_another_module_is_still_an_older_one(self):
+        (self.clone / "a/src").mkdir(parents=True)
+        self.git("mv", "Old.java", "a/src")
+        self.baseline = self.git("write-tree").strip()
+        self.git("mv", "a", "b")
+        (self.clone / "b/src/Old.java").write_text("long LEAST_CELLS = 2;\n")
+        self.assertEqual((0, ""), self.check(""))
