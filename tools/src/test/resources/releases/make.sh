@@ -2,7 +2,7 @@
 # Usage: make.sh NAME HOME
 # Runs NAME/commands.txt with the built release in HOME, and stores the folders in NAME.
 # A line has a folder, a program, and the words before the folder's path.
-# FOLDER.resumed is the evaluation that the release reached when given the command again.
+# FOLDER.resumed is the evaluation that the release reached when given the command again, and FOLDER.checksum its last checksum.
 # A run with a searching attack has none, since the processor's rounding decides where a search ends.
 # The run "rewound" loses its later checkpoints and resumes, so it has metric totals. "short" also predicts.
 # KeyedFixtures.java makes the folders that hold private keys, and takes the keys out; it needs a build of the tests.
@@ -42,6 +42,7 @@ while read -r -u 3 -a words; do
     cp -r "$name" "$name.again"
     "${command[@]}" "$name.again"
     tail -n 1 "$name.again/eval" >"$here/$1/$name.resumed"
+    tail -n 1 "$name.again/metrics.csv" | grep -o '[^,]*$' >"$here/$1/$name.checksum"
   fi
   prune "$name"
   find "$name" \( -name sweep.json -o -name manifest.json \) -exec sed -i "s|$work/||" {} +

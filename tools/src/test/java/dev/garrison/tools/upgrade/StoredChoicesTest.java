@@ -27,10 +27,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs whose defence, rate, reading or sources 0.6.0 chose keep their results when defaults change.
- * Their model is computed in Java, so every processor gives the same bits.
+ * Their gradients are computed in Java, so every processor gives the same checksums.
  */
 @Tag("gate")
 class StoredChoicesTest {
+  /** TensorFlow computes the scores, whose last bits depend on the processor. */
+  private static final double LAST_BITS = 1e-6;
+
   @TempDir private Path folder;
 
   @ParameterizedTest
@@ -54,11 +57,16 @@ class StoredChoicesTest {
     assertEquals(contents(run.original()), contents(run.dir()));
 
     run.again(0);
+    String lastRow = Iterables.getLast(Files.readAllLines(run.dir().resolve("metrics.csv")));
+    String checksum = Files.readString(Path.of(run.original() + ".checksum")).strip();
+    assertEquals(checksum, lastRow.substring(lastRow.lastIndexOf(',') + 1));
     EvaluationLine expected =
         Iterables.getLast(EvaluationFile.read(Path.of(run.original() + ".resumed")));
     RunOutcome resumed = RunOutcome.read(run.dir());
     assertEquals(expected.step(), resumed.step());
-    expected.metrics().forEach((key, value) -> assertEquals(value, resumed.scores().get(key), key));
+    expected
+        .metrics()
+        .forEach((key, value) -> assertEquals(value, resumed.scores().get(key), LAST_BITS, key));
     assertEquals(outcome(run.original()).get("holdings"), outcome(run.dir()).get("holdings"));
     assertEquals(RunOutcome.read(run.original()).suspectedSources(), resumed.suspectedSources());
   }
