@@ -118,6 +118,14 @@ class PagesTest {
   }
 
   @Test
+  void theShortHelpShowsHowToUseAPluginAndACluster() {
+    String help = Runs.run("--help").out();
+    for (String option : List.of("--server <", "--aggregator-args <", "--plugins <")) {
+      assertTrue(help.contains(option), help);
+    }
+  }
+
+  @Test
   void helpNamesEveryExitStatus() {
     String help = Runs.run("--help", "all").out().replaceAll("\\s+", " ");
     for (String status :

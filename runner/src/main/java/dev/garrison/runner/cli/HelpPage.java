@@ -5,6 +5,7 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
 import java.util.List;
+import java.util.Map;
 import org.apache.commons.cli.Options;
 
 /** The texts of {@code --help}. */
@@ -39,7 +40,20 @@ public final class HelpPage {
           Flags.NB_REAL_BYZ_WORKERS,
           Flags.WORKER_MOMENTUM,
           HostFlags.CHECKPOINT_DIR,
-          HostFlags.CONFIG);
+          HostFlags.CONFIG,
+          HostFlags.SERVER);
+
+  /** Shorter descriptions, which keep the brief help on one page. */
+  private static final Map<RunOption<?>, String> SUMMARIES =
+      Map.of(
+          Flags.EXPERIMENT, "model and data set to train; default digits",
+          Flags.AGGREGATOR,
+              "gradient aggregation rule (GAR); default with --f: the recommended defence",
+          Flags.PRE_AGGREGATORS, "stages before the rule, in order",
+          Flags.ATTACK, "attack of the simulated Byzantine workers",
+          Flags.LEARNING_RATE, "a number, or a schedule",
+          HostFlags.SERVER, "cluster to train on, as its server");
+
   private static final String EXAMPLE =
 """
 
@@ -56,12 +70,16 @@ Examples:
   /** The options that most runs need, and an example. */
   public static String brief(int width) {
     Options all = CommandLineOptions.withLabel();
+    SUMMARIES.forEach((option, text) -> all.getOption(option.name()).setDescription(text));
     Options first = new Options().addOption(all.getOption(CommandLineOptions.LABEL));
     for (RunOption<?> option : FIRST) {
       if (option.equals(Flags.MAX_EPOCH)) {
         all.getOption(option.alias().orElseThrow()).setDescription(option.help());
       } else {
         first.addOption(all.getOption(option.name()));
+      }
+      if (option.equals(Flags.AGGREGATOR)) {
+        first.addOption(all.getOption(option.argsName()));
       }
       option.alias().ifPresent(alias -> first.addOption(all.getOption(alias)));
     }
