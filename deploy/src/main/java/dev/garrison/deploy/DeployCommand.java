@@ -10,7 +10,6 @@ import dev.garrison.cluster.tensorflow.OpenServers;
 import dev.garrison.cluster.tls.CredentialStore;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
-import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.deploy.node.NodeMain;
 import dev.garrison.deploy.node.NodeService;
 import dev.garrison.deploy.node.NodeSettings;
@@ -246,20 +245,10 @@ final class DeployCommand {
 
   /** Describes the next step once the cluster is up. */
   private String next() {
-    ClusterMembers roster = request.roster();
     if (request.runner().isPresent()) {
       return "starting the runner";
     }
-    String runner =
-        request.serves(roster.server())
-            ? "--client " + roster.addresses().get(roster.server())
-            : "--server " + CommandWords.quote(roster.spec().canonical());
-    return "train on it with garrison train "
-        + runner
-        + book.map(folder -> " --address-book " + folder).orElse("")
-        + (request.tensorFlow() ? " --transport tensorflow" : "")
-        + (request.insecure() ? " --insecure" : "")
-        + "; Ctrl-C takes it down";
+    return "train on it with " + SuggestedCommand.of(request, book) + "\nCtrl-C takes it down";
   }
 
   /** The jars of this program. */
