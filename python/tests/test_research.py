@@ -324,3 +324,38 @@ def test_privacy_refuses_running_statistics():
     model, privacy = net(nn.BatchNorm1d(16)), "rate:0.1,noise:1,clip:1,delta:1e-5"
     with pytest.raises(GarrisonError, match="does not cover running statistics"):
         simulate(model, SETS, cross_entropy, aggregator="median", max_step=1, privacy=privacy)
+
+
+def logging_rule(name):
+    """A rule whose result depends on its log."""
+    log = []
+
+    def rule(rows):
+        log.append(len(rows))
+        return rows.mean(0) / len(log)
+
+    rule.__name__ = name
+    return rule, log
+
+
+def test_each_server_calls_a_rule_once_per_step(capsys):
+    rule, log = logging_rule("shared")
+    options = {"trainer": "replicated-servers,servers:5", "max_step": 2, "checkpoint_dir": "-"}
+    simulate(net(), SETS, cross_entropy, **USUAL, **options, aggregator=rule)
+    assert len(log) == 2 * 5
+    assert "`log` changes" in capsys.readouterr().err
+
+
+@long
+def test_hidden_state_is_sought_only_where_it_matters_and_unless_that_is_turned_off(capsys):
+    def train(name, folder="-", **options):
+        rule, log = logging_rule(name)
+        options |= {"aggregator": rule, "max_step": 2, "checkpoint_dir": folder}
+        simulate(net(), SETS, cross_entropy, **USUAL, **options)
+        return len(log), "`log`" in capsys.readouterr().err
+
+    assert train("counted", "run") == (2, False)
+    assert train("counted", "run") == (2, True)
+    with pytest.raises(GarrisonError, match="remembers earlier calls in `log`"):
+        train("tried", attack="optimal-little")
+    assert not train("unchecked", attack="optimal-little", no_plugin_checks=True)[1]

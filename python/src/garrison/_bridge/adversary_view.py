@@ -178,6 +178,7 @@ def forge(jvm: Connection, callbacks: Callbacks, answer: Answer, model: KnownMod
     part = callbacks.functions.part(jvm.read_text())
     view = AdversaryView(part.name, jvm, answer, model)
     notes = Notes(view.attackers, view.honest_workers)
+    part.exposure.begin_call(view.step, is_trial=False)
 
     def use(attack: Any) -> _Floats:
         call = getattr(attack, "forge", attack)

@@ -32,6 +32,8 @@ class Callbacks:
 
     def answer(self, request: str, jvm: Connection) -> bool:
         """False if the request is of another kind."""
+        is_trial = request.startswith("trial-")
+        request = request.removeprefix("trial-")
         if request not in ("remembers", "merges", "rows-for", "views", "rule", "pre-aggregate"):
             return False
         part = self.functions.part(jvm.read_text())
@@ -46,7 +48,7 @@ class Callbacks:
                 self._check_views(part)
                 jvm.write(*(name in part.keywords for name in VIEWS))
             case _:
-                self._apply(part, jvm, is_rule=request == "rule")
+                self._apply(part, jvm, is_rule=request == "rule", is_trial=is_trial)
         return True
 
     def call(self, part: Part, use: Use, memory: bytes, seed: int, step: int | None) -> Result:
@@ -71,8 +73,9 @@ class Callbacks:
             return nullcontext({})
         return self.views.during_call(part.name, jvm, step)
 
-    def _apply(self, part: Part, jvm: Connection, is_rule: bool) -> None:
+    def _apply(self, part: Part, jvm: Connection, is_rule: bool, is_trial: bool) -> None:
         step, seed, length, f = (jvm.read_int() for _ in range(4))
+        part.exposure.begin_call(step, is_trial=is_trial)
         workers = jvm.read_ints()
         rows, memory = read_with_memory(jvm, len(workers), length)
         reason = "left no row"

@@ -30,6 +30,7 @@ class HiddenStateCheck:
 
     def __init__(self, name: str, part: Any) -> None:
         self._name, self._part = name, part
+        self.is_on = True
         self._calls = {False: 0, True: 0}
         self._said: set[str] = set()
         self._before: dict[str, bytes] | None = None
@@ -69,6 +70,8 @@ class HiddenStateCheck:
         return result
 
     def _is_due(self, may_repeat: bool) -> bool:
+        if not self.is_on:
+            return False
         self._calls[may_repeat] += 1
         return self._calls[may_repeat] <= _FIRST or self._calls[may_repeat] % _EVERY == 0
 

@@ -9,6 +9,7 @@ from typing import Any
 import numpy as np
 from numpy.typing import NDArray
 
+from garrison._bridge.exposure import Exposure
 from garrison._bridge.fingerprints import settings_hash
 from garrison._bridge.hidden_state import HiddenStateCheck, Result
 from garrison._bridge.records import leave_records, set_reuse_warning, warn_of_reuse
@@ -32,8 +33,7 @@ class Part:
         """Whether a call in the user's own loop has changed the object."""
         self.unwritten = UnwrittenCheck(name)
         self._check = HiddenStateCheck(name, given)
-        self._step = -1
-        self._is_shared = False
+        self.exposure = Exposure(name)
         self._latest: bytes | None = None
         self._has_warned = False
 
@@ -72,13 +72,15 @@ class Part:
 
     def in_run(self, use: Use, memory: bytes, step: int | None) -> Result:
         """Calls a copy with that memory. A call without a step is never made twice."""
-        if step is not None:
-            # Until a step comes twice, hidden state does no harm, and a repeated call would
-            self._is_shared |= step <= self._step
-            self._step = step
+        if not self.exposure.matters:
+            return self._with(memory, use)
+        may_repeat = step is not None and self.exposure.allows_repeat
         return self._check.around(
-            lambda: self._with(memory, use), may_repeat=self._is_shared, in_run=True
+            lambda: self._with(memory, use), may_repeat=may_repeat, in_run=True
         )
+
+    def turn_checks_off(self) -> None:
+        self._check.is_on = self.unwritten.is_on = False
 
     def _with(self, memory: bytes, use: Use) -> Result:
         if self.snapshots is None:

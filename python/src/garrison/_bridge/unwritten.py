@@ -20,6 +20,7 @@ class UnwrittenCheck:
 
     def __init__(self, name: str) -> None:
         self._name = name
+        self.is_on = True
         self._calls = 0
 
     def around(
@@ -27,7 +28,8 @@ class UnwrittenCheck:
     ) -> NDArray[np.float32]:
         """Makes a call whose result probably has that many values."""
         self._calls += 1
-        if self._calls > _CHECKED_CALLS or values > _MAX_VALUES or _has_marker(inputs):
+        is_due = self.is_on and self._calls <= _CHECKED_CALLS
+        if not is_due or values > _MAX_VALUES or _has_marker(inputs):
             return call()
         blocks = [np.full(values, _MARKER, kind) for kind in _BLOCKS * ["f4", "f8"]]
         blocks.clear()

@@ -20,6 +20,7 @@ _FLAGS = (
     "keep_best",
     "logit_offset",
     "no_control",
+    "no_plugin_checks",
     "no_progress",
     "overwrite",
     "resume_with_changes",

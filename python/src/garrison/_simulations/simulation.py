@@ -181,6 +181,10 @@ def _run(
     stored = Path(str(folder)).expanduser() if folder else None
     examples = Examples(_data_sets(task, options), task.collate_fn, stored)
     words = [verb, *cli.words(options, functions)]
+    for part in map(functions.part, functions):
+        part.exposure.serves_several_runs = verb != "train"
+        if options.get("no_plugin_checks"):
+            part.turn_checks_off()
     if task.test is None and verb != "advise":
         print("warn: without test=, the scores are on training examples", file=sys.stderr)
     with (

@@ -8,6 +8,7 @@ import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.internal.check.PluginGuard;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -89,7 +90,7 @@ final class PythonPart {
     return PythonCaller.current()
         .call(
             python -> {
-              python.writeText(request);
+              python.writeText(PluginGuard.isInTrial() ? "trial-" + request : request);
               python.writeText(name);
               python.writeLong(proposals.step());
               python.writeLong(seed.derive("python", proposals.step()).value());
