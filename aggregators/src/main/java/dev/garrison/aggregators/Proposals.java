@@ -173,12 +173,23 @@ public final class Proposals {
   }
 
   /**
-   * Returns these proposals with copies of their rows, for a checked plugin. Packed signs are kept.
+   * Returns these proposals with copies of their rows, for a checked plugin. It copies packed
+   * signs.
    */
   @Internal
   public Proposals withCopies(long atStep, float[][] copies) {
-    return new Proposals(atStep, workers, copies.clone(), signs, unpack, lengths(copies))
+    return new Proposals(
+            atStep, workers, copies.clone(), signs.map(Proposals::copyOf), unpack, lengths(copies))
         .notingTo(new StepNotes());
+  }
+
+  private static SignRow[] copyOf(SignRow[] rows) {
+    SignRow[] copies = new SignRow[rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      copies[i] = new SignRow(rows[i].dimension());
+      copies[i].copyFrom(rows[i]);
+    }
+    return copies;
   }
 
   /** Takes over what a plugin noted on {@link #withCopies}. */

@@ -44,21 +44,28 @@ public final class RuleCalls {
       return;
     }
     proposals.checkOutput(out);
-    guard
-        .get()
-        .call(
-            new PluginCall(proposals.step(), proposals.rows(), out) {
-              @Override
-              protected float[][] invoke(
-                  Object plugin, long step, float[][] rows, float[][] result, boolean real) {
-                Proposals given = proposals.withCopies(step, rows);
-                ((Aggregator) plugin).aggregate(given, result[0]);
-                if (real) {
-                  proposals.adoptNotes(given);
-                }
-                return result;
-              }
-            });
+    var call =
+        new PluginCall(proposals.step(), proposals.rows(), out) {
+          Proposals noted;
+
+          @Override
+          protected float[][] invoke(
+              Object plugin, long step, float[][] rows, float[][] result, boolean real) {
+            Proposals given = proposals.withCopies(step, rows);
+            ((Aggregator) plugin).aggregate(given, result[0]);
+            if (real) {
+              noted = given;
+            }
+            return result;
+          }
+
+          @Override
+          protected boolean probesOutput() {
+            return true;
+          }
+        };
+    guard.get().call(call);
+    proposals.adoptNotes(call.noted);
     checkStep(guard.get(), rule, proposals);
   }
 
@@ -77,7 +84,7 @@ public final class RuleCalls {
               protected float[][] invoke(
                   Object plugin, long step, float[][] rows, float[][] none, boolean real) {
                 Proposals given = proposals.withCopies(step, rows);
-                ((Aggregator) plugin).select(given, scratch);
+                ((Aggregator) plugin).select(given, new float[scratch.length]);
                 if (real) {
                   proposals.adoptNotes(given);
                 }

@@ -207,8 +207,13 @@ public abstract class AggregatorContract {
   }
 
   @Test
+  final void doesNotDependOnArraysThatItsCallerReuses() {
+    KeptArrays.assertNone(() -> build(new Cohort(n(), F)), n());
+  }
+
+  @Test
   final void passesTheChecksOfARun() {
-    try (PluginChecks checks = new PluginChecks(type -> true, Assertions::fail)) {
+    try (PluginChecks checks = PluginChecks.forTests(Assertions::fail)) {
       Aggregator checked = checks.build(() -> build(new Cohort(n(), F)));
       for (int step = 0; step < 6; step++) {
         RuleCalls.aggregate(

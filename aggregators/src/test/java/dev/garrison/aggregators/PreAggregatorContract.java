@@ -86,8 +86,13 @@ public abstract class PreAggregatorContract {
   }
 
   @Test
+  final void doesNotDependOnArraysThatItsCallerReuses() {
+    KeptArrays.assertNone(() -> new Pipeline(List.of(build()), Rules.of("average", N, 0)), N);
+  }
+
+  @Test
   final void passesTheChecksOfARun() {
-    try (PluginChecks checks = new PluginChecks(type -> true, Assertions::fail)) {
+    try (PluginChecks checks = PluginChecks.forTests(Assertions::fail)) {
       PreAggregator checked = checks.build(this::build);
       for (int step = 0; step < 6; step++) {
         RuleCalls.apply(

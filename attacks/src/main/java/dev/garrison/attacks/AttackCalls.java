@@ -32,6 +32,11 @@ public final class AttackCalls {
             () -> attack.forge(view, speaker, message));
   }
 
+  /** Calls {@link AggregateWatcher#applied}. A user's attack may keep the array that it gets. */
+  public static void applied(AggregateWatcher watcher, float[] aggregate) {
+    watcher.applied(PluginGuard.of(watcher).isPresent() ? aggregate.clone() : aggregate);
+  }
+
   private static final class ColludingCall extends PluginCall {
     private final AdversaryView view;
     private final long runsBefore;
@@ -82,8 +87,7 @@ public final class AttackCalls {
         }
       }
       for (int i = 0; i < out.length; i++) {
-        System.arraycopy(forged[i], 0, out[i], 0, out[i].length);
-        if (zeroGaps(out[i], fill) && real) {
+        if (fill != 0 && zeroGaps(forged[i], fill) && real) {
           PluginGuard.of(plugin)
               .ifPresent(
                   guard ->
@@ -91,7 +95,7 @@ public final class AttackCalls {
                           "writes only a part of a forged row, so the rest is zero; write every element"));
         }
       }
-      return out;
+      return forged;
     }
 
     /**

@@ -28,7 +28,11 @@ import java.util.function.Supplier;
  */
 public final class KnownDefence implements Aggregator {
   private final Aggregator defence;
-  private final Optional<KnownDefence> twin;
+
+  /** Builds the twin when an attack first asks for it; empty if no twin can serve. */
+  private final Optional<Supplier<Aggregator>> twinFactory;
+
+  private Optional<KnownDefence> twin = Optional.empty();
 
   /**
    * Builds the copy that a trial runs on; empty if the defence has no state, or cannot be copied.
@@ -45,7 +49,7 @@ public final class KnownDefence implements Aggregator {
   public KnownDefence(Aggregator defence) {
     this.defence = defence;
     this.projected = ProjectedTrials.of(defence);
-    this.twin = Optional.empty();
+    this.twinFactory = Optional.empty();
     this.copies = Optional.empty();
   }
 
@@ -53,18 +57,18 @@ public final class KnownDefence implements Aggregator {
    * A defence that may have a {@link #twin}, and whose state trials leave unchanged.
    *
    * @param defence the rule, pre-aggregators included
-   * @param another builds the same defence from new parts; called here if a twin can serve, and for
-   *     each trial if the defence has state
+   * @param another builds the same defence from new parts; called once for the twin, and for each
+   *     trial if the defence has state
    */
   public KnownDefence(Aggregator defence, Supplier<Aggregator> another) {
     this.defence = defence;
     this.projected = ProjectedTrials.of(defence);
     this.copies =
         Pipeline.statefulParts(defence).isEmpty() ? Optional.empty() : Optional.of(another);
-    this.twin =
+    this.twinFactory =
         copies.isEmpty()
                 && (Pipeline.isRotationEquivariant(defence) || Pipeline.endsCoordinateWise(defence))
-            ? Optional.of(new KnownDefence(another.get()))
+            ? Optional.of(another)
             : Optional.empty();
   }
 
@@ -74,6 +78,9 @@ public final class KnownDefence implements Aggregator {
    * RotationEquivariant}; the rule may be {@link CoordinateWise} instead.
    */
   public Optional<KnownDefence> twin() {
+    if (twin.isEmpty()) {
+      twin = twinFactory.map(factory -> new KnownDefence(factory.get()));
+    }
     return twin;
   }
 

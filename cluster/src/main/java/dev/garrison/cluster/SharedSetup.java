@@ -6,6 +6,7 @@ import com.google.common.io.ByteSource;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -17,7 +18,7 @@ import java.util.Optional;
  * What must be the same at the parameter server and on all nodes of a run, besides Garrison itself.
  *
  * @param data of the experiment
- * @param plugins as returned by {@link #plugins}, and the hashes of a user's model
+ * @param plugins as returned by {@link #code} or {@link #plugins}, and the hashes of a user's model
  * @param modelFile contents of the file that the model comes from, if it comes from any; nodes get
  *     them from the parameter server
  */
@@ -43,5 +44,17 @@ public record SharedSetup(
    */
   public static ImmutableMap<String, String> plugins(PluginRegistry registry) {
     return registry.hashes(BUILT_ON_NODES);
+  }
+
+  /**
+   * Returns the hashes of each plugin's own code, which an edit of an unrelated class leaves
+   * unchanged. Adds those of {@link #plugins}, which earlier releases compare.
+   */
+  @Internal
+  public static ImmutableMap<String, String> code(PluginRegistry registry) {
+    return ImmutableMap.<String, String>builder()
+        .putAll(plugins(registry))
+        .putAll(registry.codeHashes(BUILT_ON_NODES))
+        .buildKeepingLast();
   }
 }

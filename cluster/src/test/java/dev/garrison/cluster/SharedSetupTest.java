@@ -37,28 +37,22 @@ class SharedSetupTest {
       """
       package org.example;
 
+      import dev.garrison.attacks.LocalAttack;
       import dev.garrison.core.Plugin;
-      import dev.garrison.core.Seed;
-      import dev.garrison.experiments.Dataset;
-      import dev.garrison.experiments.Partition;
 
       @Plugin(name = "nobody", summary = "a test")
-      public final class Nobody implements Partition {
-        public Nobody() {}
-
-        public int[][] assign(Dataset data, int workers, Seed seed) {
-          return new int[workers][%d];
-        }
+      public final class Nobody implements LocalAttack {
+        public final int version = %d;
       }
       """;
 
   @TempDir private Path folder;
   private int generation;
 
-  /** A class folder with one partition. */
-  private Path plugin(int examples) throws IOException {
-    Path place = Files.createDirectories(folder.resolve("plugin-" + examples));
-    Path source = Files.writeString(folder.resolve("Nobody.java"), SOURCE.formatted(examples));
+  /** A class folder with one local attack. */
+  private Path plugin(int version) throws IOException {
+    Path place = Files.createDirectories(folder.resolve("plugin-" + version));
+    Path source = Files.writeString(folder.resolve("Nobody.java"), SOURCE.formatted(version));
     String[] words = {
       "-proc:none", "-cp", System.getProperty("java.class.path"), "-d", "" + place, "" + source
     };
@@ -78,6 +72,7 @@ class SharedSetupTest {
   private ToServer open(int port, Map<String, String> plugins) throws InterruptedException {
     // The node may not have noticed yet that the previous connection has ended
     Open.Builder open = TestRuns.toy().setGeneration(++generation).putAllPlugins(plugins);
+    open.addAttacked(0).getLocalAttackBuilder().setName("nobody");
     try (RawClient client = new RawClient(port)) {
       client.open(open);
       return client.message();
@@ -104,8 +99,7 @@ class SharedSetupTest {
     try (PluginRegistry registry = registry(plugin(1));
         NodeServer node = NodeServer.start(registry, options)) {
       assertEquals(
-          "the jar or class folder of partition nobody is not the one that the parameter server"
-              + " has; give both the same --plugins",
+          "attack nobody is not the one that the parameter server has; deploy again, and give both the same --plugins",
           open(node.port(), other).getRefused().getReason());
       assertTrue(open(node.port(), same).hasReady());
       // Plugins that only one of the two has are no harm until they are needed.

@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** What is in a jar or class folder, as one hash: the same for a folder and a jar made of it. */
@@ -17,23 +18,26 @@ final class PlaceHash {
 
   private PlaceHash() {}
 
-  /** Reads all of it, but for the manifest, which names the tool that packed it. */
-  static String of(Path place) throws IOException {
+  /**
+   * Hashes the files whose names pass a filter, without the manifest, which names the packing tool.
+   */
+  static String of(Path place, Predicate<String> filter) throws IOException {
     if (Files.isDirectory(place)) {
-      return ofTree(place);
+      return ofTree(place, filter);
     }
     try (FileSystem jar = FileSystems.newFileSystem(place)) {
-      return ofTree(jar.getPath("/"));
+      return ofTree(jar.getPath("/"), filter);
     }
   }
 
-  private static String ofTree(Path root) throws IOException {
+  private static String ofTree(Path root, Predicate<String> filter) throws IOException {
     SortedMap<String, Path> files = new TreeMap<>();
     try (Stream<Path> all = Files.walk(root)) {
       all.filter(Files::isRegularFile)
           .forEach(file -> files.put(root.relativize(file).toString().replace('\\', '/'), file));
     }
     files.remove(MANIFEST);
+    files.keySet().removeIf(filter.negate());
     Hasher hasher = Hashing.murmur3_128().newHasher();
     for (var file : files.entrySet()) {
       byte[] bytes = Files.readAllBytes(file.getValue());

@@ -2,6 +2,7 @@ package dev.garrison.core;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.KerasFiles;
 import dev.garrison.core.internal.ReservedNames;
 import dev.garrison.core.internal.Unlisted;
@@ -22,6 +23,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import javax.lang.model.SourceVersion;
@@ -32,6 +35,9 @@ import javax.lang.model.SourceVersion;
  * them should be done by then.
  */
 public final class PluginRegistry implements AutoCloseable {
+  private static final String CODE_OF = "the code of ";
+  private static final String LIBRARY_OF = "a library of ";
+
   private final ImmutableList<PluginKind<?>> kinds;
   private final URLClassLoader loader;
   private final boolean loadsClasses;
@@ -209,7 +215,48 @@ public final class PluginRegistry implements AutoCloseable {
    */
   public ImmutableMap<String, String> hashes(Collection<Class<?>> types) {
     Map<Path, String> places = new HashMap<>();
+    return hashes(
+        types,
+        "",
+        new UserCode(),
+        type ->
+            places.computeIfAbsent(PluginScanner.place(type), place -> hash(place, name -> true)));
+  }
+
+  /**
+   * Returns hashes like {@link #hashes}, but only of the files that each plugin may load, under
+   * names like {@code the code of experiment flowers}.
+   */
+  @Internal
+  public ImmutableMap<String, String> codeHashes(Collection<Class<?>> types) {
     UserCode code = new UserCode();
+    return hashes(
+        types,
+        CODE_OF,
+        code,
+        type ->
+            hash(
+                PluginScanner.place(type), code.mightLoad(type).or(code.files(type)::containsKey)));
+  }
+
+  /**
+   * Returns the names of a plugin's hashes: those in {@link #codeHashes} if the other side has
+   * offered them, and otherwise those in {@link #hashes}.
+   */
+  @Internal
+  public List<String> hashNames(Class<?> type, Collection<String> offered) {
+    return kinds.stream()
+        .filter(kind -> type.getClassLoader() == loader && kind.type().isAssignableFrom(type))
+        .map(kind -> kind.name() + " " + type.getAnnotation(Plugin.class).name())
+        .flatMap(
+            name ->
+                Stream.of(
+                    offered.contains(CODE_OF + name) ? CODE_OF + name : name, LIBRARY_OF + name))
+        .toList();
+  }
+
+  private ImmutableMap<String, String> hashes(
+      Collection<Class<?>> types, String prefix, UserCode code, Function<Class<?>, String> hasher) {
     ImmutableMap.Builder<String, String> hashes = ImmutableMap.builder();
     for (PluginKind<?> kind : kinds) {
       byName
@@ -218,21 +265,18 @@ public final class PluginRegistry implements AutoCloseable {
               (name, type) -> {
                 if (type.getClassLoader() == loader
                     && types.stream().anyMatch(wanted -> wanted.isAssignableFrom(type))) {
-                  hashes.put(
-                      kind.name() + " " + name,
-                      places.computeIfAbsent(PluginScanner.place(type), PluginRegistry::hash));
+                  hashes.put(prefix + kind.name() + " " + name, hasher.apply(type));
                   code.librariesHash(type)
-                      .ifPresent(
-                          hash -> hashes.put("a library of " + kind.name() + " " + name, hash));
+                      .ifPresent(hash -> hashes.put(LIBRARY_OF + kind.name() + " " + name, hash));
                 }
               });
     }
     return hashes.buildOrThrow();
   }
 
-  private static String hash(Path place) {
+  private static String hash(Path place, Predicate<String> filter) {
     try {
-      return PlaceHash.of(place);
+      return PlaceHash.of(place, filter);
     } catch (IOException e) {
       throw new UserException("--plugins " + place + ": cannot be read: " + e, e);
     }

@@ -25,7 +25,9 @@ import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -109,6 +111,33 @@ class ChangedCodeTest {
   }
 
   @Test
+  void aNodeRefusesOnlyForCodeThatTheRunUses() throws IOException {
+    compileAttack(1);
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, net.places());
+        NodeServer node = start(registry)) {
+      compileAttack(2);
+      Outcome unused = runOn(node);
+      assertEquals(0, unused.status(), unused.err());
+      assertSays(
+          2,
+          "the code of attack idle is not the one",
+          runOn(node, " --nb-real-byz-workers 1 --attack idle"));
+    }
+  }
+
+  /** Puts a local attack into the model's class folder. */
+  private void compileAttack(int version) throws IOException {
+    String source =
+        """
+        @dev.garrison.core.Plugin(name = "idle", summary = "does nothing")
+        public final class Idle implements dev.garrison.attacks.LocalAttack { int version = %d; }
+        """
+            .formatted(version);
+    UserSources.compile(
+        net.places().get(0), List.of(Files.writeString(folder.resolve("Idle.java"), source)));
+  }
+
+  @Test
   void aNodeRefusesAnotherGraphFromTheSameClasses() throws IOException {
     // The node and the server load the library separately, so each has its own factor.
     net.editLibrary("1 + Library.class.hashCode() / 2e9f");
@@ -130,8 +159,13 @@ class ChangedCodeTest {
   }
 
   private Outcome runOn(NodeServer node) throws IOException {
+    return runOn(node, "");
+  }
+
+  private Outcome runOn(NodeServer node, String options) throws IOException {
     return run(
         "--max-step 2 --checkpoint-dir - --insecure --no-wait --server {\"ps\":[\"127.0.0.1:%d\"],\"workers\":[\"127.0.0.1:%d\"]}"
-            .formatted(FreePorts.take(1)[0], node.port()));
+                .formatted(FreePorts.take(1)[0], node.port())
+            + options);
   }
 }

@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.io.MoreFiles;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs rules and attacks with beginners' slips, from outside the project. */
@@ -97,6 +100,7 @@ class PluginSlipsTest {
         "mean,with:generator-memory",
         "mean,with:step-zero-memory",
         "mean,with:static",
+        "hist",
         "mean,with:memory --pre-aggregators server-momentum",
         "median --pre-aggregators fade,with:counter",
         "median --pre-aggregators fade,with:static"
@@ -110,15 +114,72 @@ class PluginSlipsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"memory", "step-zero-memory", "static"})
-  void withoutTrialsUndeclaredStateOnlyGetsAWarning(String slip) {
-    Outcome outcome = run("--aggregator mean,with:" + slip);
-    assertSays(
-        0,
-        slip.equals("static")
-            ? "lab.Mean: changes the static field shared"
-            : "lab.Mean: has undeclared state",
-        outcome);
-    assertEquals(silentLoss("--aggregator saved"), outcome.result("loss"));
+  void undeclaredStateDoesNoHarmInAPlainRun(String slip) {
+    assertEquals(silentLoss("--aggregator saved"), silentLoss("--aggregator mean,with:" + slip));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "mean,with:memory | lab.Mean: has undeclared state",
+        "hist | lab.Hist: changes the static field MEMORY"
+      })
+  void aResumeWarnsOfUndeclaredState(String rule, String warning, @TempDir Path dir) {
+    String options = "--aggregator %s --checkpoint-dir %s".formatted(rule, dir);
+    silentLoss(options);
+    assertSays(0, warning, run(options));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--aggregator keep,clones:false",
+        "--aggregator keep,clones:false" + SEARCHED,
+        "--aggregator keep,clones:false --no-plugin-checks",
+        "--aggregator keep,clones:false --trainer asynchronous",
+        "--aggregator keep,clones:false --trainer replicated-servers",
+        PEERS + "(robust,rule:(keep,clones:false))",
+        "--aggregator average --nb-real-byz-workers 2 --attack keep,clones:false"
+      })
+  void aPluginThatKeepsItsArraysGetsTheResultOfOneThatClonesThem(String options) {
+    assertEquals(silentLoss(options.replace("false", "true")), silentLoss(options));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "",
+        " --nb-real-byz-workers 2 --attack little",
+        " --weights examples",
+        " --trainer asynchronous"
+      })
+  void aPlainRunMakesOneInstanceAndCallsItOncePerStep(String options, @TempDir Path dir)
+      throws IOException {
+    Path log = dir.resolve("log");
+    assertSays(0, "opened", run("--aggregator logged,file:" + log + options));
+    assertEquals(List.of("0", "1", "2", "3", "4", "5", "6"), Files.readAllLines(log));
+  }
+
+  @Test
+  void aRuleThatWritesFilesIsSearchedWithoutASecondInstance(@TempDir Path dir) throws IOException {
+    Path log = dir.resolve("log");
+    String sound = "--aggregator logged,file:" + log;
+    assertSays(0, "opened", run(sound + SEARCHED));
+    assertSays(2, "has undeclared state", run(sound + ",decay:0.9" + SEARCHED));
+    String stored = sound + ",decay:0.9 --checkpoint-dir " + dir.resolve("run");
+    silentLoss(stored);
+    assertSays(0, "lab.Logged: changes the field scale", run(stored));
+    assertEquals(List.of("7", "8", "9", "10", "11", "12", "13"), Files.readAllLines(log));
+  }
+
+  @Test
+  void oneOptionTurnsTheChecksOff() {
+    String off = " --no-plugin-checks";
+    assertTrue(Double.isFinite(silentLoss("--aggregator mean,with:memory" + SEARCHED + off)));
+    double sound = silentLoss("--aggregator mean");
+    assertEquals(sound, silentLoss("--aggregator mean,with:adding" + off));
+    assertEquals(sound, silentLoss("--aggregator mean,with:in-place" + off));
   }
 
   @ParameterizedTest

@@ -7,7 +7,9 @@ import dev.garrison.experiments.ModelFile;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.Map;
-import java.util.function.BiFunction;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.function.Consumer;
 
 /**
  * The experiments that a node has loaded. Unused ones are kept until another is built, so that a
@@ -15,7 +17,15 @@ import java.util.function.BiFunction;
  * callers.
  */
 final class ExperimentCache implements AutoCloseable {
-  private final BiFunction<LoadedExperiment.Need, ModelFile, Experiment> source;
+  /** Builds an experiment, and shows a watcher the class of each plugin before building it. */
+  private interface Source {
+    Experiment create(LoadedExperiment.Need need, ModelFile file, Consumer<Class<?>> watcher);
+  }
+
+  private final Source source;
+
+  /** The plugins that each experiment consists of. */
+  private final Map<LoadedExperiment, Set<Class<?>>> plugins = new HashMap<>();
 
   /** The number of runs that use each experiment. */
   private final Map<LoadedExperiment, Integer> users = new HashMap<>();
@@ -27,34 +37,43 @@ final class ExperimentCache implements AutoCloseable {
    * @param registry builds the experiments
    */
   ExperimentCache(PluginRegistry registry) {
-    this.source = (need, file) -> Experiment.create(registry, need.experiment(), need.seed(), file);
+    this.source =
+        (need, file, watcher) ->
+            Experiment.create(registry.watchedBy(watcher), need.experiment(), need.seed(), file);
   }
 
   /** For one experiment, whatever a run names. */
   ExperimentCache(Experiment only) {
-    this.source = (need, file) -> only;
+    this.source = (need, file, watcher) -> only;
   }
 
   /**
    * Returns the experiment that a run needs, and builds it if necessary. Released by {@link #give}.
    *
    * @param file where its model is read, if it comes from a file
+   * @param checkPlugin may refuse each plugin of the experiment, even if that is loaded already
    * @throws UserException if it cannot be built here, or its data differ from the run's
    */
-  synchronized LoadedExperiment take(LoadedExperiment.Need need, ModelFile file) {
+  synchronized LoadedExperiment take(
+      LoadedExperiment.Need need, ModelFile file, Consumer<Class<?>> checkPlugin) {
     checkThreads(need.options().workerThreads());
     LoadedExperiment workshop =
         users.keySet().stream()
             .filter(built -> built.need().equals(need) && built.isCurrent())
             .findFirst()
-            .orElseGet(() -> build(need, file));
+            .orElseGet(() -> build(need, file, checkPlugin));
+    plugins.get(workshop).forEach(checkPlugin);
     users.merge(workshop, 1, Integer::sum);
     return workshop;
   }
 
-  private LoadedExperiment build(LoadedExperiment.Need need, ModelFile file) {
+  private LoadedExperiment build(
+      LoadedExperiment.Need need, ModelFile file, Consumer<Class<?>> checkPlugin) {
     closeUnused();
-    LoadedExperiment workshop = LoadedExperiment.build(source.apply(need, file), need);
+    Set<Class<?>> used = new CopyOnWriteArraySet<>();
+    LoadedExperiment workshop =
+        LoadedExperiment.build(source.create(need, file, checkPlugin.andThen(used::add)), need);
+    plugins.put(workshop, used);
     workerThreads = need.options().workerThreads();
     return workshop;
   }
@@ -87,6 +106,7 @@ final class ExperimentCache implements AutoCloseable {
       if (entry.getValue() == 0) {
         LoadedExperiment unused = entry.getKey();
         all.remove();
+        plugins.remove(unused);
         unused.close();
       }
     }

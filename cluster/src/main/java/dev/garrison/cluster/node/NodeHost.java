@@ -1,6 +1,7 @@
 package dev.garrison.cluster.node;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.SharedSetup;
@@ -31,6 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -89,7 +91,7 @@ public final class NodeHost implements AutoCloseable {
     this.cache = cache;
     this.custody = custody;
     this.registry = registry.foundOnly();
-    this.plugins = SharedSetup.plugins(registry);
+    this.plugins = SharedSetup.code(registry);
     this.limits = limits;
     this.workshops = workshops;
     ScheduledThreadPoolExecutor one =
@@ -137,28 +139,24 @@ public final class NodeHost implements AutoCloseable {
    * @throws UserException if this node cannot take part in the run
    */
   NodeRun session(OpenedRun run, Outbox<ToServer> outbox, InetAddress server) {
-    checkPlugins(run.setup().plugins());
-    NodeRun session = new NodeRun(run, registry, custody, workshops, outbox, timer, server);
+    Consumer<Class<?>> check = type -> checkPlugin(type, run.setup().plugins());
+    NodeRun session = new NodeRun(run, registry, check, custody, workshops, outbox, timer, server);
     synchronized (sessions) {
       sessions.add(session);
     }
     return session;
   }
 
-  /**
-   * Checks that plugins present on both sides are the same. One that is missing here is reported
-   * when it is needed.
-   */
-  private void checkPlugins(Map<String, String> server) {
-    CodeIdentity.differences(plugins, server).stream()
-        .findFirst()
-        .ifPresent(
-            name -> {
-              throw new UserException(
-                  "the jar or class folder of %s is not the one that the parameter server has; give"
-                          .formatted(name)
-                      + " both the same --plugins");
-            });
+  /** Refuses a plugin that a run builds here, if the server has other code for it. */
+  private void checkPlugin(Class<?> type, Map<String, String> server) {
+    Map<String, String> here =
+        Maps.filterKeys(plugins, registry.hashNames(type, server.keySet())::contains);
+    List<String> changed = CodeIdentity.differences(here, server);
+    if (!changed.isEmpty()) {
+      throw new UserException(
+          changed.get(0)
+              + " is not the one that the parameter server has; deploy again, and give both the same --plugins");
+    }
   }
 
   /** Ends a run on this node, in the background; running gradient computations are finished. */

@@ -38,6 +38,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -67,6 +68,7 @@ final class NodeRun implements AutoCloseable {
   /**
    * Builds the workers and their threads, which may take long.
    *
+   * @param checkPlugin may refuse each plugin that the run uses
    * @param outbox sends the answers
    * @param later schedules delayed answers
    * @param server address of the parameter server
@@ -74,12 +76,14 @@ final class NodeRun implements AutoCloseable {
    */
   NodeRun(
       OpenedRun run,
-      PluginRegistry registry,
+      PluginRegistry installed,
+      Consumer<Class<?>> checkPlugin,
       Custody custody,
       ExperimentCache workshops,
       Outbox<ToServer> outbox,
       ScheduledExecutorService later,
       InetAddress server) {
+    PluginRegistry registry = installed.watchedBy(checkPlugin);
     this.run = run;
     this.workshops = workshops;
     this.outbox = outbox;
@@ -93,7 +97,8 @@ final class NodeRun implements AutoCloseable {
                 run.replica(),
                 run.oneDnn(),
                 custody.withholds(run.update())),
-            run.setup().modelFile().map(ModelFile::received).orElse(ModelFile.HERE));
+            run.setup().modelFile().map(ModelFile::received).orElse(ModelFile.HERE),
+            checkPlugin);
     this.buffers = new ParameterBuffers(run.dimension());
     try {
       checkDimension();

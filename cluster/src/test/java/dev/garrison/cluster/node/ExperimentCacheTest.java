@@ -77,7 +77,7 @@ class ExperimentCacheTest {
   }
 
   private LoadedExperiment takeAndGive(LoadedExperiment.Need need) {
-    LoadedExperiment workshop = workshops.take(need, ModelFile.HERE);
+    LoadedExperiment workshop = workshops.take(need, ModelFile.HERE, type -> {});
     workshops.give(workshop);
     return workshop;
   }
@@ -105,7 +105,8 @@ class ExperimentCacheTest {
     writeMnist(7);
     LoadedExperiment.Need need = need(experiment("mnist"));
     writeMnist(8);
-    UserException e = assertThrows(UserException.class, () -> workshops.take(need, ModelFile.HERE));
+    UserException e =
+        assertThrows(UserException.class, () -> workshops.take(need, ModelFile.HERE, type -> {}));
     assertEquals(
         "mnist has other data: as many training examples with the same targets, but not the same"
             + " examples",
@@ -123,7 +124,8 @@ class ExperimentCacheTest {
     LoadedExperiment.Need need = need(experiment("imagenet"));
     takeAndGive(need);
     Files.delete(folder.resolve("train/a/2.jpg"));
-    UserException e = assertThrows(UserException.class, () -> workshops.take(need, ModelFile.HERE));
+    UserException e =
+        assertThrows(UserException.class, () -> workshops.take(need, ModelFile.HERE, type -> {}));
     assertEquals(
         "imagenet has other data: 2 training examples here, 3 at the parameter server",
         e.getMessage());

@@ -84,6 +84,7 @@ class RedTeamOptionsTest {
                 --codec-args a:1
                 --pre-aggregators nnm
                 --plugins place
+                --no-plugin-checks
                 --nb-workers 8
                 --nb-decl-byz-workers 3
                 --byzantine-ids 0,1

@@ -16,6 +16,8 @@ import java.net.URLClassLoader;
 import java.net.URLConnection;
 import java.security.CodeSource;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -40,7 +43,36 @@ public final class UserCode {
   private static final String SERVICES = "META-INF/services/";
   private static final Pattern FILE_NAME = Pattern.compile("[\\p{L}\\w$][\\p{L}\\w$./ -]*");
 
-  private record Entry(URL url, HashCode hash, Set<String> uses, boolean usesRandomness) {}
+  /** What a class file may do, as the names in its constant pool suggest. */
+  private enum Habit {
+    DRAWS("(?s).*Random.*|random|shuffle|dev/garrison/core/Seed"),
+    WRITES_FILES(
+        "java/io/(FileWriter|FileOutputStream|RandomAccessFile|PrintWriter)|java/nio/channels/FileChannel|java/util/logging/FileHandler|newBufferedWriter|newOutputStream|writeString|as(Char|Byte)Sink|.*\\(Ljava/nio/file/Path;.*OpenOption;\\)Ljava/nio/file/Path;") {
+      @Override
+      boolean showsIn(ConstantPool pool) {
+        // A PrintStream on a file differs from System.out by its checked exception.
+        boolean printsToFile =
+            pool.classes().contains("java/io/PrintStream")
+                && pool.classes().stream()
+                    .anyMatch(name -> name.matches("java/(io/.*|lang/)Exception"));
+        return printsToFile || super.showsIn(pool);
+      }
+    },
+    LOADS_CLASSES("forName|loadClass"),
+    LOADS_RESOURCES("getResource.*|getBundle|getCodeSource");
+
+    private final Pattern names;
+
+    Habit(String names) {
+      this.names = Pattern.compile(names);
+    }
+
+    boolean showsIn(ConstantPool pool) {
+      return pool.texts().stream().anyMatch(names.asMatchPredicate());
+    }
+  }
+
+  private record Entry(URL url, HashCode hash, Set<String> uses, List<Habit> habits) {}
 
   private final Map<List<Object>, Optional<Entry>> entries = new HashMap<>();
 
@@ -69,8 +101,50 @@ public final class UserCode {
 
   /** Returns whether the code in the class's own jar or folder names a source of random numbers. */
   public boolean usesRandomness(Class<?> root) {
+    return has(root, Habit.DRAWS);
+  }
+
+  /** Returns whether that code names one of the usual ways to write a file. */
+  public boolean writesFiles(Class<?> root) {
+    return has(root, Habit.WRITES_FILES);
+  }
+
+  /** Returns which further files that code might load, by names that it computes. */
+  public Predicate<String> mightLoad(Class<?> root) {
+    boolean classes = has(root, Habit.LOADS_CLASSES);
+    boolean resources = classes || has(root, Habit.LOADS_RESOURCES);
+    return name ->
+        name.endsWith(CLASS)
+            ? classes
+            : resources && !name.endsWith(".java") && !name.startsWith("META-INF/maven/");
+  }
+
+  /** Returns a class, and those that it uses in its own jar or folder. */
+  public List<Class<?>> ownClasses(Class<?> root) {
+    List<Class<?>> classes = new ArrayList<>(List.of(root));
+    reached(root)
+        .forEach(
+            (name, entry) -> {
+              if (name.endsWith(CLASS) && isBeside(root, entry.url())) {
+                load(name, root.getClassLoader()).ifPresent(classes::add);
+              }
+            });
+    return classes.stream().distinct().toList();
+  }
+
+  private static Optional<Class<?>> load(String file, ClassLoader loader) {
+    String name = file.substring(0, file.length() - CLASS.length()).replace('/', '.');
+    try {
+      return Optional.of(Class.forName(name, false, loader));
+    } catch (ClassNotFoundException | LinkageError e) {
+      // It needs an optional library that is absent, so the plugin cannot use it either.
+      return Optional.empty();
+    }
+  }
+
+  private boolean has(Class<?> root, Habit habit) {
     return reached(root).values().stream()
-        .anyMatch(entry -> entry.usesRandomness() && isBeside(root, entry.url()));
+        .anyMatch(entry -> entry.habits().contains(habit) && isBeside(root, entry.url()));
   }
 
   private static String combined(SortedMap<String, Entry> files) {
@@ -144,18 +218,15 @@ public final class UserCode {
       }
       HashCode hash = Hashing.murmur3_128().hashBytes(bytes);
       if (!name.endsWith(CLASS)) {
-        return new Entry(url, hash, name.startsWith(SERVICES) ? providers(bytes) : Set.of(), false);
+        return new Entry(
+            url, hash, name.startsWith(SERVICES) ? providers(bytes) : Set.of(), List.of());
       }
       ConstantPool pool = ConstantPool.read(bytes);
       return new Entry(
           url,
           hash,
           uses(name, pool),
-          pool.texts().stream()
-              .anyMatch(
-                  text ->
-                      text.contains("Random")
-                          || text.matches("random|shuffle|dev/garrison/core/Seed")));
+          Arrays.stream(Habit.values()).filter(habit -> habit.showsIn(pool)).toList());
     } catch (IOException e) {
       throw new UserException(url + ": cannot be read: " + Reason.of(e), e);
     }

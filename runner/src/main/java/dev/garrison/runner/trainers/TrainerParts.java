@@ -81,6 +81,9 @@ public final class TrainerParts implements AutoCloseable {
   public TrainerParts(
       PluginRegistry registry, RunConfig config, Transport transport, StopSignal stop) {
     this.checks = PluginChecks.of(registry).orElseGet(() -> new PluginChecks(this::warnOfPlugin));
+    if (Flags.NO_PLUGIN_CHECKS.isGiven(config.options())) {
+      checks.turnOff();
+    }
     this.registry = checks.attachTo(registry);
     this.copies = copies(registry, config);
     this.config = config.placed(copies);

@@ -107,6 +107,7 @@ class RunnerOptionsTest {
             --local-attack-args a:1 | --nb-local-byz-workers 2 --local-attack noise
             --pre-aggregators nnm
             --plugins place
+            --no-plugin-checks
             --nb-workers 8
             --nb-decl-byz-workers 2
             --nb-real-byz-workers 2 | --attack nan
@@ -193,6 +194,7 @@ class RunnerOptionsTest {
             + Flags.PRIVACY.find(run.config().options())
             + Flags.LOGIT_OFFSET.find(run.config().options())
             + Flags.FLUSH_MOMENTUM.find(run.config().options())
+            + Flags.NO_PLUGIN_CHECKS.find(run.config().options())
             + Flags.PERSONAL.find(run.config().options())
             + OneDnnSetting.of(run.config().options())
             + Flags.MEASURE_ATTACK.find(run.config().options())

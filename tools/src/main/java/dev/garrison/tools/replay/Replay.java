@@ -86,6 +86,9 @@ public final class Replay {
             "verify", "needs the training examples, which stayed at the sites; leave it out");
       }
       OptionValues run = local(SchemaArgument.ofStoredRun(stored, dir));
+      if (Flags.NO_PLUGIN_CHECKS.isGiven(run)) {
+        checks.turnOff();
+      }
       if (!arguments.has("verify")) {
         return new RuleReplay(checks.attachTo(registry), dir, run, arguments).run(stop);
       }

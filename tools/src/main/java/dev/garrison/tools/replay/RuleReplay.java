@@ -15,6 +15,7 @@ import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.internal.check.PluginChecks;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunFileNames;
 import dev.garrison.runner.figures.Axes;
@@ -82,6 +83,10 @@ final class RuleReplay {
       defences.put(name, defence);
       if (defence.pipeline() instanceof Pipeline all && !all.keepsRowsApart(defence.cohort().n())) {
         System.err.printf("warn: %s merges rows, so no worker counts as excluded%n", name);
+      }
+      if (files.size() < files.lastKey()) {
+        // A gap in the record falsifies undeclared state, as a resume does.
+        PluginChecks.of(registry).ifPresent(PluginChecks::markResumed);
       }
       if (files.size() < files.lastKey() && !new KnownDefence(defence.pipeline()).mayBeRun()) {
         System.err.printf(

@@ -177,7 +177,7 @@ record AdviceOptions(
     Set<String> usable =
         Sets.union(
             Flags.in(Scope.RESULT, Scope.RESOLVED, Scope.LENGTH),
-            Flags.names(Flags.PLUGINS, Flags.AGGREGATION_THREADS));
+            Flags.names(Flags.PLUGINS, Flags.NO_PLUGIN_CHECKS, Flags.AGGREGATION_THREADS));
     Set<String> attacks =
         Flags.names(
             Flags.ATTACK,

@@ -1,5 +1,6 @@
 package dev.garrison.core.internal.check;
 
+import com.google.common.annotations.VisibleForTesting;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
@@ -30,6 +31,11 @@ public final class PluginChecks implements AutoCloseable {
   private final Map<Class<?>, PluginFindings> findings = new ConcurrentHashMap<>();
   private final Deque<PluginGuard> guards = new ConcurrentLinkedDeque<>();
   private volatile boolean resumed;
+  private volatile boolean isOn = true;
+  private boolean isTest;
+
+  /** Limits one copy of a call's rows to a sixteenth of the heap. */
+  private long maxValuesCopied = Runtime.getRuntime().maxMemory() / 16 / Float.BYTES;
 
   /** Checks all classes but Garrison's. The listener gets each warning once. */
   public PluginChecks(Consumer<String> listener) {
@@ -40,6 +46,47 @@ public final class PluginChecks implements AutoCloseable {
   public PluginChecks(Predicate<Class<?>> isChecked, Consumer<String> listener) {
     this.isChecked = isChecked;
     this.listener = listener;
+  }
+
+  /** Returns the checks of the test kit, which search every class for undeclared state. */
+  public static PluginChecks forTests(Consumer<String> listener) {
+    PluginChecks checks = new PluginChecks(type -> true, listener);
+    checks.isTest = true;
+    return checks;
+  }
+
+  /** Stops looking for slips. Plugins still get arrays of their own, so their results stay. */
+  public void turnOff() {
+    isOn = false;
+  }
+
+  /** Imitates a small heap. */
+  @VisibleForTesting
+  public void limitCopies(long values) {
+    maxValuesCopied = values;
+  }
+
+  /** Returns whether the checks look for slips. */
+  boolean isOn() {
+    return isOn;
+  }
+
+  /** Returns whether the run has gone on with new instances. */
+  boolean isResumed() {
+    return resumed;
+  }
+
+  boolean isTest() {
+    return isTest;
+  }
+
+  /** Returns whether undeclared state matters even without an attack's trials. */
+  boolean searchesForState() {
+    return resumed || isTest;
+  }
+
+  boolean hasRoomForCopies(float[][] rows) {
+    return RowArrays.size(rows) <= maxValuesCopied;
   }
 
   /** Returns a view of the registry for which {@link #create} uses these checks. */
@@ -63,13 +110,12 @@ public final class PluginChecks implements AutoCloseable {
   public <T> T build(Supplier<T> factory) {
     T plugin = factory.get();
     if (isChecked.test(plugin.getClass())) {
-      PluginGuard guard =
-          new PluginGuard(
-              plugin,
-              () -> build(factory),
-              findings.computeIfAbsent(
-                  plugin.getClass(), type -> new PluginFindings(type, this::warn)),
-              () -> resumed);
+      PluginFindings ofClass =
+          findings.computeIfAbsent(plugin.getClass(), type -> new PluginFindings(type, this::warn));
+      if (!isTest) {
+        ofClass.noteInstance();
+      }
+      PluginGuard guard = new PluginGuard(plugin, () -> build(factory), ofClass, this);
       if (guard.open()) {
         guards.push(guard);
       }
@@ -83,9 +129,16 @@ public final class PluginChecks implements AutoCloseable {
     }
   }
 
-  /** Notes that the run continues from a checkpoint. */
+  /** Notes that the run continues with new instances, which have only the declared state. */
   public void markResumed() {
     resumed = true;
+  }
+
+  /** Notes that new instances take over. After the first call, that is like a resume. */
+  public void markRebuilt() {
+    if (findings.values().stream().anyMatch(PluginFindings::isCalled)) {
+      markResumed();
+    }
   }
 
   /** Returns the classes that were built under these checks. */

@@ -1,12 +1,10 @@
 package dev.garrison.core.internal.check;
 
-import com.google.common.collect.Maps;
 import dev.garrison.core.internal.UserCode;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.ConcurrentModificationException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,7 @@ import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Finds the random generators and static variables of a plugin, by reflection. */
+/** Reads the fields of a plugin, and finds its random generators, by reflection. */
 final class PluginFields {
   private static final int MAX_DEPTH = 4;
   private static final int MAX_ELEMENTS = 64;
@@ -43,34 +41,21 @@ final class PluginFields {
         : children(value).flatMap(child -> generators(child, depth - 1));
   }
 
-  static boolean hasStaticGenerator(Class<?> type) {
-    return values(type, null).values().stream()
-        .flatMap(value -> generators(value, 1))
-        .findAny()
-        .isPresent();
+  static boolean hasGenerator(Collection<Object> values) {
+    return values.stream().flatMap(value -> generators(value, 1)).findAny().isPresent();
   }
 
-  /**
-   * Returns whether a field has the type of a rule's memory, and not that of a log or a counter.
-   */
-  static boolean holdsFloats(Field field) {
-    return field.getType().getTypeName().matches("(float|double)(\\[])*");
+  /** Returns the non-null fields of an object. */
+  static Map<Field, Object> ofInstance(Object instance) {
+    return values(instance.getClass(), instance);
   }
 
-  /** Returns a hash of each static field's value. */
-  static Map<Field, Integer> staticHashes(Class<?> type) {
-    return Map.copyOf(Maps.transformValues(values(type, null), PluginFields::hash));
-  }
-
-  private static int hash(Object value) {
-    try {
-      return value instanceof Number number
-          ? Double.hashCode(number.doubleValue())
-          : Arrays.deepHashCode(new Object[] {value});
-    } catch (ConcurrentModificationException e) {
-      // Another thread is changing the collection, so any other hash tells the truth.
-      return System.identityHashCode(e);
-    }
+  /** Returns the non-null static fields of some classes, without those that tools have added. */
+  static Map<Field, Object> ofClasses(Collection<Class<?>> types) {
+    Map<Field, Object> fields = new LinkedHashMap<>();
+    types.forEach(type -> fields.putAll(values(type, null)));
+    fields.keySet().removeIf(Field::isSynthetic);
+    return fields;
   }
 
   private static Stream<?> children(Object value) {

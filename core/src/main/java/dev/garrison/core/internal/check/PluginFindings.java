@@ -1,11 +1,16 @@
 package dev.garrison.core.internal.check;
 
 import com.google.common.base.Suppliers;
+import dev.garrison.core.Reason;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.UserCode;
 import java.lang.reflect.Field;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -14,9 +19,30 @@ final class PluginFindings {
   private static final String DERIVE =
       "draw from seed.derive(\"name\", step).random() in each call";
 
+  /** Whether any run in this process has called a class. */
+  private static final ClassValue<AtomicBoolean> CALLED_IN_PROCESS =
+      new ClassValue<>() {
+        @Override
+        protected AtomicBoolean computeValue(Class<?> type) {
+          return new AtomicBoolean();
+        }
+      };
+
   private final Class<?> type;
   private final Consumer<String> warnings;
+  private final Supplier<List<Class<?>>> ownClasses;
   final Supplier<Boolean> usesRandomness;
+  final Supplier<Boolean> writesFiles;
+
+  private boolean isCalled;
+
+  /** Whether an earlier run, as in a sweep, may have left values in static fields. */
+  volatile boolean followsAnotherRun;
+
+  /** Whether an instance was built after the first call. */
+  volatile boolean hasLateInstances;
+
+  volatile boolean changesStatics;
 
   volatile boolean changesRows;
 
@@ -32,6 +58,74 @@ final class PluginFindings {
     this.type = type;
     this.warnings = warnings;
     usesRandomness = Suppliers.memoize(() -> new UserCode().usesRandomness(type));
+    writesFiles =
+        Suppliers.memoize(() -> UserCode.isOutside(type) && new UserCode().writesFiles(type));
+    ownClasses =
+        Suppliers.memoize(
+            () -> UserCode.isOutside(type) ? new UserCode().ownClasses(type) : List.of(type));
+  }
+
+  /**
+   * Returns the static fields of the class, and of the classes that it uses in its jar or folder.
+   */
+  Map<Field, Object> staticFields() {
+    return PluginFields.ofClasses(ownClasses.get());
+  }
+
+  synchronized boolean isCalled() {
+    return isCalled;
+  }
+
+  synchronized void noteCall() {
+    if (!isCalled) {
+      isCalled = true;
+      followsAnotherRun = CALLED_IN_PROCESS.get(type).getAndSet(true);
+    }
+  }
+
+  /** Warns if a new instance may truncate a file that another one has written to. */
+  synchronized void noteInstance() {
+    if (isCalled && !hasLateInstances) {
+      hasLateInstances = true;
+      if (writesFiles.get()) {
+        warn(
+            "writes files, but this run needs several instances of it, which may overwrite each other's lines; record numbers with Proposals.note");
+      }
+    }
+  }
+
+  /** Runs a part of a check. Its failure must not end a run that works without it. */
+  <T> Optional<T> attempt(PluginCall call, Supplier<T> check) {
+    try {
+      return Optional.of(check.get());
+    } catch (CancellationException e) {
+      throw e;
+    } catch (RuntimeException e) {
+      // Before its first step, a plugin may have no state to give.
+      if (call.step > 0) {
+        isSettled = true;
+        warn(
+            "cannot be checked, and may not resume, since a second instance failed (%s); let it start at any step, with its memory in Stateful"
+                .formatted(Reason.of(e)));
+      }
+      return Optional.empty();
+    }
+  }
+
+  void warnOfStatic(Field field) {
+    warn(
+        "changes the static field %s, which runs and trials share, and a resumed run loses; if results depend on it, %s"
+            .formatted(field.getName(), remedy(Optional.of(field))));
+  }
+
+  void warnOfField(Field field) {
+    warn(
+        "changes the field %s, which an attack's trials disturb, and a resumed run loses; if later results depend on it, %s"
+            .formatted(field.getName(), remedy(Optional.empty())));
+  }
+
+  void warnOfRestartedGenerator() {
+    warn("its random generator starts again in this resumed run; " + DERIVE);
   }
 
   void warn(String problem) {
@@ -48,7 +142,8 @@ final class PluginFindings {
   }
 
   /** Acts on a repetition's finding. The field is a static one that the call changed. */
-  void report(Repetition.Cause cause, Optional<Field> shared, boolean resumed) {
+  void report(
+      Repetition.Cause cause, Optional<Field> shared, boolean holdsFloats, boolean resumed) {
     switch (cause) {
       case NOTHING -> {}
       case OLD_OUTPUT -> throw unwrittenOutput();
@@ -59,14 +154,12 @@ final class PluginFindings {
                   .formatted(remedy(shared), DERIVE));
       case GENERATOR -> {
         if (resumed) {
-          warn("its random generator starts again in this resumed run; " + DERIVE);
+          warnOfRestartedGenerator();
         }
       }
       case CHANCE -> {
         isSettled = true;
-        if (shared
-            .filter(field -> PluginFields.holdsFloats(field) || !usesRandomness.get())
-            .isPresent()) {
+        if (shared.isPresent() && (holdsFloats || !usesRandomness.get())) {
           foundState(shared);
         } else {
           warn(
@@ -77,7 +170,7 @@ final class PluginFindings {
     }
   }
 
-  private void foundState(Optional<Field> shared) {
+  void foundState(Optional<Field> shared) {
     isSettled = true;
     undeclaredState = Optional.of(remedy(shared));
     refuseStateInTrials();

@@ -2,30 +2,23 @@ package dev.garrison.core.internal.check;
 
 import com.google.common.collect.MapMaker;
 import dev.garrison.core.Reason;
+import dev.garrison.core.Stateful;
 import dev.garrison.core.internal.Internal;
-import java.lang.reflect.Field;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Makes the calls of one checked plugin instance. It protects the rows, marks the output, and
- * repeats ever fewer of the calls on new instances. The instance itself gets no extra call.
- * Thread-safe.
+ * Makes the calls of one plugin instance. Each call gets arrays of its own, so the plugin may keep
+ * or change them. Only where a result depends on it are ever fewer of the calls searched for
+ * undeclared state. Thread-safe.
  */
 @Internal
 public final class PluginGuard {
-  /**
-   * Rows with more values in all are only sampled at most calls, since copying would slow the run.
-   */
-  private static final long MAX_VALUES_ALWAYS_COPIED = 1 << 20;
-
-  /** Limits one copy of the rows to a sixteenth of the heap. */
-  private static final long MAX_VALUES_COPIED = Runtime.getRuntime().maxMemory() / 16 / Float.BYTES;
+  /** A NaN that no computation produces by itself, but that arithmetic passes on. */
+  private static final float PROBE = Float.intBitsToFloat(0x7FD3C5A7);
 
   /**
    * Guards by their plugin's identity. A wrapper would hide a plugin's interfaces and annotations.
@@ -38,17 +31,23 @@ public final class PluginGuard {
   private final Object plugin;
   private final Supplier<?> factory;
   private final PluginFindings findings;
-  private final BooleanSupplier resumed;
-  private boolean isCopy;
-  private long calls;
-  private long nextRepeated = 1;
+  private final PluginChecks checks;
+  private final AtomicLong calls = new AtomicLong();
 
-  PluginGuard(
-      Object plugin, Supplier<?> factory, PluginFindings findings, BooleanSupplier resumed) {
+  /** The instance that gets the calls: the plugin, unless the probe has spoilt it. */
+  private volatile Object active;
+
+  private volatile boolean readsOutput;
+  private boolean isCopy;
+  private long searchableCalls;
+  private long nextSearched = 1;
+
+  PluginGuard(Object plugin, Supplier<?> factory, PluginFindings findings, PluginChecks checks) {
     this.plugin = plugin;
     this.factory = factory;
     this.findings = findings;
-    this.resumed = resumed;
+    this.checks = checks;
+    active = plugin;
   }
 
   /** Starts guarding. Returns false for a short-lived copy, which its builder closes. */
@@ -86,54 +85,116 @@ public final class PluginGuard {
 
   /** Makes a call, and throws a UserException if the run's result would be wrong. */
   public void call(PluginCall call) {
+    if (!checks.isOn()) {
+      invoke(call, active, newOutput(call));
+      return;
+    }
     if (isInTrial()) {
       findings.isTried = true;
     }
+    findings.noteCall();
     findings.refuseStateInTrials();
-    long values = RowArrays.size(call.rows);
-    boolean fits = values <= MAX_VALUES_COPIED;
-    boolean due = call.isRepeatable() && isDue();
-    boolean repeats =
-        due && fits && !findings.isSettled && !PluginFields.hasStaticGenerator(plugin.getClass());
-    Optional<Repetition> repetition =
-        repeats ? attempt(call, () -> new Repetition(plugin, factory, call)) : Optional.empty();
-    Map<Field, Integer> statics = repeats ? PluginFields.staticHashes(plugin.getClass()) : Map.of();
-
-    RowArrays.fill(call.out, Repetition.MARKER);
-    // An attack's first trial precedes the real instance's first call, so step 0 is copied too.
+    long earlierCalls = calls.getAndIncrement();
+    Optional<StateSearch> search =
+        isSearchDue(call)
+            ? findings.attempt(call, () -> new StateSearch(active, factory, call, findings, checks))
+            : Optional.empty();
     float[][] result =
-        values <= MAX_VALUES_ALWAYS_COPIED
-                || (fits && (due || call.step == 0 || findings.changesRows))
-            ? onCopies(call)
-            : onOriginals(call);
-
-    if (RowArrays.contains(call.out, Repetition.MARKER)
-        && attempt(
-                call,
-                () ->
-                    repetition
-                        .orElseGet(() -> new Repetition(plugin, factory, call))
-                        .leavesOutputUnwritten())
-            .orElse(false)) {
+        isProbeDue(call, earlierCalls)
+            ? invokeWithProbe(call)
+            : invoke(call, active, newOutput(call));
+    if (leavesOutputUnwritten(call)) {
       throw findings.unwrittenOutput();
     }
-    if (repetition.isPresent() && !call.searched()) {
-      repeat(call, repetition.get(), result, statics);
-    }
+    search.ifPresent(started -> started.finish(result, earlierCalls == 0));
   }
 
-  private synchronized boolean isDue() {
-    if (isCopy || ++calls < nextRepeated) {
+  private synchronized boolean isSearchDue(PluginCall call) {
+    boolean matters = findings.isTried || findings.followsAnotherRun || checks.searchesForState();
+    if (!matters
+        || isCopy
+        || findings.isSettled
+        || !call.isRepeatable()
+        || ++searchableCalls < nextSearched) {
       return false;
     }
-    nextRepeated += Math.max(1, nextRepeated / 2);
+    nextSearched += Math.max(1, nextSearched / 2);
     return true;
   }
 
-  private float[][] onCopies(PluginCall call) {
+  /** Probes only the first calls, at which a new instance can still take this one's place. */
+  private boolean isProbeDue(PluginCall call, long earlierCalls) {
+    int probedCalls = plugin instanceof Stateful ? 1 : 2;
+    return call.probesOutput()
+        && call.step == earlierCalls
+        && earlierCalls < probedCalls
+        && !isCopy
+        && !readsOutput
+        && call.out[0].length > 0
+        && !RowArrays.containsNan(call.rows, PROBE);
+  }
+
+  /**
+   * Learns within the real call whether the plugin reads its output before writing it. If it does
+   * so harmlessly, as a running mean does, a new instance makes the call without the probe.
+   */
+  private float[][] invokeWithProbe(PluginCall call) {
+    float[][] out = newOutput(call);
+    out[0][0] = PROBE;
+    float[][] probed = invoke(call, active, out);
+    if (!RowArrays.containsNan(probed, PROBE)) {
+      return probed;
+    }
+    readsOutput = true;
+    Repetition repetition = new Repetition(plugin, factory, call, Optional.empty());
+    if (findings.attempt(call, repetition::usesOldOutput).orElse(true)) {
+      throw findings.unwrittenOutput();
+    }
+    Object replacement = factory.get();
+    float[][] result = invoke(call, replacement, newOutput(call));
+    if (plugin instanceof Stateful stateful) {
+      // Checkpoints and trials ask the plugin itself for its state.
+      stateful.restore(((Stateful) replacement).state());
+    } else {
+      active = replacement;
+    }
+    return result;
+  }
+
+  private boolean leavesOutputUnwritten(PluginCall call) {
+    if (readsOutput
+        && RowArrays.containsNan(call.out, PROBE)
+        && !RowArrays.containsNan(call.rows, PROBE)) {
+      // The probe has survived in a field that the replacement did not renew.
+      return true;
+    }
+    return RowArrays.contains(call.out, Repetition.MARKER)
+        && !RowArrays.contains(call.rows, Repetition.MARKER)
+        && findings
+            .attempt(call, () -> new Repetition(active, factory, call).leavesOutputUnwritten())
+            .orElse(false);
+  }
+
+  private float[][] newOutput(PluginCall call) {
+    return RowArrays.filledLike(call.out, checks.isOn() ? Repetition.MARKER : 0);
+  }
+
+  /** Makes the real call, and copies its result to the caller's output. */
+  private float[][] invoke(PluginCall call, Object instance, float[][] out) {
+    float[][] result =
+        checks.hasRoomForCopies(call.rows)
+            ? onCopies(call, instance, out)
+            : onOriginals(call, instance, out);
+    for (int i = 0; i < call.out.length; i++) {
+      System.arraycopy(result[i], 0, call.out[i], 0, call.out[i].length);
+    }
+    return result;
+  }
+
+  private float[][] onCopies(PluginCall call, Object instance, float[][] out) {
     float[][] copies = RowArrays.copy(call.rows);
-    float[][] result = call.invoke(plugin, call.step, copies, call.out, true);
-    if (!findings.changesRows && !Arrays.deepEquals(copies, call.rows)) {
+    float[][] result = call.invoke(instance, call.step, copies, out, true);
+    if (checks.isOn() && !findings.changesRows && !Arrays.deepEquals(copies, call.rows)) {
       findings.changesRows = true;
       warn(
           "changes the rows that it is given, so it gets copies; clone() a row before writing to it");
@@ -141,56 +202,20 @@ public final class PluginGuard {
     return result;
   }
 
-  private float[][] onOriginals(PluginCall call) {
+  private float[][] onOriginals(PluginCall call, Object instance, float[][] out) {
     long before = RowArrays.sampleHash(call.rows);
-    float[][] result = call.invoke(plugin, call.step, call.rows, call.out, true);
+    float[][] result;
+    try {
+      result = call.invoke(instance, call.step, call.rows, out, true);
+    } finally {
+      // A rule that skips the step may have kept its rows too.
+      new KeptRows(instance, findings, call.rows).replaceByClones();
+    }
     if (RowArrays.sampleHash(call.rows) != before) {
       throw findings.refusal(
           "changed the rows that it was given, which the run still needs; clone() a row before writing to it");
     }
     return result;
-  }
-
-  private void repeat(
-      PluginCall call, Repetition repetition, float[][] result, Map<Field, Integer> before) {
-    Optional<Field> shared =
-        PluginFields.staticHashes(plugin.getClass()).entrySet().stream()
-            .filter(field -> !field.getValue().equals(before.get(field.getKey())))
-            .map(Map.Entry::getKey)
-            .min(Comparator.comparing(Field::getName));
-    if (shared.isPresent() && !findings.isTried) {
-      // A repetition would change the field again, and so spoil a run that is right so far.
-      shared
-          .filter(
-              field ->
-                  call.step > 0 && before.containsKey(field) && PluginFields.holdsFloats(field))
-          .ifPresent(
-              field ->
-                  warn(
-                      "changes the static field %s, which all its instances and runs share; make it an instance field"
-                          .formatted(field.getName())));
-      return;
-    }
-    attempt(call, () -> repetition.explain(result, findings.usesRandomness::get))
-        .ifPresent(cause -> findings.report(cause, shared, resumed.getAsBoolean()));
-  }
-
-  /** Runs a part of the check. Its failure must not end a run that works without it. */
-  private <T> Optional<T> attempt(PluginCall call, Supplier<T> check) {
-    try {
-      return Optional.of(check.get());
-    } catch (CancellationException e) {
-      throw e;
-    } catch (RuntimeException e) {
-      // Before its first step, a plugin may have no state to give.
-      if (call.step > 0) {
-        findings.isSettled = true;
-        warn(
-            "cannot be checked, and may not resume, since a second instance failed (%s); let it start at any step, with its memory in Stateful"
-                .formatted(Reason.of(e)));
-      }
-      return Optional.empty();
-    }
   }
 
   void close() {

@@ -46,13 +46,22 @@ final class Repetition {
 
   /** Copies the plugin's declared state as it is now. */
   Repetition(Object plugin, Supplier<?> factory, PluginCall call) {
+    this(
+        plugin,
+        factory,
+        call,
+        plugin instanceof Stateful stateful
+            ? Optional.of(copy(stateful.state()))
+            : Optional.empty());
+  }
+
+  /** Starts each new instance from the given state, if there is one. */
+  Repetition(
+      Object plugin, Supplier<?> factory, PluginCall call, Optional<Map<String, float[]>> state) {
     this.plugin = plugin;
     this.factory = factory;
     this.call = call;
-    state =
-        plugin instanceof Stateful stateful
-            ? Optional.of(copy(stateful.state()))
-            : Optional.empty();
+    this.state = state;
   }
 
   private static Map<String, float[]> copy(Map<String, float[]> state) {
@@ -70,6 +79,17 @@ final class Repetition {
         && !RowArrays.contains(call.rows, OTHER_FILL);
   }
 
+  /** Returns whether the result depends on what the output held before. */
+  boolean usesOldOutput() {
+    float[][] overOther = firstResult();
+    float[][] fresh = result(MARKER);
+    return !RowArrays.areClose(fresh, overOther) && bothRecur(fresh, overOther);
+  }
+
+  private boolean bothRecur(float[][] fresh, float[][] overOther) {
+    return recurs(fresh, () -> result(MARKER)) && recurs(overOther, () -> result(OTHER_FILL));
+  }
+
   /** Explains the real call's result. A sound plugin without a generator is called once. */
   Cause explain(float[][] real, BooleanSupplier usesRandomness) {
     float[][] overOther = firstResult();
@@ -78,9 +98,7 @@ final class Repetition {
     }
     float[][] fresh = result(MARKER);
     if (!RowArrays.areClose(fresh, overOther)) {
-      return recurs(fresh, () -> result(MARKER)) && recurs(overOther, () -> result(OTHER_FILL))
-          ? Cause.OLD_OUTPUT
-          : Cause.CHANCE;
+      return bothRecur(fresh, overOther) ? Cause.OLD_OUTPUT : Cause.CHANCE;
     }
     boolean hasGenerator = !PluginFields.generators(plugin).isEmpty();
     if (!hasGenerator && !recurs(fresh, () -> result(MARKER))) {
@@ -163,11 +181,6 @@ final class Repetition {
   }
 
   private float[][] invoke(Object instance, long step, float[][] rows, float fill) {
-    return call.invoke(
-        instance,
-        step,
-        RowArrays.copy(rows),
-        RowArrays.fill(RowArrays.copy(call.out), fill),
-        false);
+    return call.repeat(instance, step, RowArrays.copy(rows), fill);
   }
 }

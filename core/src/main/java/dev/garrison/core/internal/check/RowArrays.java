@@ -17,11 +17,27 @@ final class RowArrays {
     return Arrays.stream(rows).map(float[]::clone).toArray(float[][]::new);
   }
 
-  static float[][] fill(float[][] rows, float value) {
-    for (float[] row : rows) {
-      Arrays.fill(row, value);
+  /** Returns new rows of the same lengths. */
+  static float[][] filledLike(float[][] rows, float value) {
+    float[][] filled = new float[rows.length][];
+    for (int i = 0; i < rows.length; i++) {
+      filled[i] = new float[rows[i].length];
+      Arrays.fill(filled[i], value);
     }
-    return rows;
+    return filled;
+  }
+
+  /** Returns whether a value has the bits of the given NaN, apart from its sign. */
+  static boolean containsNan(float[][] rows, float nan) {
+    int wanted = Float.floatToRawIntBits(nan);
+    for (float[] row : rows) {
+      for (float value : row) {
+        if ((Float.floatToRawIntBits(value) & Integer.MAX_VALUE) == wanted) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   static long size(float[][] rows) {

@@ -258,6 +258,12 @@ public final class Flags {
           .many("plugins", "PATH", "jars or class folders with plugins of your own")
           .in(Scope.PROCESS);
 
+  @Internal
+  public static final RunOption<Boolean> NO_PLUGIN_CHECKS =
+      METHOD
+          .flag("no-plugin-checks", "do not look for slips in your own rules and attacks")
+          .in(Scope.PROCESS);
+
   public static final RunOption<Long> SEED =
       COURSE.whole("seed", "S", "seed of every random choice").orElse(0).recorded(Recorded.ALWAYS);
   public static final RunOption<Long> MAX_STEP =

@@ -181,7 +181,7 @@ public final class Adversary implements Stateful {
   /** Shows the attack an update, which it could work out from the parameters. */
   public void applied(float[] aggregate) {
     if (attack instanceof AggregateWatcher watcher) {
-      watcher.applied(aggregate);
+      AttackCalls.applied(watcher, aggregate);
     }
   }
 

@@ -4,6 +4,7 @@ import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.internal.check.PluginGuard;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,7 +150,7 @@ final class ModelExchange implements Exchange {
   private void rehearse(
       Hearing hearing, int node, int[] neighbours, float[] own, float[] lie, float[] out) {
     Map<String, float[]> before = state();
-    mix(hearing.at(node, neighbours, own, id -> lie), out);
+    PluginGuard.trial(() -> mix(hearing.at(node, neighbours, own, id -> lie), out));
     restore(before);
   }
 

@@ -99,7 +99,9 @@ final class ServerComponents implements AutoCloseable {
     rounds = config.rounds();
     // Build the rule first, to find a mistake in it before any data are downloaded.
     Cohort cohort = new Cohort(rounds.participants(), rounds.declared());
-    Defence unweighted = defence(parts, cohort, Weights.equal());
+    // Weights come from the data, so a rule that takes them has to wait.
+    Optional<Defence> unweighted =
+        rounds.weighted() ? Optional.empty() : Optional.of(defence(parts, cohort, Weights.equal()));
     participation = Participation.of(config);
     codec = RunRules.inOption(Flags.CODEC.name(), () -> ChosenCodec.of(registry, config.codec()));
     if (config.arrivals().isPresent() && codec.codec().packsSigns()) {
@@ -107,21 +109,24 @@ final class ServerComponents implements AutoCloseable {
           config.codec().name()
               + " does not go with --trainer asynchronous; take float32 or bfloat16");
     }
-    unweighted.check(registry, config);
+    unweighted.ifPresent(built -> built.check(registry, config));
     if (!parts.copies().code().isEmpty() && !codec.codec().isPlain()) {
       throw Flags.CODEC.refusal(
           "%s would spoil the coded rows of --assignment %s; leave it out"
               .formatted(config.codec().name(), config.assignment().name()));
     }
     plan = new WorkerPlan(parts, participation);
-    UnusedOptions.refuse(config, sendsVotes(unweighted));
     experiment = parts.experiment();
     settings = plan.settings();
     AuditConditions.check(
         config, parts.copies(), plan.forgingAttack().isPresent(), settings.momentum());
     Weights weights = rounds.weighted() ? weights(cohort) : Weights.equal();
     weightsInUse = weights;
-    defence = rounds.weighted() ? defence(parts, cohort, weights) : unweighted;
+    defence = unweighted.orElseGet(() -> defence(parts, cohort, weights));
+    if (rounds.weighted()) {
+      defence.check(registry, config);
+    }
+    UnusedOptions.refuse(config, sendsVotes());
     adversary =
         plan.adversary(
             cohort,
@@ -169,7 +174,7 @@ final class ServerComponents implements AutoCloseable {
             new SharedSetup(
                 experiment.fingerprint(),
                 ImmutableMap.<String, String>builder()
-                    .putAll(SharedSetup.plugins(registry))
+                    .putAll(SharedSetup.code(registry))
                     .putAll(parts.modelIdentity())
                     .buildOrThrow(),
                 experiment.modelFile()));
@@ -208,7 +213,7 @@ final class ServerComponents implements AutoCloseable {
     inUse =
         new DefenceInUse(
             defence,
-            fewer -> defence(parts, fewer, weights),
+            fewer -> successor(parts, fewer, weights),
             () -> audit.map(some -> some.excluded().size()).orElse(0));
     if (opened instanceof SeatedPool seats) {
       follow(seats, parts, cohort);
@@ -235,12 +240,18 @@ final class ServerComponents implements AutoCloseable {
                     cohort,
                     weights -> {
                       weightsInUse = weights;
-                      inUse.replace(defence(parts, cohort, weights));
+                      inUse.replace(successor(parts, cohort, weights));
                     }));
   }
 
   private boolean spares(int workers) {
     return inUse.spares(workers);
+  }
+
+  /** Builds a defence that goes on from the declared state of the one in use. */
+  private Defence successor(TrainerParts parts, Cohort cohort, Weights weights) {
+    parts.checks().markRebuilt();
+    return defence(parts, cohort, weights);
   }
 
   private Defence defence(TrainerParts parts, Cohort cohort, Weights weights) {
@@ -257,12 +268,8 @@ final class ServerComponents implements AutoCloseable {
 
   /** Whether the server can send the change of the parameters instead of all parameters. */
   boolean sendsVotes() {
-    return sendsVotes(defence);
-  }
-
-  private boolean sendsVotes(Defence with) {
     return codec.codec().packsSigns()
-        && with.pipeline() instanceof SignAggregator
+        && defence.pipeline() instanceof SignAggregator
         && plan.optimizer().signStep(1).isPresent();
   }
 
