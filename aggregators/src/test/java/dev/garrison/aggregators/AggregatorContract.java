@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -456,5 +457,34 @@ public abstract class AggregatorContract {
     build(new Cohort(n(), F)).aggregate(aggregated, new float[40]);
     build(new Cohort(n(), F)).select(selected, new float[40]);
     assertArrayEquals(aggregated.excludedWorkers(), selected.excludedWorkers());
+  }
+
+  /** Finds a rule that keeps its caller's arrays, by overwriting them after each call. */
+  static final class KeptArrays {
+    private static final int STEPS = 6;
+    private static final int DIMENSION = 40;
+
+    private KeptArrays() {}
+
+    static void assertNone(Supplier<Aggregator> factory, int n) {
+      assertArrayEquals(
+          results(factory.get(), n, false),
+          results(factory.get(), n, true),
+          "the results change if the caller reuses its arrays; clone() a row or an output before keeping it, and keep nothing in static fields");
+    }
+
+    private static float[][] results(Aggregator rule, int n, boolean overwrites) {
+      float[][] results = new float[STEPS][];
+      for (int step = 0; step < STEPS; step++) {
+        float[][] rows = Rows.random(step, n, DIMENSION);
+        float[] out = rule.aggregate(new Proposals(step, IntStream.range(0, n).toArray(), rows));
+        results[step] = out.clone();
+        if (overwrites) {
+          Arrays.fill(out, 0);
+          Arrays.stream(rows).forEach(row -> Arrays.fill(row, 0));
+        }
+      }
+      return results;
+    }
   }
 }

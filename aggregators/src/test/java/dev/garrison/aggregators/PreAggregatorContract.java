@@ -87,7 +87,8 @@ public abstract class PreAggregatorContract {
 
   @Test
   final void doesNotDependOnArraysThatItsCallerReuses() {
-    KeptArrays.assertNone(() -> new Pipeline(List.of(build()), Rules.of("average", N, 0)), N);
+    AggregatorContract.KeptArrays.assertNone(
+        () -> new Pipeline(List.of(build()), Rules.of("average", N, 0)), N);
   }
 
   @Test

@@ -196,6 +196,7 @@ class RuleCallsTest {
 
   @Test
   void theTestKitFindsAKeptRow() {
-    assertThrows(AssertionError.class, () -> KeptArrays.assertNone(Delayed::new, 1));
+    assertThrows(
+        AssertionError.class, () -> AggregatorContract.KeptArrays.assertNone(Delayed::new, 1));
   }
 }
