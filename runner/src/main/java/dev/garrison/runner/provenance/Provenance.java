@@ -14,6 +14,8 @@ import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.internal.tensors.Tensors;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.config.Cadence;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.ConfigFile;
@@ -62,6 +64,7 @@ public final class Provenance {
   private final DataFingerprint data;
   private Optional<String> initialWeights = Optional.empty();
   private Optional<Map<String, String>> code = Optional.empty();
+  private boolean hasRevisedText;
 
   /**
    * @param registry provides the defaults of plugins' arguments
@@ -80,6 +83,7 @@ public final class Provenance {
   public Provenance startingFrom(Optional<String> hash) {
     Provenance copy = new Provenance(registry, data);
     copy.code = code;
+    copy.hasRevisedText = hasRevisedText;
     copy.initialWeights = hash;
     return copy;
   }
@@ -89,6 +93,15 @@ public final class Provenance {
   public Provenance withCode(Map<String, String> identity) {
     Provenance copy = startingFrom(initialWeights);
     copy.code = Optional.of(identity);
+    return copy;
+  }
+
+  /** Returns a copy for a run with this schema, on which the run's format depends. */
+  @Internal
+  public Provenance withSchema(Schema schema) {
+    Provenance copy = startingFrom(initialWeights);
+    copy.hasRevisedText =
+        schema.inputs() instanceof TableInputs table && table.hasTextOfRevision(2);
     return copy;
   }
 
@@ -129,7 +142,12 @@ public final class Provenance {
       raiseFormat(run, 5);
     }
     if (config.experiment().args().containsKey("source")
-        || HostFlags.FORGE_UPDATES.isGiven(config.options())
+        || hasRevisedText
+        || Flags.NO_PLUGIN_CHECKS.isGiven(config.options())) {
+      // Earlier releases would read the table in another way, or lack the option
+      raiseFormat(run, 6);
+    }
+    if (HostFlags.FORGE_UPDATES.isGiven(config.options())
         || Flags.FLUSH_MOMENTUM.isGiven(config.options())
         || OneDnnSetting.of(config.options()) == OneDnn.LARGE_TILES) {
       raiseFormat(run, 5);
@@ -176,6 +194,14 @@ public final class Provenance {
     }
     run.addProperty(History.LAST, step);
     run.addProperty(ENDED, now());
+    return GSON.toJson(run) + "\n";
+  }
+
+  /** Returns the description of a run whose folder also holds its plugins' notes. */
+  @Internal
+  public static String withNotes(String description) {
+    JsonObject run = JsonParser.parseString(description).getAsJsonObject();
+    raiseFormat(run, 6);
     return GSON.toJson(run) + "\n";
   }
 

@@ -124,6 +124,7 @@ final class PreparedRun implements AutoCloseable {
     this.provenance =
         new Provenance(registry, parts.experiment().fingerprint())
             .startingFrom(initialWeights)
+            .withSchema(parts.experiment().schema())
             .withCode(code.now());
     this.identity = provenance.identity(config);
     if (latest.isPresent()) {

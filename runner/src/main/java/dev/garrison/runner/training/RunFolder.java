@@ -12,6 +12,7 @@ import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.provenance.Provenance;
+import dev.garrison.runner.records.NotesFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileAlreadyExistsException;
@@ -181,8 +182,11 @@ final class RunFolder implements AutoCloseable {
    */
   static void conclude(
       Path dir, long step, Optional<Degradation> degradation, Optional<RunOutcome> outcome) {
+    boolean hasNotes = Files.exists(dir.resolve(NotesFile.NAME));
     Optional<String> ended =
-        description(dir).map(json -> Provenance.ended(json, step, degradation));
+        description(dir)
+            .map(json -> hasNotes ? Provenance.withNotes(json) : json)
+            .map(json -> Provenance.ended(json, step, degradation));
     if (ended.isEmpty()) {
       return;
     }
