@@ -14,6 +14,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -138,6 +139,40 @@ class RuleCallsTest {
                 });
     String message = assertThrows(UserException.class, () -> results(rule, 1)).getMessage();
     assertTrue(message.contains("keeps a row"), message);
+  }
+
+  @Test
+  void aRowThatIsKeptInAPairStopsTheRun() {
+    checks.limitCopies(0);
+    List<Map.Entry<Integer, float[]>> history = new ArrayList<>();
+    Aggregator rule =
+        checks.build(
+            () ->
+                (proposals, out) -> {
+                  history.add(Map.entry(proposals.worker(0), proposals.row(0)));
+                  Arrays.fill(out, history.get(0).getValue()[0]);
+                });
+    String message = assertThrows(UserException.class, () -> results(rule, 1)).getMessage();
+    assertTrue(message.contains("keeps a row"), message);
+    assertEquals(List.of(), warnings);
+  }
+
+  @Test
+  void anUnreadableContainerGetsAWarningOnlyWhereRowsAreNotCopied() {
+    CompletableFuture<float[]> first = new CompletableFuture<>();
+    Aggregator rule =
+        checks.build(
+            () ->
+                (proposals, out) -> {
+                  first.complete(proposals.row(0));
+                  Arrays.fill(out, first.join()[0]);
+                });
+    results(rule, 1);
+    assertEquals(List.of(), warnings);
+    checks.limitCopies(0);
+    results(rule, 1);
+    assertEquals(1, warnings.size());
+    assertTrue(warnings.get(0).contains("CompletableFuture cannot be searched"), warnings.get(0));
   }
 
   @Test

@@ -31,6 +31,7 @@ final class KeptRows {
   /** Replaces each kept row by a clone, and refuses a plugin whose container does not allow it. */
   void replaceByClones() {
     List<Object> held = held();
+    held.stream().filter(graph::isOpaqueContainer).findFirst().ifPresent(this::warnOfContainer);
     if (!containsLent(held)) {
       return;
     }
@@ -47,6 +48,12 @@ final class KeptRows {
     if (containsLent(held())) {
       throw findings.refusal(problem);
     }
+  }
+
+  private void warnOfContainer(Object container) {
+    findings.warn(
+        "the heap has no room for copies of all rows, and its %s cannot be searched for kept ones; if it keeps a row there, keep a clone(), or the result is wrong"
+            .formatted(container.getClass().getName()));
   }
 
   private List<Object> held() {

@@ -78,31 +78,44 @@ record ObjectGraph(Class<?> pluginType) {
 
   private List<?> children(Object value) {
     try {
-      return contents(value).stream().filter(Objects::nonNull).toList();
+      return contents(value).orElse(List.of()).stream().filter(Objects::nonNull).toList();
     } catch (ConcurrentModificationException e) {
       // Another thread is changing the container. A new object gives it a new hash.
       return List.of(e);
     }
   }
 
-  private Collection<?> contents(Object value) {
+  /**
+   * Returns whether a value may hold anything, as a ThreadLocal does, and the walk cannot read it.
+   */
+  boolean isOpaqueContainer(Object value) {
+    boolean isGeneric = value.getClass().getTypeParameters().length > 0;
+    return isGeneric && !(value instanceof Class<?>) && contents(value).isEmpty();
+  }
+
+  /** Returns what a value holds, or no collection if the walk cannot read it. */
+  private Optional<Collection<?>> contents(Object value) {
     if (value instanceof Object[] array) {
-      return Arrays.asList(array);
+      return Optional.of(Arrays.asList(array));
     } else if (value instanceof Collection<?> items) {
-      return items;
+      return Optional.of(items);
     } else if (value instanceof Map<?, ?> map) {
-      return List.of(map.keySet(), map.values());
+      return Optional.of(List.of(map.keySet(), map.values()));
+    } else if (value instanceof Map.Entry<?, ?> entry) {
+      return Optional.of(Arrays.asList(entry.getKey(), entry.getValue()));
     } else if (value instanceof Multimap<?, ?> map) {
-      return map.values();
+      return Optional.of(map.values());
     } else if (value instanceof Table<?, ?, ?> table) {
-      return table.values();
+      return Optional.of(table.values());
     } else if (value instanceof Optional<?> optional) {
-      return optional.stream().toList();
+      return Optional.of(optional.stream().toList());
     } else if (value instanceof AtomicReference<?> reference) {
-      return Collections.singleton(reference.get());
+      return Optional.of(Collections.singleton(reference.get()));
     } else if (value instanceof FloatBuffer buffer && buffer.hasArray()) {
-      return List.of(buffer.array());
+      return Optional.of(List.of(buffer.array()));
     }
-    return isEntered(value) ? PluginFields.ofInstance(value).values() : List.of();
+    return isEntered(value)
+        ? Optional.of(PluginFields.ofInstance(value).values())
+        : Optional.empty();
   }
 }
