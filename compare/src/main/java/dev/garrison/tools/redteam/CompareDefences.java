@@ -73,10 +73,11 @@ public final class CompareDefences {
     return 0;
   }
 
-  private static void writeSummary(Path dir, EstimateTable table) throws IOException {
+  static void writeSummary(Path dir, EstimateTable table) throws IOException {
     DurableFiles.write(dir.resolve("summary.csv"), table.in(TextTable.Format.CSV));
     DurableFiles.write(dir.resolve("summary.tex"), table.in(TextTable.Format.LATEX));
-    DurableFiles.write(dir.resolve("summary.txt"), table.in(TextTable.Format.TEXT));
+    String legend = table.legend().isEmpty() ? "" : "\n" + table.legend() + "\n";
+    DurableFiles.write(dir.resolve("summary.txt"), table.in(TextTable.Format.TEXT) + legend);
   }
 
   private static void write(Path dir, String name, TextTable table) throws IOException {

@@ -6,9 +6,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.sweep.results.EstimateStyle;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class DefenceTablesTest {
   private final DefenceTables tables =
@@ -52,5 +56,14 @@ class DefenceTablesTest {
     assertEquals(
         "ours krum worst accuracy 3 0.2000 -0.0484 0.4484 0.0742 0.2225 0.2500",
         String.join(" ", tables.differences().rows().get(2)));
+  }
+
+  @Test
+  void theSummarysTextFileEndsWithItsLegend(@TempDir Path dir) throws IOException {
+    CompareDefences.writeSummary(dir, tables.summary(EstimateStyle.DEFAULT, false));
+    List<String> lines = Files.readAllLines(dir.resolve("summary.txt"));
+    assertEquals(
+        List.of("", "Mean ± 95% confidence interval over 3 seeds."),
+        lines.subList(4, lines.size()));
   }
 }
