@@ -163,4 +163,19 @@ class PaperOutputTest {
     assertTrue(svg.contains(">x<"));
     assertFalse(svg.contains("Mean trust") || svg.contains("seeds"));
   }
+
+  @Test
+  void cellsWithoutANoteAreLeftOutUnlessARunIsMissing() throws IOException {
+    for (int seed = 0; seed < 3; seed++) {
+      Files.delete(root.resolve("store/anone" + seed + "/plugin-notes.csv"));
+    }
+    String options = "--metric note:trust,workers:byzantine --as markdown";
+    String table = query(options).out();
+    assertTrue(table.contains("| a | x | 3 | -0.5000 |"), table);
+    assertFalse(table.contains("| b |") || table.contains("none"), table);
+
+    Files.delete(root.resolve("store/anone0/result.json"));
+    String unfinished = query(options).out();
+    assertTrue(unfinished.contains("| a | none |") && unfinished.contains("1 missing"), unfinished);
+  }
 }

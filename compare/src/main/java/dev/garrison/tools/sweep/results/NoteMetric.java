@@ -76,6 +76,17 @@ record NoteMetric(String name, Workers workers, boolean lastOnly, int sign) {
     return lastOnly ? note.last(workers) : note.mean(workers);
   }
 
+  /**
+   * Returns whether all of a cell's runs trained without this note. A failed run might have had it.
+   */
+  boolean isAbsentFrom(Cell cell) {
+    return cell.runs().size() == cell.entries().size()
+        && cell.runs().values().stream()
+            .allMatch(
+                run ->
+                    !run.result().diverged() && !run.skippedMostSteps() && Double.isNaN(of(run)));
+  }
+
   private NoteSummary read(FinishedRun run, long lastStep) {
     return NoteSummary.read(run.stored().folder(), name, lastStep);
   }

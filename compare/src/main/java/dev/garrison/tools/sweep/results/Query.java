@@ -86,15 +86,18 @@ public final class Query {
     Set<Setting> kept =
         Set.copyOf(Where.filter(cells.stream().map(Cell::setting).toList(), options.all("where")));
     cells.removeIf(cell -> !kept.contains(cell.setting()));
+    Score score = score();
+    List<Cell> scored = new ArrayList<>(cells);
+    score.note().ifPresent(note -> scored.removeIf(note::isAbsentFrom));
     Answer all =
         Answer.of(
-            cells,
+            scored,
             axes.stream()
                 .filter(
                     key ->
                         cells.stream().map(cell -> cell.setting().get(key)).distinct().count() > 1)
                 .toList(),
-            score(),
+            score,
             EstimateStyle.of(options),
             reportsBestStep(options),
             chooser(options));
