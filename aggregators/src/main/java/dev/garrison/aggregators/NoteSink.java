@@ -1,8 +1,9 @@
 package dev.garrison.aggregators;
 
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
-import dev.garrison.core.internal.check.PluginGuard;
+import dev.garrison.core.internal.check.PluginChecks;
 
 /** Receives the numbers that plugins give to {@link Proposals#note}. Thread-safe. */
 @Internal
@@ -35,10 +36,12 @@ public interface NoteSink {
     return (name, worker, value) -> add(prefix + name, worker, value);
   }
 
-  /** Returns a sink for a plugin of peers, which only warns that the numbers are lost. */
-  static NoteSink ofPeers(Object plugin) {
+  /**
+   * Returns a sink for peers, which only warns that the numbers of a part, like "rule", are lost.
+   */
+  static NoteSink ofPeers(PluginRegistry registry, String part) {
+    String warning = "the " + part + "'s notes are ignored, since peers record none";
     return (name, worker, value) ->
-        PluginGuard.of(plugin)
-            .ifPresent(guard -> guard.warn("its notes are ignored, since peers record none"));
+        PluginChecks.of(registry).ifPresent(checks -> checks.warn(warning));
   }
 }

@@ -94,10 +94,11 @@ class PluginNotesTest {
     }
   }
 
-  @Test
-  void peersSayThatTheyRecordNothing() {
+  @ParameterizedTest
+  @ValueSource(strings = {"noting)", "(gas,rule:noting))", "noting) --no-plugin-checks"})
+  void peersSayThatTheyRecordNothing(String rule) {
     String err =
-        run(1, "--trainer peer-to-peer,graph:complete,algorithm:(robust,rule:noting)" + PROBED)
+        run(1, "--trainer peer-to-peer,graph:complete,algorithm:(robust,rule:" + rule + PROBED)
             .err();
     assertEquals(2, err.lines().filter(line -> line.contains("notes are ignored")).count(), err);
     assertFalse(Files.exists(dir.resolve(NotesFile.NAME)));

@@ -40,6 +40,7 @@ public final class Robust implements MixingRule, Stateful {
   private final PluginSpec rule;
   private final PluginRegistry registry;
   private final Seed seed;
+  private final NoteSink notes;
   private final Supplier<Requirement> requirement;
   private final Map<List<Integer>, Aggregator> rules = new ConcurrentHashMap<>();
 
@@ -55,6 +56,7 @@ public final class Robust implements MixingRule, Stateful {
     this.rule = rule;
     this.registry = registry;
     this.seed = seed;
+    this.notes = NoteSink.ofPeers(registry, "rule");
     this.requirement =
         Suppliers.memoize(
             () -> Requirement.of(registry.describe(Aggregator.KIND, rule.name()).type()));
@@ -72,7 +74,7 @@ public final class Robust implements MixingRule, Stateful {
     // The node's own row is the first, whatever the ids are
     float[][] rows = seen.rows();
     int[] ids = IntStream.range(0, count).toArray();
-    Proposals proposals = new Proposals(seen.round(), ids, rows).notingTo(NoteSink.ofPeers(own));
+    Proposals proposals = new Proposals(seen.round(), ids, rows).notingTo(notes);
     proposals.offer(seen::sharedDistances);
     RuleCalls.aggregate(own, proposals, out);
   }

@@ -123,7 +123,8 @@ public final class PluginChecks implements AutoCloseable {
     return plugin;
   }
 
-  private void warn(String line) {
+  /** Gives the listener a warning, unless it has had that one. */
+  public void warn(String line) {
     if (warnings.add(line)) {
       listener.accept(line);
     }

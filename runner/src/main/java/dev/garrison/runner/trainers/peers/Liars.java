@@ -37,12 +37,14 @@ final class Liars {
 
   private final Attack attack;
   private final Network network;
+  private final NoteSink notes;
   private final Table<Integer, Integer, float[]> messages = HashBasedTable.create();
   private final Set<String> remarks = new LinkedHashSet<>();
 
-  Liars(Attack attack, Network network) {
+  Liars(Attack attack, Network network, NoteSink notes) {
     this.attack = attack;
     this.network = network;
+    this.notes = notes;
   }
 
   /** What colluding nodes have said at one time. */
@@ -129,7 +131,7 @@ final class Liars {
           message);
     } else if (attack instanceof ColludingAttack colluding) {
       AdversaryView view = view(round, victim, models);
-      view.honest().notingTo(NoteSink.ofPeers(attack));
+      view.honest().notingTo(notes);
       AttackCalls.forge(colluding, view, new float[][] {message});
       remarks.addAll(view.defence().remarks());
       if (view.defence().runs() > 0) {

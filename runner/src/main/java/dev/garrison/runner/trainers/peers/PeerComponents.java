@@ -11,6 +11,7 @@ import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.aggregators.Average;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Indices;
+import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.Weights;
@@ -157,7 +158,8 @@ final class PeerComponents implements AutoCloseable {
         codec instanceof SparseCodec sparse
             ? new SparseExchange(exchange(algorithm), network, sparse, seed, replica.dimension())
             : exchange(algorithm);
-    liars = plan.forgingAttack().map(all -> new Liars(all, network));
+    NoteSink attackNotes = NoteSink.ofPeers(parts.registry(), "attack");
+    liars = plan.forgingAttack().map(all -> new Liars(all, network, attackNotes));
     course =
         only.isPresent()
             ? node(parts, meetings)

@@ -39,6 +39,7 @@ final class PreAggregatedMixing implements MixingRule, Stateful {
   private final MixingRule rule;
   private final RuleContext context;
   private final List<PluginSpec> specs;
+  private final NoteSink notes;
 
   /** Only asked what they need and leave of a cohort. */
   private final List<PreAggregator> probes;
@@ -90,6 +91,7 @@ final class PreAggregatedMixing implements MixingRule, Stateful {
     this.context = context;
     this.specs = specs;
     PluginRegistry registry = context.get(PluginRegistry.class);
+    notes = NoteSink.ofPeers(registry, "pre-aggregator");
     for (PluginSpec spec : specs) {
       if (Stateful.class.isAssignableFrom(
           registry.describe(PreAggregator.KIND, spec.name()).type())) {
@@ -149,7 +151,7 @@ final class PreAggregatedMixing implements MixingRule, Stateful {
         new Proposals(
             seen.round(), IntStream.range(0, heard.length).toArray(), space.differences());
     for (PreAggregator step : space.steps()) {
-      rows = RuleCalls.apply(step, rows.notingTo(NoteSink.ofPeers(step)));
+      rows = RuleCalls.apply(step, rows.notingTo(notes));
       cohort = step.after(cohort);
     }
     MixingCalls.mix(rule, restored(seen, rows, cohort.f(), space.models()), out);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedSet;
+import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.gossip.DualMethod;
 import dev.garrison.aggregators.gossip.EdgeWeights;
 import dev.garrison.aggregators.gossip.PeerGraph;
@@ -263,7 +264,10 @@ class ExchangeTest {
             OptionalInt.empty(),
             new int[NODES]);
     Liars.Lies lies =
-        new Liars(new NeighboursNoise(1, NormalGenerator.PORTABLE, new Seed(1)), network)
+        new Liars(
+                new NeighboursNoise(1, NormalGenerator.PORTABLE, new Seed(1)),
+                network,
+                NoteSink.NONE)
             .sayToAll(0, new float[NODES][1], victim -> (lie, out) -> {});
     assertEquals(
         3,

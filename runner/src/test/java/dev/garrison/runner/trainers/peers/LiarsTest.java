@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
+import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.gossip.EdgeWeights;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.gossip.PeerGraph;
@@ -64,7 +65,7 @@ class LiarsTest {
   @Test
   void aLieIsForgedOnceInARoundForVictimsThatSeeTheSameNodes() {
     Sum attack = new Sum();
-    Liars liars = new Liars(attack, NETWORK);
+    Liars liars = new Liars(attack, NETWORK, NoteSink.NONE);
     assertArrayEquals(new double[] {7, 7, 15, 12}, lies(liars, 0));
     assertEquals(3, attack.calls);
     models[0][0] = 17;
@@ -75,14 +76,16 @@ class LiarsTest {
   @Test
   void suchVictimsGetTheSameArray() {
     Liars.Lies lies =
-        new Liars(new Sum(), NETWORK).sayToAll(0, models, victim -> (message, out) -> {});
+        new Liars(new Sum(), NETWORK, NoteSink.NONE)
+            .sayToAll(0, models, victim -> (message, out) -> {});
     assertSame(lies.of(0, 4), lies.of(1, 4));
   }
 
   @Test
   void anAttackWithMemoryIsAskedForEveryVictim() {
     Sum attack = new SumWithMemory();
-    assertArrayEquals(new double[] {7, 7, 15, 12}, lies(new Liars(attack, NETWORK), 0));
+    assertArrayEquals(
+        new double[] {7, 7, 15, 12}, lies(new Liars(attack, NETWORK, NoteSink.NONE), 0));
     assertEquals(4, attack.calls);
   }
 
