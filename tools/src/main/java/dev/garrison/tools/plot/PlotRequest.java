@@ -78,7 +78,18 @@ sealed interface PlotRequest {
       ImmutableList<String> notes,
       View view,
       Optional<Path> out)
-      implements PlotRequest {}
+      implements PlotRequest {
+    /** Draws no notes. */
+    public Runs(
+        ImmutableList<Path> folders,
+        ImmutableList<String> labels,
+        String title,
+        ImmutableList<RunMetric> metrics,
+        View view,
+        Optional<Path> out) {
+      this(folders, labels, title, metrics, ImmutableList.of(), view, out);
+    }
+  }
 
   /**
    * Draw red teams' reports, each on a different defence.
