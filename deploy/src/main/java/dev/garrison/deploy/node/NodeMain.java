@@ -9,6 +9,7 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndSignals;
+import dev.garrison.runner.internal.PartitionLimit;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;
@@ -26,7 +27,6 @@ public final class NodeMain {
     ConsoleLog.select();
   }
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final Duration WORKERS_LAST_WORDS = Duration.ofSeconds(8);
   private static final Duration SERVERS_LAST_WORDS = RunServer.LONGEST_CLOSE.plusSeconds(5);
   private static final int FAILED = 1;
@@ -65,7 +65,7 @@ public final class NodeMain {
       }
       try (NodeService service = NodeService.start(settings, credentials)) {
         deployer.println("@garrison up " + service.port());
-        new Lifeline(System.in, PATIENCE).await();
+        new Lifeline(System.in, PartitionLimit.SILENCE).await();
         // The process must end even if closing fails, since the deployer can no longer end it
         haltAfter(lastWords(settings.slot().equals(settings.server())));
       }

@@ -10,6 +10,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndSignals;
+import dev.garrison.runner.internal.PartitionLimit;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
@@ -37,7 +38,6 @@ public final class PeerMain {
   /** The longest time that a node continues after its deployer has ended. */
   public static final Duration LAST_WORDS = Duration.ofSeconds(25);
 
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
   private static final int FAILED = 1;
 
   private PeerMain() {}
@@ -104,7 +104,7 @@ public final class PeerMain {
         new Thread(
             () -> {
               try {
-                new Lifeline(System.in, PATIENCE).await();
+                new Lifeline(System.in, PartitionLimit.SILENCE).await();
                 stop.ask();
                 // The process must end even if saving hangs, since nobody is left to end it
                 Thread.sleep(LAST_WORDS.toMillis());

@@ -7,15 +7,13 @@ import dev.garrison.core.cli.Program;
 import dev.garrison.experiments.TensorFlowServer;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndSignals;
-import java.time.Duration;
+import dev.garrison.runner.internal.PartitionLimit;
 
 /** The program of a deployed TensorFlow server. It runs as long as it hears from its deployer. */
 public final class TensorFlowMain {
   static {
     ConsoleLog.select();
   }
-
-  private static final Duration PATIENCE = Duration.ofSeconds(60);
 
   private TensorFlowMain() {}
 
@@ -38,7 +36,7 @@ public final class TensorFlowMain {
                   Integer.parseInt(words[2]),
                   words.length < 4 || Boolean.parseBoolean(words[3]));
               System.out.println("@garrison up " + address.getPort());
-              new Lifeline(System.in, PATIENCE).await();
+              new Lifeline(System.in, PartitionLimit.SILENCE).await();
               return 0;
             });
     System.exit(status);

@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableList;
 
 /** How programs call OpenSSH's client, which nobody sits in front of then. */
 public final class SshOptions {
+  private static final int ALIVE_SECONDS = 15;
+
   /** Options for a command on another machine. */
   public static final ImmutableList<String> UNATTENDED =
       ImmutableList.of(
@@ -18,9 +20,9 @@ public final class SshOptions {
           "-o",
           "ConnectTimeout=20",
           "-o",
-          "ServerAliveInterval=15",
+          "ServerAliveInterval=" + ALIVE_SECONDS,
           "-o",
-          "ServerAliveCountMax=3",
+          "ServerAliveCountMax=" + PartitionLimit.SILENCE.toSeconds() / ALIVE_SECONDS,
           // A master connection would outlive the program
           "-o",
           "ControlMaster=no");
