@@ -359,11 +359,12 @@ class MisbehavingNodesTest {
                 });
         RemotePool pool = pool(fake, 0.5f, TestRuns.LONG)) {
       pool.awaitReady(TestRuns.LONG);
-      assertEquals(5, WorkerPoolContract.rows(pool, 0).length);
+      float[][] rows = WorkerPoolContract.rows(pool, 0);
+      assertEquals(5, rows.length);
       Map<String, float[]> state = pool.state();
       assertEquals(5, state.size());
-      assertArrayEquals(new float[D], state.get("worker1/momentum"));
-      assertArrayEquals(new float[D], state.get("worker3/momentum"));
+      assertArrayEquals(rows[1], state.get("worker1/momentum"));
+      assertArrayEquals(rows[3], state.get("worker3/momentum"));
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.garrison.cluster.remote;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.ArrivalWindow;
 import dev.garrison.cluster.StepRequest;
 import dev.garrison.cluster.StepResults;
@@ -63,8 +62,9 @@ final class AsynchronousSteps implements Steps {
         if (next.isEmpty()) {
           continue;
         }
-        if (weigh(next.get(), request.step() - reception.asked())) {
-          came.put(reception.worker(), next.get());
+        Optional<WorkerResult> weighted = weigh(next.get(), request.step() - reception.asked());
+        if (weighted.isPresent()) {
+          came.put(reception.worker(), weighted.get());
           workers.tallies().onTime(reception.worker());
           count++;
         } else {
@@ -99,18 +99,16 @@ final class AsynchronousSteps implements Steps {
     return workers.results(answers);
   }
 
-  /** Returns false, and drops the proposal, if it does not count. */
-  private boolean weigh(WorkerResult answer, long staleness) {
+  /** Returns the weighted proposal, or drops it if it does not count. */
+  private Optional<WorkerResult> weigh(WorkerResult answer, long staleness) {
     ages.put(answer.worker(), staleness);
     float weight = (float) window.weight().applyAsDouble(staleness);
     if (weight == 0) {
       workers.tallies().late(answer.worker());
       workers.drop(answer);
-    } else if (weight != 1) {
-      float[] row = answer.row();
-      Vectors.scale(weight, row, row, 0, row.length);
+      return Optional.empty();
     }
-    return weight != 0;
+    return Optional.of(weight == 1 ? answer : workers.scaled(answer, weight));
   }
 
   @Override

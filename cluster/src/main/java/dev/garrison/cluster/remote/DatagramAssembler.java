@@ -64,6 +64,11 @@ final class DatagramAssembler {
     return arrival.missing() == dimension;
   }
 
+  /** Whether all values have arrived. */
+  boolean isWhole() {
+    return arrival.missing() == 0;
+  }
+
   /** Fills in missing values; datagrams no longer write to the row. */
   void finish(Payload row) {
     arrival.finish(fill, previous);

@@ -2,6 +2,7 @@ package dev.garrison.cluster.remote;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.collect.Maps;
 import com.google.common.io.ByteSource;
 import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerTallies;
@@ -18,7 +19,6 @@ import dev.garrison.cluster.wire.proto.StateRestored;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.Reason;
-import dev.garrison.core.StateNames;
 import dev.garrison.core.Version;
 import dev.garrison.experiments.Parameters;
 import io.grpc.ClientCall;
@@ -91,8 +91,6 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   private Optional<StateReceiver> memoryAsked = Optional.empty();
   private Optional<String> refusal = Optional.empty();
   private final Traffic traffic = new Traffic();
-  private Map<String, float[]> memory = Map.of();
-
   private final NodeModelState parameters;
   private final SendDeadline taking = new SendDeadline();
   private int generation;
@@ -192,8 +190,10 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     Connection next = new Connection(call);
     next.start(use(next)::receive, this::ended);
     state = State.READY;
-    if (resumes && !memory.isEmpty()) {
+    if (resumes) {
       sendMemory();
+    } else {
+      receptions.values().forEach(one -> one.backup().restore(Map.of()));
     }
     timer.execute(listener::changed);
   }
@@ -358,38 +358,26 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     return memoryAsked;
   }
 
-  /**
-   * Stores the state from which the node's workers resume.
-   *
-   * @param all the state, by {@code workerN/name}
-   * @param send whether to send it now as well, not only after a reconnection
-   */
-  synchronized void remember(Map<String, float[]> all, boolean send) {
-    memory = all;
-    if (send && isReady()) {
-      sendMemory();
+  /** Sends the workers' backups, if the node is ready and they hold anything. */
+  synchronized void sendMemory() {
+    if (!isReady()) {
+      return;
+    }
+    Map<Integer, Map<String, float[]>> states =
+        ImmutableMap.copyOf(Maps.transformValues(receptions, one -> one.backup().resume()));
+    List<float[]> vectors = states.values().stream().flatMap(own -> own.values().stream()).toList();
+    if (!vectors.isEmpty()) {
+      Connection to = connection.orElseThrow();
+      expectTaken(Float.BYTES * vectors.stream().mapToLong(values -> values.length).sum());
+      to.models().together(() -> sendMemory(to, states));
     }
   }
 
-  private void sendMemory() {
-    Connection to = connection.orElseThrow();
-    expectTaken(memoryBytes());
-    to.models().together(() -> sendMemory(to));
-  }
-
-  private void sendMemory(Connection to) {
-    for (int worker : receptions.keySet()) {
-      StateNames.unprefix("worker" + worker, memory)
-          .forEach((name, values) -> to.sendState(memoryChannel(), worker, name, values));
-    }
+  private void sendMemory(Connection to, Map<Integer, Map<String, float[]>> states) {
+    states.forEach(
+        (worker, own) ->
+            own.forEach((name, values) -> to.sendState(memoryChannel(), worker, name, values)));
     to.send(ToNode.newBuilder().setStateRestored(StateRestored.getDefaultInstance()).build());
-  }
-
-  private long memoryBytes() {
-    return receptions.keySet().stream()
-        .flatMap(worker -> StateNames.unprefix("worker" + worker, memory).values().stream())
-        .mapToLong(values -> (long) Float.BYTES * values.length)
-        .sum();
   }
 
   private int memoryChannel() {
@@ -463,9 +451,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     readySince = System.nanoTime();
     refusal = Optional.empty();
     reports.ready(host);
-    if (!memory.isEmpty()) {
-      sendMemory();
-    }
+    sendMemory();
   }
 
   private synchronized void refused(Connection from, String reason) {

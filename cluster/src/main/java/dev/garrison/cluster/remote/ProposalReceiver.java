@@ -1,7 +1,6 @@
 package dev.garrison.cluster.remote;
 
 import com.google.protobuf.ByteString;
-import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.codec.Codec;
@@ -38,7 +37,8 @@ final class ProposalReceiver {
   private final int worker;
   private final int dimension;
   private final Codec codec;
-  private final RowBuffers<Payload> rows;
+  private final ReceivedRows rows;
+  private final WorkerBackup backup;
   private final WorkerTallies tallies;
   private final PendingAnswers board;
   private final Optional<DatagramAssembler> datagrams;
@@ -71,7 +71,8 @@ final class ProposalReceiver {
       int dimension,
       int stateSize,
       Codec codec,
-      RowBuffers<Payload> rows,
+      ReceivedRows rows,
+      StateKind stateKind,
       WorkerTallies tallies,
       PendingAnswers board,
       Optional<DatagramAssembler> datagrams) {
@@ -80,6 +81,7 @@ final class ProposalReceiver {
     this.averages = new RunningAverages(stateSize);
     this.codec = codec;
     this.rows = rows;
+    this.backup = new WorkerBackup(rows, stateKind);
     this.tallies = tallies;
     this.board = board;
     this.datagrams = datagrams;
@@ -87,6 +89,10 @@ final class ProposalReceiver {
 
   synchronized void expectAverages(int size) {
     averages = new RunningAverages(size);
+  }
+
+  WorkerBackup backup() {
+    return backup;
   }
 
   int worker() {
@@ -135,6 +141,7 @@ final class ProposalReceiver {
     next = 0;
     averages.clear();
     datagrams.ifPresent(some -> some.expect(step, row));
+    backup.asked();
     board.asked();
   }
 
@@ -218,9 +225,11 @@ final class ProposalReceiver {
       settle(false);
     } else if (datagrams.isPresent()) {
       state = State.ARRIVING;
+      backup.arrived(row, false);
       datagrams.get().allSent(this::arrived);
     } else {
       state = State.ANSWERED;
+      backup.arrived(row, true);
       settle(true);
     }
     return FINE;
@@ -290,6 +299,18 @@ final class ProposalReceiver {
     return Optional.of(new WorkerResult(worker, finishRow(), loss, itsAverages));
   }
 
+  /** Ends a step that is discarded, and drops its proposal. */
+  synchronized void abandon() {
+    if (state == State.AWAITED || state == State.ARRIVING) {
+      board.lost();
+    }
+    if (row != null) {
+      giveUpRow();
+      state = state == State.AWAITED ? State.OVERDUE : State.FREE;
+    }
+    backup.abandon();
+  }
+
   /** What was taken does not count: the worker may be asked again in this step. */
   synchronized void reopen() {
     settled = false;
@@ -301,7 +322,9 @@ final class ProposalReceiver {
   }
 
   private Payload finishRow() {
+    boolean isWhole = datagrams.map(DatagramAssembler::isWhole).orElse(true);
     datagrams.ifPresent(some -> some.finish(row));
+    backup.taken(isWhole, loss);
     Payload whole = row;
     row = null;
     return whole;
@@ -336,11 +359,15 @@ final class ProposalReceiver {
   }
 
   private void settle(boolean proposal) {
+    if (!proposal) {
+      backup.declined();
+    }
     settled = true;
     board.settled(proposal);
   }
 
   private void giveUpRow() {
+    backup.withdraw();
     datagrams.ifPresent(DatagramAssembler::cancel);
     rows.give(row);
     row = null;

@@ -16,6 +16,7 @@ import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.dial.Route;
+import dev.garrison.cluster.internal.RestoringPool;
 import dev.garrison.cluster.internal.RunUpdates;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.cluster.tls.Credentials;
@@ -24,9 +25,11 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.OneDnn;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
@@ -35,8 +38,9 @@ import java.util.function.BooleanSupplier;
  * Workers on other machines: of m nodes, node w mod m hosts logical worker w. The pool dials the
  * nodes in the background. Steps go on without nodes that are not connected.
  */
-public final class RemotePool implements WorkerPool {
+public final class RemotePool implements WorkerPool, RestoringPool {
   private final Codec codec;
+  private final UpdateSpec update;
   private final int resync;
   private final BooleanSupplier stopAsked;
   private final Optional<Duration> longestWait;
@@ -209,6 +213,7 @@ public final class RemotePool implements WorkerPool {
       DataOffer data) {
     this.longestWait = longestWait;
     this.codec = run.codec().codec();
+    this.update = update;
     this.resync = resync;
     this.stopAsked = stopAsked;
     // This may throw, so it comes first, when nothing is open yet.
@@ -219,6 +224,7 @@ public final class RemotePool implements WorkerPool {
         new RemoteWorkers(
             nodes,
             run,
+            update,
             hosted -> OpenMessage.of(run, update, session, hosted, oneDnn, data).probing(probe),
             datagrams,
             board,
@@ -317,6 +323,7 @@ public final class RemotePool implements WorkerPool {
 
   @Override
   public Map<String, float[]> state() {
+    workers.trimRows();
     return memories.collect();
   }
 
@@ -328,8 +335,27 @@ public final class RemotePool implements WorkerPool {
   /** Also drops its proposal, if one waits for an asynchronous step. */
   @Override
   public void forget(int worker) {
-    memories.forget(worker);
     workers.reception(worker).flatMap(ProposalReceiver::takeArrived).ifPresent(workers::drop);
+    workers.reception(worker).ifPresent(one -> one.backup().restore(Map.of()));
+  }
+
+  @Internal
+  @Override
+  public void declareAttacks(int worker, List<Class<?>> attacks) {
+    StateKind kind = StateKind.of(update, codec, attacks);
+    workers.reception(worker).ifPresent(one -> one.backup().attacks(kind));
+  }
+
+  @Internal
+  @Override
+  public Set<Integer> takeResets() {
+    return workers.withBackup(WorkerBackup::takeReset);
+  }
+
+  @Internal
+  @Override
+  public Set<Integer> outdatedWorkers() {
+    return workers.withBackup(WorkerBackup::isOutdated);
   }
 
   @Override

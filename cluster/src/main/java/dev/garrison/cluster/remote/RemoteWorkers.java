@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.MedianResponseTime;
-import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.StepRequest;
 import dev.garrison.cluster.StepResults;
@@ -15,6 +15,7 @@ import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.internal.InboundRoute;
+import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.cluster.wire.proto.Evaluated;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -24,6 +25,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.apache.logging.log4j.LogManager;
 
 /** A pool's workers, with the links to their nodes. Only the training loop asks them for steps. */
@@ -32,7 +34,7 @@ final class RemoteWorkers {
   private final Codec codec;
   private final PendingAnswers board;
   private final WorkerTallies tallies;
-  private final RowBuffers<Payload> rows;
+  private final ReceivedRows rows;
   private final Map<Integer, ProposalReceiver> receptions = new LinkedHashMap<>();
   private final ImmutableList<NodeLink> links;
 
@@ -40,6 +42,7 @@ final class RemoteWorkers {
   RemoteWorkers(
       List<Route> nodes,
       RunSetup run,
+      UpdateSpec update,
       Function<ImmutableSet<Integer>, OpenMessage> opening,
       PoolDatagrams datagrams,
       PendingAnswers board,
@@ -50,14 +53,18 @@ final class RemoteWorkers {
     int count = run.workers().count();
     int length = codec.length(run.dimension());
     this.tallies = new WorkerTallies(count);
-    this.rows = new RowBuffers<>(() -> codec.payload(length));
+    this.rows = new ReceivedRows(() -> codec.payload(length));
+    StateKind honest = StateKind.of(update, codec, List.of());
     for (int id = 0; id < count; id++) {
       if (!run.workers().silent().contains(id)) {
         Optional<DatagramAssembler> assembler = datagrams.assembler(id, run.dimension());
         receptions.put(
             id,
             new ProposalReceiver(
-                id, length, run.stateSize(), codec, rows, tallies, board, assembler));
+                id, length, run.stateSize(), codec, rows, honest, tallies, board, assembler));
+        if (run.workers().attacked().contains(id)) {
+          receptions.get(id).backup().attacks(StateKind.HIDDEN);
+        }
       }
     }
     NodeLink.Listener listener =
@@ -169,6 +176,36 @@ final class RemoteWorkers {
 
   StepResults results(Collection<WorkerResult> answers) {
     return new StepResults(ImmutableList.copyOf(answers), rows::give);
+  }
+
+  /**
+   * Replaces an answer by a multiple in another row, since the worker's backup may share its own.
+   */
+  WorkerResult scaled(WorkerResult answer, float weight) {
+    if (!(answer.proposal() instanceof Payload.Floats original)) {
+      return answer;
+    }
+    Payload scaled = rows.take();
+    Vectors.scale(weight, original.values(), scaled.toFloats(), 0, original.dimension());
+    drop(answer);
+    return new WorkerResult(answer.worker(), scaled, answer.loss(), answer.averages());
+  }
+
+  /**
+   * Frees the spare rows if backups hold others, to leave room for the states that are collected.
+   */
+  void trimRows() {
+    if (receptions.values().stream().anyMatch(one -> one.backup().holdsRow())) {
+      rows.trim();
+    }
+  }
+
+  /** Returns the workers whose backup passes a test. */
+  Set<Integer> withBackup(Predicate<WorkerBackup> test) {
+    return receptions.values().stream()
+        .filter(one -> test.test(one.backup()))
+        .map(ProposalReceiver::worker)
+        .collect(ImmutableSet.toImmutableSet());
   }
 
   void drop(WorkerResult answer) {

@@ -139,7 +139,7 @@ final class SynchronousSteps implements Steps {
 
   /** Drops all proposals: the run stops before there are enough, so none may be applied. */
   private StepResults nothing() {
-    workers.receptions().forEach(one -> one.take().ifPresent(workers::drop));
+    workers.receptions().forEach(ProposalReceiver::abandon);
     return workers.results(ImmutableList.of());
   }
 }

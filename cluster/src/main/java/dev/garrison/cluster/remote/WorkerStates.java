@@ -3,7 +3,6 @@ package dev.garrison.cluster.remote;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Maps;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.core.StateNames;
@@ -14,12 +13,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.apache.logging.log4j.LogManager;
 
 /**
- * Keeps the last state collected from the workers or restored to them, so that a node that
- * reconnects can resume from it. One thread, the training loop's.
+ * Moves the workers' state between their nodes, their backups and the checkpoints. One thread, the
+ * training loop's.
  */
 final class WorkerStates {
   /** Vectors of length d that an honest worker may keep, including its momentum. */
@@ -44,7 +44,6 @@ final class WorkerStates {
   private final ImmutableList<NodeLink> links;
   private final BooleanSupplier stopAsked;
   private final Map<NodeLink, Pause> pauses = new HashMap<>();
-  private Map<String, float[]> latest = Map.of();
   private long request;
 
   /**
@@ -84,9 +83,9 @@ final class WorkerStates {
       if (asked.containsKey(link)) {
         own = await(link, asked.get(link), deadline).filter(this::isUsable);
       }
-      all.putAll(own.orElseGet(() -> lastOf(link)));
+      own.ifPresent(state -> distribute(link, state, WorkerBackup::collect));
+      all.putAll(lastOf(link));
     }
-    remember(Map.copyOf(all), false);
     addMissingMemories(all);
     return all;
   }
@@ -102,14 +101,10 @@ final class WorkerStates {
         checkMemory(worker, name, state);
       }
     }
-    remember(Map.copyOf(state), true);
-  }
-
-  /** Drops a worker's last known state. */
-  void forget(int worker) {
-    remember(
-        Map.copyOf(Maps.filterKeys(latest, name -> !name.startsWith("worker" + worker + "/"))),
-        false);
+    for (NodeLink link : links) {
+      distribute(link, state, WorkerBackup::restore);
+      link.sendMemory();
+    }
   }
 
   private void checkMemory(int worker, String name, Map<String, float[]> state) {
@@ -126,9 +121,14 @@ final class WorkerStates {
     }
   }
 
-  private void remember(Map<String, float[]> all, boolean send) {
-    latest = all;
-    links.forEach(link -> link.remember(all, send));
+  /** Hands each backup of a node its worker's part of a state. */
+  private static void distribute(
+      NodeLink link,
+      Map<String, float[]> state,
+      BiConsumer<WorkerBackup, Map<String, float[]>> action) {
+    for (ProposalReceiver one : link.receptions().values()) {
+      action.accept(one.backup(), StateNames.unprefix("worker" + one.worker(), state));
+    }
   }
 
   /**
@@ -201,9 +201,8 @@ final class WorkerStates {
 
   private Map<String, float[]> lastOf(NodeLink link) {
     Map<String, float[]> own = new HashMap<>();
-    for (int worker : link.receptions().keySet()) {
-      String name = "worker" + worker;
-      own.putAll(StateNames.prefix(name, StateNames.unprefix(name, latest)));
+    for (ProposalReceiver one : link.receptions().values()) {
+      own.putAll(StateNames.prefix("worker" + one.worker(), one.backup().state()));
     }
     return own;
   }

@@ -204,6 +204,16 @@ class SitePoolTest {
         "the honest momentum is restored");
   }
 
+  @Test
+  void aSiteThatReturnsGoesOnFromItsLatestMomentum() throws IOException {
+    List<Float> first = step(0).get(0);
+    Future<Boolean> replaced = honest;
+    honest = sites.join(invitation);
+    assertRefused("another process has joined", replaced);
+    assertEquals(Lists.transform(first, value -> 1.5f * value), step(0).get(0));
+    assertEquals(Set.of(), pool.takeResets());
+  }
+
   /** A call that sends frames and then leaves. */
   private static final class Call extends ClientCall.Listener<Frame<ToNode>> {
     final CompletableFuture<Status> status = new CompletableFuture<>();

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.cluster.MedianResponseTime;
-import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.WorkerTallies;
@@ -51,7 +50,7 @@ class InboxFuzzTest {
   private final SplittableRandom random = new SplittableRandom(SEED);
   private final FrameMarshaller<ToServer> marshaller = new FrameMarshaller<>(ToServer.parser());
   private final WorkerTallies tallies = new WorkerTallies(WORKERS);
-  private final RowBuffers<Payload> rows = new RowBuffers<>(() -> new Payload.Floats(new float[D]));
+  private final ReceivedRows rows = new ReceivedRows(() -> new Payload.Floats(new float[D]));
   private final PendingAnswers board = new PendingAnswers();
   private final ImmutableMap<Integer, ProposalReceiver> receptions =
       ImmutableMap.of(1, reception(1), 3, reception(3));
@@ -66,7 +65,7 @@ class InboxFuzzTest {
 
   private ProposalReceiver reception(int worker) {
     return new ProposalReceiver(
-        worker, D, 0, new Float32(), rows, tallies, board, Optional.empty());
+        worker, D, 0, new Float32(), rows, StateKind.SENT, tallies, board, Optional.empty());
   }
 
   private final class Log implements NodeMessages.Listener {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.cluster.MedianResponseTime;
-import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.WorkerTallies;
@@ -43,7 +42,8 @@ class ProposalReceiverTest {
         3,
         stateSize,
         new Float32(),
-        new RowBuffers<>(() -> new Payload.Floats(new float[3])),
+        new ReceivedRows(() -> new Payload.Floats(new float[3])),
+        StateKind.NONE,
         tallies,
         board,
         Optional.empty());

@@ -12,6 +12,7 @@ import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.dial.Route;
+import dev.garrison.cluster.internal.RestoringPool;
 import dev.garrison.cluster.internal.RunUpdates;
 import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.cluster.internal.TensorSites;
@@ -46,7 +47,7 @@ import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 
 /** Workers that are sites: a {@link RemotePool} whose connections come in through an open port. */
-public final class SitePool implements SeatedPool, TensorSites {
+public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
 
   /**
    * How a run waits for its sites; see {@link RemotePool} for the other components.
@@ -434,6 +435,24 @@ public final class SitePool implements SeatedPool, TensorSites {
   @Override
   public void restore(Map<String, float[]> state) {
     pool.restore(seats.restore(state));
+  }
+
+  @Internal
+  @Override
+  public void declareAttacks(int worker, List<Class<?>> attacks) {
+    pool.declareAttacks(worker, attacks);
+  }
+
+  @Internal
+  @Override
+  public Set<Integer> takeResets() {
+    return pool.takeResets();
+  }
+
+  @Internal
+  @Override
+  public Set<Integer> outdatedWorkers() {
+    return pool.outdatedWorkers();
   }
 
   @Override

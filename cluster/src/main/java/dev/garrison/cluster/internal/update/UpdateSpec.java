@@ -151,6 +151,13 @@ public final class UpdateSpec {
         Maps.filterValues(transforms(), stage -> stage.state() == Stage.State.CHECKPOINT).keySet());
   }
 
+  /** Whether the transforms keep only a momentum, and their result is that momentum. */
+  @Internal
+  public boolean yieldsItsState() {
+    return memories().size() == 1
+        && Iterables.getLast(transforms().values()) instanceof WorkerMomentum;
+  }
+
   /** The settings of DP-SGD; empty for plain gradients. */
   public Optional<Privacy> privacy() {
     return sample() instanceof PoissonSample sample
