@@ -7,11 +7,14 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Corrections;
 import dev.garrison.runner.internal.Processor;
+import dev.garrison.runner.internal.ResetWarning;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.Scope;
@@ -75,11 +78,14 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
     if (stop.isAsked()) {
       return Program.INTERRUPTED;
     }
-    Optional<String> difference =
+    Optional<Long> firstDifferent =
         LongStream.rangeClosed(start + 1, to)
-            .mapToObj(step -> difference(step, claimed.get(step), again.get(step)))
-            .flatMap(Optional::stream)
+            .boxed()
+            .filter(step -> difference(step, claimed.get(step), again.get(step)).isPresent())
             .findFirst();
+    Optional<String> difference =
+        firstDifferent.flatMap(step -> difference(step, claimed.get(step), again.get(step)));
+    boolean followsReset = firstDifferent.isPresent() && reportResets(start, firstDifferent.get());
     if (difference.isPresent()
         && (run.options().has("use-gpu") || run.options().has("reuse-gpu"))) {
       throw UserException.option(
@@ -93,8 +99,10 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
       throw UserException.option("verify", stretch, "since this run, " + corrected.get(0))
           .withRemedy("verify it with Garrison " + run.build());
     }
-    difference.ifPresent(text -> considerProcessors(run, stretch, start, to, text));
-    difference.ifPresent(text -> reportOtherJdks(run, start, to));
+    if (!followsReset) {
+      difference.ifPresent(text -> considerProcessors(run, stretch, start, to, text));
+      difference.ifPresent(text -> reportOtherJdks(run, start, to));
+    }
     for (long step : store.steps().subSet(Math.max(1, start), true, to, true)) {
       if (step == start && step == lastWithoutChecksum(claimed)) {
         System.out.printf("not checked: the checkpoint of step %d is older than checksums%n", step);
@@ -250,6 +258,28 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
       System.out.println(
           "not known: the run's processors; another kind than this one gives other checksums");
     }
+  }
+
+  /**
+   * Prints the resets after {@code start} that can explain a step; returns whether there are any.
+   */
+  private boolean reportResets(long start, long differentStep) throws IOException {
+    List<String> warnings;
+    try {
+      warnings = Scorecard.read(dir).map(Scorecard::warnings).orElse(List.of());
+    } catch (UserException e) {
+      System.out.println("not known: whether workers were reset; " + e.getMessage());
+      return false;
+    }
+    boolean found = false;
+    for (String warning : warnings) {
+      long step = ResetWarning.step(warning).orElse(0);
+      if (step > start && step <= differentStep) {
+        System.out.println(Escape.oneLine(warning));
+        found = true;
+      }
+    }
+    return found;
   }
 
   /** Names the other JDKs that computed the steps, since they may explain a difference. */

@@ -4,6 +4,7 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Pipeline;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.core.ArrayLength;
@@ -76,6 +77,11 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
     // The state of remote workers comes here only for checkpoints
     long perMemory = !remote || saving ? computing * vector : 0;
     long momenta = update.memories().size() * perMemory;
+    // The latest proposals back up the momenta; with checkpoints, they fit into the room for those
+    long backups =
+        remote && !saving && update.yieldsItsState() && codec instanceof Float32
+            ? computing * row
+            : 0;
     long remainders = codec instanceof SparseCodec ? perMemory : 0;
     long averages = (long) Float.BYTES * replica.stateSize();
     // A remote worker's last momentum and averages stay while its next ones arrive
@@ -98,6 +104,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
         Float.BYTES * evaluation
             // A checkpoint keeps the momenta while the workers compute the next ones
             + momenta
+            + backups
             + 2 * remainders
             + (saving ? 2 : 1) * history
             - firstHistory

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.SignAggregator;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.RunSetup;
@@ -13,9 +14,11 @@ import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.SparseCodec;
+import dev.garrison.cluster.internal.RestoringPool;
 import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.cluster.internal.update.SiteTraining;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.internal.sites.Federated;
@@ -40,9 +43,11 @@ import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.Transport;
 import dev.garrison.runner.transport.TransportRun;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The parts of a parameter server and its workers, built from a run's configuration. Building them
@@ -67,6 +72,7 @@ final class ServerComponents implements AutoCloseable {
   final Optional<ServerGradient> serverGradient;
   final ServerView view = new ServerView();
   final WorkerPool pool;
+  final WorkerResets resets;
   final ServerGraph graph;
 
   /** The model's running averages, if it has any. {@link Unfreezing} may replace them. */
@@ -190,6 +196,10 @@ final class ServerComponents implements AutoCloseable {
             parts.stop()::isAsked);
     WorkerPool opened = transport.open(run);
     pool = StaleWorkers.around(opened, config);
+    resets = new WorkerResets(opened, parts.copies().workers(), parts.notes());
+    if (opened instanceof RestoringPool remote) {
+      declareAttacks(remote, registry);
+    }
     comparedCopies =
         ExactComparisons.vote(registry, config.preAggregators())
                 || ExactComparisons.decodes(registry, config.aggregator())
@@ -222,11 +232,27 @@ final class ServerComponents implements AutoCloseable {
     view.attach(graph, plan.learningRate(), serverGradient);
   }
 
+  /** Tells a pool of the local attacks, since they decide which state it can restore. */
+  private void declareAttacks(RestoringPool remote, PluginRegistry registry) {
+    for (int worker = 0; worker < settings.count(); worker++) {
+      Optional<PluginSpec> given =
+          settings.attacked().contains(worker) ? settings.localAttack() : Optional.empty();
+      List<Class<?>> attacks =
+          Stream.concat(experiment.attackOn(worker).stream(), given.stream())
+              .<Class<?>>map(spec -> registry.describe(Attack.KIND, spec.name()).type())
+              .toList();
+      if (!attacks.isEmpty()) {
+        remote.declareAttacks(worker, attacks);
+      }
+    }
+  }
+
   /** Keeps the rules in step with who holds the seats, and what they claim. */
   private void follow(SeatedPool seats, TrainerParts parts, Cohort cohort) {
     seats.whenVacated(
         seat -> {
           inUse.forget(seat);
+          resets.forget(seat);
           vacated.add(seat);
           state.ifPresent(averages -> averages.forget(seat));
         });

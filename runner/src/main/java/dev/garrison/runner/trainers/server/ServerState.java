@@ -26,6 +26,7 @@ final class ServerState {
   ServerState(ServerComponents parts) {
     this.parts = parts;
     stateful.put("workers", parts.pool);
+    stateful.put("resets", parts.resets);
     // First: the defence is built for the workers that it leaves in the run
     parts.audit.ifPresent(audit -> stateful.put("audit", audit));
     stateful.put("defence", parts.inUse);

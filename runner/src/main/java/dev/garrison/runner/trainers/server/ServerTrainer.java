@@ -142,6 +142,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
     return server.advance(
         (made, step) -> {
           StepReport report = buffers.map(some -> some.note(made, step.answers())).orElse(made);
+          parts.resets.noteStep(report.step(), step.answers());
           Attendance who = report.attendance();
           ledger()
               .ifPresent(

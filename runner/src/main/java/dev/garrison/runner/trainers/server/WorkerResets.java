@@ -1,0 +1,119 @@
+package dev.garrison.runner.trainers.server;
+
+import com.google.common.base.Joiner;
+import com.google.common.primitives.Floats;
+import dev.garrison.cluster.WorkerPool;
+import dev.garrison.cluster.WorkerResult;
+import dev.garrison.cluster.internal.RestoringPool;
+import dev.garrison.cluster.internal.SeatedPool;
+import dev.garrison.core.Stateful;
+import dev.garrison.runner.internal.ResetWarning;
+import dev.garrison.runner.internal.RunNotes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.logging.log4j.LogManager;
+
+/**
+ * Warns of workers that go on from an outdated state. Checkpoints hold the warnings, so a resume
+ * keeps those of earlier steps, and drops those of the steps that it repeats. Not thread-safe.
+ */
+final class WorkerResets implements Stateful {
+  /** A node that keeps reconnecting must not crowd out the run's other warnings. */
+  private static final int MAX_WARNINGS = 20;
+
+  private static final String WARNINGS = "warnings";
+  private static final String OUTDATED = "outdated";
+  private static final float[] EMPTY = {};
+
+  private final WorkerPool pool;
+  private final int workers;
+  private final RunNotes notes;
+  private final List<String> warnings = new ArrayList<>();
+
+  /** The senders whose state was outdated in the checkpoint, until their next proposal. */
+  private final Set<Integer> outdated = new TreeSet<>();
+
+  /** Follows a pool whose sender i belongs to worker i mod {@code workers}. */
+  WorkerResets(WorkerPool pool, int workers, RunNotes notes) {
+    this.pool = pool;
+    this.workers = workers;
+    this.notes = notes;
+  }
+
+  /** Records the resets that took effect in a step, which counts from 1. */
+  void noteStep(long step, List<WorkerResult> answers) {
+    Set<Integer> reset = new TreeSet<>();
+    if (pool instanceof RestoringPool remote) {
+      reset.addAll(remote.takeResets());
+    }
+    for (WorkerResult answer : answers) {
+      if (outdated.remove(answer.worker())) {
+        reset.add(answer.worker());
+      }
+    }
+    if (reset.isEmpty()) {
+      return;
+    }
+    String warning = ResetWarning.of(step, names(reset));
+    LogManager.getLogger().warn(warning);
+    if (warnings.size() < MAX_WARNINGS) {
+      boolean isLast = warnings.size() == MAX_WARNINGS - 1;
+      keep(isLast ? warning + "; any later resets are only in the log" : warning);
+    }
+  }
+
+  /** Forgets a seat's holder, whose successor has no state to lose. */
+  @Override
+  public void forget(int seat) {
+    outdated.remove(seat);
+  }
+
+  private String names(Set<Integer> senders) {
+    if (pool instanceof SeatedPool) {
+      return String.join(", ", senders.stream().map(pool::place).toList());
+    }
+    List<Integer> ids = senders.stream().map(id -> id % workers).distinct().sorted().toList();
+    return (ids.size() == 1 ? "worker " : "workers ") + Joiner.on(", ").join(ids);
+  }
+
+  private void keep(String warning) {
+    warnings.add(warning);
+    notes.warnUntilResume(warning);
+  }
+
+  /** Must follow the pool's own {@code state()}. Returns nothing for an undisturbed run. */
+  @Override
+  public Map<String, float[]> state() {
+    Set<Integer> senders = new TreeSet<>(outdated);
+    if (pool instanceof RestoringPool remote) {
+      senders.addAll(remote.outdatedWorkers());
+    }
+    Map<String, float[]> state = new HashMap<>();
+    if (!senders.isEmpty()) {
+      state.put(OUTDATED, Floats.toArray(senders));
+    }
+    if (!warnings.isEmpty()) {
+      List<Integer> characters = String.join("\n", warnings).chars().boxed().toList();
+      state.put(WARNINGS, Floats.toArray(characters));
+    }
+    return state;
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    outdated.clear();
+    for (float sender : state.getOrDefault(OUTDATED, EMPTY)) {
+      outdated.add((int) sender);
+    }
+    StringBuilder text = new StringBuilder();
+    for (float character : state.getOrDefault(WARNINGS, EMPTY)) {
+      text.append((char) character);
+    }
+    warnings.clear();
+    text.toString().lines().forEach(this::keep);
+  }
+}
