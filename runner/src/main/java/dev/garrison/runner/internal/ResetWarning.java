@@ -11,6 +11,9 @@ import java.util.regex.Pattern;
  */
 @Internal
 public final class ResetWarning {
+  /** The part of a checkpoint that records resets. */
+  public static final String PART = "resets";
+
   private static final String START = "reset at step ";
   private static final Pattern STEP = Pattern.compile(START + "(\\d{1,18}): ");
 

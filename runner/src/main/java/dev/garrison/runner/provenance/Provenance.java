@@ -197,9 +197,9 @@ public final class Provenance {
     return GSON.toJson(run) + "\n";
   }
 
-  /** Returns the description of a run whose folder also holds its plugins' notes. */
+  /** Returns the description of a run whose folder also holds its plugins' notes, or resets. */
   @Internal
-  public static String withNotes(String description) {
+  public static String inFormat6(String description) {
     JsonObject run = JsonParser.parseString(description).getAsJsonObject();
     raiseFormat(run, 6);
     return GSON.toJson(run) + "\n";

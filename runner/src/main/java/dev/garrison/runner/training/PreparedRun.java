@@ -17,6 +17,7 @@ import dev.garrison.runner.diagnostics.RunVerdict;
 import dev.garrison.runner.diagnostics.SourceReview;
 import dev.garrison.runner.internal.KernelFallbacks;
 import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.internal.ResetWarning;
 import dev.garrison.runner.internal.validation.Validations;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
@@ -53,6 +54,7 @@ final class PreparedRun implements AutoCloseable {
   final CodeChanges code;
   final long firstStep;
   final boolean restored;
+  private final boolean restoredResets;
   final LocalEvaluator here;
   final Evaluator evaluator;
   final AttackTracker attack;
@@ -90,6 +92,7 @@ final class PreparedRun implements AutoCloseable {
     }
     latest.ifPresent(selection::restore);
     this.restored = latest.isPresent();
+    this.restoredResets = restored && !latest.get().under(ResetWarning.PART).isEmpty();
     this.firstStep = latest.map(Checkpoint::step).orElse(0L);
     if (firstStep > 0) {
       parts.checks().markResumed();
@@ -248,6 +251,9 @@ final class PreparedRun implements AutoCloseable {
             before,
             parts.replica().kernelFallbacks(),
             trainer.kernelFallbacks()));
+    if (restoredResets) {
+      RunFolder.markResets(dir);
+    }
     ModelFiles.write(dir, parts.experiment());
     parts.ensemble().ifPresent(models -> models.file().write(dir));
     verdict.write(dir);

@@ -165,6 +165,11 @@ final class RunFolder implements AutoCloseable {
     }
   }
 
+  /** Raises the format for checkpoints with resets, which earlier releases would silently drop. */
+  static void markResets(Path dir) {
+    description(dir).map(Provenance::inFormat6).ifPresent(json -> describe(dir, json));
+  }
+
   /** Deletes the outcome of a run that is about to change. */
   static void forgetOutcome(Path dir) {
     try {
@@ -185,7 +190,7 @@ final class RunFolder implements AutoCloseable {
     boolean hasNotes = Files.exists(dir.resolve(NotesFile.NAME));
     Optional<String> ended =
         description(dir)
-            .map(json -> hasNotes ? Provenance.withNotes(json) : json)
+            .map(json -> hasNotes ? Provenance.inFormat6(json) : json)
             .map(json -> Provenance.ended(json, step, degradation));
     if (ended.isEmpty()) {
       return;

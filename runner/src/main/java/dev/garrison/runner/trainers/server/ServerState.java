@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.internal.ResetWarning;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.state.Checkpoint;
 import java.util.LinkedHashMap;
@@ -26,7 +27,7 @@ final class ServerState {
   ServerState(ServerComponents parts) {
     this.parts = parts;
     stateful.put("workers", parts.pool);
-    stateful.put("resets", parts.resets);
+    stateful.put(ResetWarning.PART, parts.resets);
     // First: the defence is built for the workers that it leaves in the run
     parts.audit.ifPresent(audit -> stateful.put("audit", audit));
     stateful.put("defence", parts.inUse);
