@@ -16,6 +16,7 @@ import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -161,11 +162,15 @@ record VoteRequest(
       return CertificateCondition.storedIn(folders.get(0));
     }
     List<Path> parents =
-        folders.stream()
-            .map(dir -> dir.toAbsolutePath().resolve("..").normalize())
-            .distinct()
-            .toList();
-    return parents.size() == 1 ? CertificateCondition.storedIn(parents.get(0)) : Optional.empty();
+        folders.stream().map(dir -> dir.toAbsolutePath().resolve("..").normalize()).toList();
+    // A folder with at most f of the models may be a liar's, whose files must not stop the vote
+    return parents.stream()
+        .distinct()
+        .filter(parent -> Collections.frequency(parents, parent) > f)
+        .map(CertificateCondition::storedIn)
+        .flatMap(Optional::stream)
+        .distinct()
+        .reduce((first, next) -> first + ", and " + next);
   }
 
   /** Returns how the input's labels are read. No handed-over model has a say in that. */

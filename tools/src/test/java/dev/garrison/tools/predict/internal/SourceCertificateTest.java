@@ -18,6 +18,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -195,6 +196,33 @@ class SourceCertificateTest {
     Outcome outcome = train(true, "-");
     assertEquals(workersWithout("Yew", clean), workersWithout("Yew", latestExport()));
     assertFalse(outcome.out().contains(CONDITION), outcome.out());
+  }
+
+  @Test
+  void theConditionStaysWhenAStrangersModelJoinsTheVote() throws IOException {
+    write("", List.of());
+    train(false, "-");
+    Path stranger = Files.createDirectory(folder.resolve("stranger"));
+    Files.writeString(stranger.resolve(EnsembleFile.NAME), "damaged");
+    List<Path> models =
+        List.of(
+            stranger.resolve("model"),
+            EnsembleFile.exportOf(latestExport(), 0),
+            EnsembleFile.exportOf(latestExport(), 1));
+    VoteRequest vote =
+        new VoteRequest(
+            models,
+            Optional.empty(),
+            1,
+            List.of(),
+            false,
+            false,
+            "",
+            List.of(),
+            false,
+            Optional.empty(),
+            1024);
+    assertTrue(vote.condition().orElseThrow().startsWith(CONDITION));
   }
 
   @Test
