@@ -9,10 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ObjectArrays;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.cli.internal.ShortForm;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.training.TrainedModel;
 import dev.garrison.testing.Outcome;
+import dev.garrison.testing.Printed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
@@ -93,6 +95,26 @@ class TextFallbackTest {
   void onlyARunWithRevisedTextGetsTheLaterFormat() {
     assertEquals(6, SavedRun.read(folder.resolve("run")).format());
     assertEquals(SavedRun.USUAL_FORMAT, SavedRun.read(folder.resolve("control")).format());
+  }
+
+  @Test
+  void aSubmittedRunWarnsThatItNeedsTheChosenText() {
+    String warning = "gets no model for tables without its text (remark)";
+    assertTrue(warningsBeforeSubmission("text-buckets:64").contains(warning));
+    assertFalse(warningsBeforeSubmission("text:remark").contains(warning));
+    assertFalse(first.err().contains(warning));
+  }
+
+  private static String warningsBeforeSubmission(String argument) {
+    String[] options =
+        "--label returned --model jvm-logistic --max-step 20 --client 127.0.0.1:1".split(" ");
+    String[] table = {folder + "/orders.csv", argument};
+    ShortForm form =
+        ShortForm.parse(ObjectArrays.concat(table, options, String.class)).orElseThrow();
+    try (Printed printed = new Printed()) {
+      form.expand();
+      return printed.err();
+    }
   }
 
   @Test

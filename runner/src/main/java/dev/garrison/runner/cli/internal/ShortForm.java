@@ -10,6 +10,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.DataFile;
@@ -17,6 +18,7 @@ import dev.garrison.experiments.internal.DataFormat;
 import dev.garrison.experiments.internal.sources.SourceList;
 import dev.garrison.experiments.internal.tables.TableCache;
 import dev.garrison.runner.cli.CommandLineOptions;
+import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.scores.LatestScore;
@@ -38,6 +40,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * The command {@code garrison train FILE}. It only expands into an ordinary command line, which is
@@ -123,12 +126,29 @@ public final class ShortForm {
             () -> PluginRegistry.load(Kinds.ALL, Flags.plugins(given)).providing(readings))) {
       TaskChoice task = TaskChoice.of(registry, data(registry), options);
       choices.addAll(task.reasons());
+      warnOfSubmittedText(task.options());
       readings = readings.with(TypedCommand.class, new TypedCommand(List.of(path), given));
       task.latestScore().ifPresent(score -> readings = readings.with(LatestScore.class, score));
       OptionValues open = ShortFormDefence.withRequiredRule(task.options());
       defence = ShortFormDefence.of(registry, options, open.words());
       defence.ifPresent(found -> readings = readings.with(Recommendation.class, found));
       return defence.map(found -> ShortFormDefence.add(found, open)).orElse(open).words();
+    }
+  }
+
+  /** Warns that chosen text becomes a required input, since a node trains no second model. */
+  private void warnOfSubmittedText(OptionValues task) {
+    if (!HostFlags.CLIENT.isGiven(given) || !choosesText()) {
+      return;
+    }
+    // Parsing resolves the aliases that the printed command uses
+    OptionValues parsed = Request.arguments(task.words().toArray(String[]::new));
+    String columns = Flags.EXPERIMENT.get(parsed).args().getOrDefault("text", "");
+    if (!columns.isEmpty()) {
+      LogManager.getLogger()
+          .warn(
+              "a submitted run gets no model for tables without its text ({}); if new rows may lack it, say 'text:()' after the label",
+              Escape.oneLine(columns));
     }
   }
 
