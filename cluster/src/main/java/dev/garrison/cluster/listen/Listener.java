@@ -1,11 +1,13 @@
 package dev.garrison.cluster.listen;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.garrison.cluster.wire.GrpcLog;
+import dev.garrison.core.internal.Internal;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
+import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
@@ -75,6 +77,17 @@ public final class Listener implements AutoCloseable {
         .permitKeepAliveTime(LEAST_PING_SECONDS, TimeUnit.SECONDS);
   }
 
+  /** Returns the event loop of the calling thread, which must serve one of the connections. */
+  @Internal
+  public EventExecutor currentLoop() {
+    for (EventExecutor loop : loops) {
+      if (loop.inEventLoop()) {
+        return loop;
+      }
+    }
+    throw new IllegalStateException(Thread.currentThread() + ": expected a connection's thread");
+  }
+
   @Override
   public void close() {
     boss.shutdownGracefully(0, END_SECONDS, TimeUnit.SECONDS);
@@ -82,9 +95,8 @@ public final class Listener implements AutoCloseable {
   }
 
   private static EventLoopGroup threads(String name, int count) {
+    // Netty recycles its objects only on its own kind of thread
     return new MultiThreadIoEventLoopGroup(
-        count,
-        new ThreadFactoryBuilder().setNameFormat(name + "-%d").setDaemon(true).build(),
-        NioIoHandler.newFactory());
+        count, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
   }
 }

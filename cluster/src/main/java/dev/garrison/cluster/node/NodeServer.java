@@ -100,7 +100,7 @@ public final class NodeServer implements AutoCloseable {
   private ServerCall.Listener<Frame<ToNode>> accept(
       ServerCall<Frame<ToNode>, Frame<ToServer>> call) {
     call.setOnReadyThreshold(AHEAD);
-    return host.accept(call);
+    return BatchingCall.start(call, listener.currentLoop(), host::accept);
   }
 
   /** Stops listening and ends all connections; gradients that are being computed are finished. */

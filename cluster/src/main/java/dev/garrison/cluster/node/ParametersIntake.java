@@ -4,7 +4,6 @@ import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.wire.CodedPieces;
 import dev.garrison.cluster.wire.IncomingPiece;
-import dev.garrison.cluster.wire.PieceSource;
 import dev.garrison.experiments.ParameterBuffers;
 import dev.garrison.experiments.Parameters;
 import java.util.Optional;
@@ -12,6 +11,9 @@ import java.util.function.Consumer;
 
 /** Receives the parameters of a step directly into a tensor. One thread at a time. */
 final class ParametersIntake implements AutoCloseable {
+  /** Bytes copied at a time. Each write to a tensor costs as much as copying some kilobytes. */
+  private static final int CHUNK = 1 << 15;
+
   private final long step;
   private final int dimension;
   private final Optional<Codec> codec;
@@ -51,7 +53,7 @@ final class ParametersIntake implements AutoCloseable {
       int chunk = CodedPieces.of(codec.get()).chunk();
       piece.readBytes(codec.get().bytes(chunk), new Decoder(codec.get(), chunk, count));
     } else {
-      piece.readBytes(PieceSource.CHUNK, new Cursor(Float.BYTES * next));
+      piece.readBytes(CHUNK, new Cursor(Float.BYTES * next));
     }
     next += count;
     if (isWhole()) {

@@ -5,8 +5,6 @@ import dev.garrison.cluster.codec.Payload;
 import dev.garrison.experiments.Parameters;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 
 /** A vector that can be written to the wire in pieces. */
 public interface PieceSource {
@@ -38,16 +36,7 @@ public interface PieceSource {
 
   /** An array's values, which must not change until they are written. */
   static PieceSource of(float[] values) {
-    return (from, count, out) -> {
-      byte[] chunk = new byte[CHUNK];
-      ByteBuffer floats = ByteBuffer.wrap(chunk).order(ByteOrder.LITTLE_ENDIAN);
-      int end = Math.toIntExact(from + count);
-      for (int at = (int) from; at < end; at += CHUNK / Float.BYTES) {
-        int some = Math.min(CHUNK / Float.BYTES, end - at);
-        floats.asFloatBuffer().put(values, at, some);
-        out.write(chunk, 0, Float.BYTES * some);
-      }
-    };
+    return new FloatsSource(values);
   }
 
   /** Parameters; their memory has the format of the wire, so nothing is converted. */
