@@ -43,7 +43,7 @@ public final class Dialler implements Route {
 
   @Override
   public ManagedChannel channel() {
-    return forFrames(node.channel());
+    return forFrames(Sockets.withLargeFrames(node.channel()));
   }
 
   /** Builds a channel with the limits and pings of a stream of frames. */

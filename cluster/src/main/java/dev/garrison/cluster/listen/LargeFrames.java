@@ -28,8 +28,10 @@ final class LargeFrames {
         // Encrypts each buffer whole, instead of cutting and joining them into single records first
         tls.setWrapDataSize(0);
       }
+      Http2ConnectionHandler handler = (Http2ConnectionHandler) http.handler();
+      handler.decoder().frameListener(new SmallFrameCopier(handler.decoder().frameListener()));
       var unused =
-          ((Http2ConnectionHandler) http.handler())
+          handler
               .encoder()
               .writeSettings(http, new Http2Settings().maxFrameSize(BYTES), http.newPromise());
       http.flush();

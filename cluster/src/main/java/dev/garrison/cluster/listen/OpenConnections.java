@@ -86,6 +86,8 @@ final class OpenConnections {
     if (evicts) {
       channel.config().setRecvByteBufAllocator(LargeFrames.reads());
       channel.pipeline().addFirst(caller, new UploadPings(() -> caller.holds.get() > 0));
+    } else {
+      channel.pipeline().addFirst(new FastLink());
     }
     var unused = channel.closeFuture().addListener(closed -> release(caller));
     return true;

@@ -7,9 +7,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSessionContext;
 
 /**
- * Gives gRPC the engines that Netty makes for its own handlers, with which BoringSSL takes many TLS
- * records in one call. The usual ones imitate the JDK's, so that each record of 16 KB gets its own
- * buffer and passes all handlers alone. Any thread.
+ * Gives gRPC the engines that Netty makes for its own handlers, which take bytes as they arrive.
+ * The usual ones imitate the JDK's, so Netty must first collect each whole TLS record, copying the
+ * read that completes it. Any thread.
  */
 final class BulkSslContext extends SslContext {
   private final SslContext context;

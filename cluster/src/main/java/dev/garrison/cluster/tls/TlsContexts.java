@@ -81,11 +81,10 @@ public final class TlsContexts {
 
   /** The context of a server that also lets clients without a certificate connect, to enrol. */
   public static SslContext enrolling(Credentials own) throws SSLException {
-    return new BulkSslContext(
-        finish(
-            SslContextBuilder.forServer(KeyManagers.of(own)).clientAuth(ClientAuth.OPTIONAL),
-            SlotTrustManager.trusting(own.authorityCertificate()),
-            provider()));
+    return finish(
+        SslContextBuilder.forServer(KeyManagers.of(own)).clientAuth(ClientAuth.OPTIONAL),
+        SlotTrustManager.trusting(own.authorityCertificate()),
+        provider());
   }
 
   /**
@@ -143,7 +142,7 @@ public final class TlsContexts {
     if (context.sessionContext() instanceof OpenSslSessionContext sessions) {
       sessions.setSessionCacheEnabled(false);
     }
-    return context;
+    return new BulkSslContext(context);
   }
 
   private static SslProvider provider() {
