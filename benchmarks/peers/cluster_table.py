@@ -15,6 +15,7 @@ from typing import NamedTuple
 
 from federation import Federation, free_port
 from processes import BIN, HERE, THREAD_VARIABLES
+from short_runs import Side
 from site_tables import CERTIFICATE
 from tables import print_head, print_row, shares, with_version
 from torch_table import MODELS
@@ -129,7 +130,10 @@ def beside_distributed(options: argparse.Namespace, folder: Path) -> None:
         "limit: one process": partial(garrison, deployed=False),
         "limit: bare TLS": time_tls,
     }
-    # Installing the nodes and the first reading of the libraries are not timed
+    # The archives of classes, the nodes' installation and the first reading of the libraries are not timed
+    for home in filter(None, [BIN.parent, options.baseline]):
+        for command in ("train", "deploy"):
+            Side(home.absolute() / "bin", {}).seconds([command, "--help"], ".")
     for system in rivals.values():
         system("mlp", 2)
     if options.baseline:

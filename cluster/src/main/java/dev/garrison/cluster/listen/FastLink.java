@@ -8,9 +8,9 @@ import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Switches a connection to {@link LargeFrames} once it has received a mebibyte within a second.
- * gRPC takes only whole frames as signs of life, so large ones would make a slow link look dead.
- * The first handler of a pipeline; its event loop only.
+ * Switches each direction of a connection to {@link LargeFrames} once it has carried a mebibyte
+ * within a second. gRPC takes only whole frames as signs of life, so large ones would make a slow
+ * link look dead. The first handler of a pipeline; its event loop only.
  */
 @Internal
 public final class FastLink extends ChannelInboundHandlerAdapter {
@@ -19,6 +19,8 @@ public final class FastLink extends ChannelInboundHandlerAdapter {
   private final Ticker clock;
   private long secondStart;
   private long received;
+  private boolean largeIncoming;
+  private boolean largeOutgoing;
 
   /** Creates the handler of one connection. */
   public FastLink() {
@@ -44,9 +46,13 @@ public final class FastLink extends ChannelInboundHandlerAdapter {
     }
     received += ((ByteBuf) bytes).readableBytes();
     context.fireChannelRead(bytes);
-    if (received >= MIN_BYTES_PER_SECOND && !context.isRemoved()) {
-      context.pipeline().remove(this);
-      LargeFrames.allow(context.channel());
+    if (!largeIncoming && received >= MIN_BYTES_PER_SECOND) {
+      largeIncoming = true;
+      LargeFrames.allowIncoming(context.channel());
+    }
+    if (!largeOutgoing && LargeFrames.areAccepted(context.channel())) {
+      largeOutgoing = true;
+      LargeFrames.allowOutgoing(context.channel());
     }
   }
 }

@@ -19,15 +19,31 @@ final class LargeFrames {
 
   /** Changes a connection that speaks HTTP/2 by now. Its event loop only. */
   static void allow(Channel channel) {
+    allowOutgoing(channel);
+    allowIncoming(channel);
+  }
+
+  /** Whether the other end has announced that it accepts large frames. */
+  static boolean areAccepted(Channel channel) {
+    Http2ConnectionHandler http = channel.pipeline().get(Http2ConnectionHandler.class);
+    return http != null && http.encoder().configuration().frameSizePolicy().maxFrameSize() >= BYTES;
+  }
+
+  /** Writes in large pieces, behind which a ping may have to wait. */
+  static void allowOutgoing(Channel channel) {
+    // Above what gRPC queues, so that no frame is cut to fit
+    channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(2 * BYTES, 4 * BYTES));
+    SslHandler tls = channel.pipeline().get(SslHandler.class);
+    if (tls != null) {
+      // Encrypts each buffer whole, instead of cutting and joining them into single records first
+      tls.setWrapDataSize(0);
+    }
+  }
+
+  /** Tells the other end that it may send large frames. */
+  static void allowIncoming(Channel channel) {
     ChannelHandlerContext http = channel.pipeline().context(Http2ConnectionHandler.class);
     if (http != null) {
-      // Above what gRPC queues, so that no frame is cut to fit
-      channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(2 * BYTES, 4 * BYTES));
-      SslHandler tls = channel.pipeline().get(SslHandler.class);
-      if (tls != null) {
-        // Encrypts each buffer whole, instead of cutting and joining them into single records first
-        tls.setWrapDataSize(0);
-      }
       Http2ConnectionHandler handler = (Http2ConnectionHandler) http.handler();
       handler.decoder().frameListener(new SmallFrameCopier(handler.decoder().frameListener()));
       var unused =

@@ -2,8 +2,6 @@ package dev.garrison.cluster.listen;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotNull;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Ticker;
@@ -71,7 +69,6 @@ class LargeFramesTest {
   @Test
   void aSlowLinkKeepsSmallFrames() {
     receive(200, 20);
-    assertNotNull(channel.pipeline().get(FastLink.class));
     assertTrue(channel.isOpen());
     channel.writeInbound(frame(IGNORED_TYPE, 0, 0, USUAL_BYTES + 1));
     assertFalse(channel.isOpen());
@@ -98,9 +95,20 @@ class LargeFramesTest {
     assertEquals(0, read.refCnt());
   }
 
+  @Test
+  void aFastDownloadDoesNotQueuePingsBehindASlowUpload() {
+    int usual = channel.config().getWriteBufferHighWaterMark();
+    becomeFast();
+    assertEquals(usual, channel.config().getWriteBufferHighWaterMark());
+    ByteBuf settings = frame(Http2FrameTypes.SETTINGS, 0, 0, Http2CodecUtil.SETTING_ENTRY_LENGTH);
+    settings.writerIndex(Http2CodecUtil.FRAME_HEADER_LENGTH);
+    channel.writeInbound(
+        settings.writeChar(Http2CodecUtil.SETTINGS_MAX_FRAME_SIZE).writeInt(LARGE_BYTES));
+    assertTrue(channel.config().getWriteBufferHighWaterMark() > LARGE_BYTES);
+  }
+
   private void becomeFast() {
     receive(64, 10);
-    assertNull(channel.pipeline().get(FastLink.class));
     channel.writeInbound(frame(Http2FrameTypes.SETTINGS, ACK, 0, 0));
   }
 
