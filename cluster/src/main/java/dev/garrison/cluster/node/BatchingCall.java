@@ -12,7 +12,7 @@ import org.apache.logging.log4j.Logger;
 /**
  * A call that is ready only on its connection's event loop. Vectors therefore wait in the outbox
  * for that thread, which sends all their frames in one write. From a worker's thread, each frame
- * would wake the loop and be written alone. Any thread.
+ * would wake the loop and be written alone. Thread-safe.
  */
 final class BatchingCall<I, O> extends SimpleForwardingServerCall<I, O> {
   private static final Logger LOG = LogManager.getLogger();

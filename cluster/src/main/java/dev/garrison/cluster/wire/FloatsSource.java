@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
 
-/** An array's values as floats. Any thread. */
+/** An array's values as floats. Thread-safe. */
 final class FloatsSource implements PieceSource {
   /** Long, since each write passes through several layers of gRPC and Netty. */
   private static final ThreadLocal<byte[]> BUFFER =
