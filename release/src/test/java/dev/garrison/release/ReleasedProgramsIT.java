@@ -59,7 +59,7 @@ class ReleasedProgramsIT {
           Release.of(fields.get(0)).home().resolve((isTest ? "python/tests/" : "") + parts[0]);
       String start = isTest ? "def " + parts[1].replaceFirst("\\[.*", "") + "(" : "$ " + parts[1];
       assertTrue(Files.readString(file).contains(start), fields.get(1));
-      assertTrue(fields.get(2).matches("(corrected|private): .+"), fields.get(2));
+      assertTrue(fields.get(2).matches("(added|corrected|private): .+"), fields.get(2));
     }
   }
 }
