@@ -191,6 +191,7 @@ final class AcceptedTask implements AutoCloseable {
             dir.getParent());
       }
       bias.describeSparedClasses(model).ifPresent(LOG::warn);
+      bias.describeCost(model).ifPresent(LOG::info);
     } catch (IOException e) {
       throw new UncheckedIOException(Reason.withFile(e), e);
     } catch (UserException | TensorFlowException | TFInvalidArgumentException e) {

@@ -91,6 +91,26 @@ final class SiteBias {
             .formatted(names, others));
   }
 
+  /** Returns a line for the member on the class that the fit costs most, if it costs any. */
+  Optional<String> describeCost(ModelValues model) {
+    if (!isFitted() || !(training.schema().label() instanceof Label.Classes classes)) {
+      return Optional.empty();
+    }
+    try (Parameters tensors = model.tensors()) {
+      return fit.get()
+          .orElseThrow()
+          .greatestCost(replica.get(), tensors, batchSize)
+          .map(
+              cost ->
+                  "this site's own bias costs \"%s\" most: the model finds %d of %d training examples, and %d with garrison predict --joint"
+                      .formatted(
+                          PeerText.clean(classes.names().get(cost.label())),
+                          cost.foundAfter(),
+                          cost.examples(),
+                          cost.foundBefore()));
+    }
+  }
+
   /** Returns what the home's export says of its probabilities. */
   Optional<ProbabilityNote> note() {
     return isFitted()

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -62,15 +63,22 @@ public final class BiasFit {
    * skipped.
    */
   public BiasShift of(Replica replica, Parameters model, int batchSize) {
-    return bias.shift(solve(replica, model, batchSize).shift());
+    return bias.shift(solver(replica, model, batchSize).solve().shift());
   }
 
   /** Returns the classes that have too few examples to be lowered to their shares. */
   public List<Integer> sparedClasses(Replica replica, Parameters model, int batchSize) {
-    return solve(replica, model, batchSize).bounded();
+    return solver(replica, model, batchSize).solve().bounded();
   }
 
-  private BiasSolver.Solution solve(Replica replica, Parameters model, int batchSize) {
+  /**
+   * Returns the class whose recall on the site's examples the fit lowers most, if it lowers any.
+   */
+  public Optional<RecallCost> greatestCost(Replica replica, Parameters model, int batchSize) {
+    return solver(replica, model, batchSize).greatestCost();
+  }
+
+  private BiasSolver solver(Replica replica, Parameters model, int batchSize) {
     int classes = weights.length;
     List<float[]> odds = new ArrayList<>();
     IntStream.Builder labels = IntStream.builder();
@@ -91,6 +99,6 @@ public final class BiasFit {
             }
           }
         });
-    return new BiasSolver(odds, labels.build().toArray(), weights, counts).solve();
+    return new BiasSolver(odds, labels.build().toArray(), weights, counts);
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.calibration;
 import com.google.common.primitives.Doubles;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -67,6 +68,11 @@ final class BiasSolver {
     }
     return new Solution(
         shift, classes().filter(k -> shift[k] < floors[k] + TOLERANCE).boxed().toList());
+  }
+
+  /** Returns the class whose recall on the sample the solution lowers most. */
+  Optional<RecallCost> greatestCost() {
+    return RecallCost.greatest(odds, labels, solve().shift());
   }
 
   private IntStream classes() {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -35,6 +36,19 @@ class BiasSolverTest {
     // The share asks for log(1000 / rows), and the penalty takes a little of that
     assertEquals(fall, fit.shift()[0] - fit.shift()[1], 0.02);
     assertEquals(bounded ? List.of(1) : List.of(), fit.bounded());
+  }
+
+  @Test
+  void namesAClassThatHasTooManyRowsToBeSparedAndLosesItsRecall() {
+    int[] counts = {1000, 15};
+    List<float[]> odds = new ArrayList<>(Collections.nCopies(1005, new float[] {1, 0.5f}));
+    odds.addAll(Collections.nCopies(8, new float[] {0.5f, 1}));
+    odds.addAll(Collections.nCopies(2, new float[] {1e-4f, 1}));
+    BiasSolver solver = new BiasSolver(odds, labels(counts), new double[] {1, 1}, counts);
+
+    assertEquals(List.of(), solver.solve().bounded());
+    assertEquals(Optional.of(new RecallCost(1, 15, 10, 2)), solver.greatestCost());
+    assertEquals(Optional.empty(), RecallCost.greatest(odds, labels(counts), new double[] {3, 3}));
   }
 
   @Test

@@ -199,6 +199,7 @@ class ProbabilitiesTest extends SiteCommands {
     assertTrue(found.length > 0);
     assertTrue(IntStream.of(found).allMatch(row -> own.get(row).startsWith("k2,")));
     assertTrue(printed.err().contains("few or no training examples of \"k2\";"), printed::err);
+    assertTrue(printed.err().contains("own bias costs \""), printed::err);
     assertNotEquals(joint, own);
     assertRehearsalIsTheSame(options, TABLE);
 
