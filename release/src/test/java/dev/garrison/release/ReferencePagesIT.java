@@ -69,6 +69,7 @@ class ReferencePagesIT {
             Desk.read("docs/options.md")
                 + Desk.read("examples/pytorch/fine_tune.py")
                 + Desk.read("benchmarks/peers/compare")
+                + Desk.read("benchmarks/peers/cluster_table.py")
                 + Desk.read("benchmarks/peers/short_runs.py")
                 + Desk.read("benchmarks/peers/steered.py")
                 + Desk.read("benchmarks/peers/short_form.py"));
