@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("gate")
 class UnsharedWeightsTest {
   private static final String DELTAS = "--local-steps 20 --local-learning-rate 0.5 ";
+  private static final String AUTO_WINSORIZE = "--pre-aggregators auto-winsorize ";
 
   @TempDir private Path folder;
   private String federation;
@@ -65,17 +66,28 @@ class UnsharedWeightsTest {
   }
 
   @Test
-  void theDefaultLearnsThemSaysThePriceAndResumesAlike() throws IOException {
-    Outcome whole = train(DELTAS + "--max-step 12", "-");
+  void theDefaultLearnsThemAndSaysThePrice() {
+    Outcome outcome = train(DELTAS + "--max-step 12", "-");
+    assertTrue(outcome.out().contains("chosen: --aggregator caf "), outcome.out());
+    assertTrue(outcome.out().contains("--learning-rate 1\n"), outcome.out());
+    assertEquals(1, outcome.result("top1-X-acc"));
+    assertTrue(outcome.result("loss") < 0.1, outcome.out());
+    assertTrue(outcome.out().contains("lets plain backdoors pass"), outcome.out());
+  }
+
+  @Test
+  void aRunWithAutoWinsorizeLearnsThemAndKeepsItsChainOnResuming() throws IOException {
+    Outcome whole = train(DELTAS + AUTO_WINSORIZE + "--max-step 12", "-");
     assertTrue(whole.out().contains("--learning-rate 1\n"), whole.out());
     assertEquals(1, whole.result("top1-X-acc"));
     assertTrue(whole.result("loss") < 0.1, whole.out());
     assertTrue(whole.err().contains("plain backdoors get easier"), whole.err());
 
     Path dir = folder.resolve("run");
-    train(DELTAS + "--max-step 6", dir.toString());
-    assertEquals(
-        whole.result("loss"), train(DELTAS + "--max-step 6", dir.toString()).result("loss"));
+    train(DELTAS + AUTO_WINSORIZE + "--max-step 6", dir.toString());
+    Outcome resumed = train(DELTAS + "--max-step 6", dir.toString());
+    assertTrue(resumed.out().contains(AUTO_WINSORIZE), resumed.out());
+    assertEquals(whole.result("loss"), resumed.result("loss"));
     assertTrue(
         Files.readString(dir.resolve("outcome.json")).contains("plain backdoors get easier"));
   }
@@ -112,19 +124,35 @@ class UnsharedWeightsTest {
 
     Outcome outcome =
         train(
-            DELTAS + "--max-step 1 --nb-real-byz-workers 1 --attack " + Echo.class.getName(), "-");
+            DELTAS
+                + AUTO_WINSORIZE
+                + "--max-step 1 --nb-real-byz-workers 1 --attack "
+                + Echo.class.getName(),
+            "-");
 
     assertTrue(outcome.err().contains("a liar may have kept the clamping on"), outcome.err());
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"", "--nb-real-byz-workers 1 --attack silent"})
+  void likeWorkersGetCafWhetherOrNotOneIsSilent(String liar) {
+    Outcome automatic = trainOnBlobs(liar);
+    assertTrue(automatic.out().contains("chosen: --aggregator caf "), automatic.out());
+    assertEquals(
+        trainOnBlobs("--aggregator caf --lr 1 " + liar).result("loss"), automatic.result("loss"));
+  }
+
   @Test
-  void workersWithLikeDataKeepTheClamping() {
-    String command =
-        "--dataset blobs --model jvm-logistic --nb-workers 5 --f 1 --local-steps 20 --max-step 3 --checkpoint-dir -";
-    Outcome automatic = Runs.run(RunFiles.words(command));
+  void autoWinsorizeClampsWorkersWithLikeData() {
+    Outcome automatic = trainOnBlobs(AUTO_WINSORIZE);
     assertFalse(automatic.err().contains("winsorize"), automatic.err());
     assertEquals(
-        Runs.run(RunFiles.words(command + " --pre-aggregators winsorize")).result("loss"),
-        automatic.result("loss"));
+        trainOnBlobs("--pre-aggregators winsorize").result("loss"), automatic.result("loss"));
+  }
+
+  private static Outcome trainOnBlobs(String options) {
+    String command =
+        "--dataset blobs --model jvm-logistic --nb-workers 5 --f 1 --local-steps 20 --local-learning-rate 0.1 --max-step 3 --checkpoint-dir - ";
+    return Runs.run(RunFiles.words((command + options).strip()));
   }
 }

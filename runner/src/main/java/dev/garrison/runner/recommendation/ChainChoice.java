@@ -67,10 +67,12 @@ final class ChainChoice {
           "the rule is the trimmed mean, which "
               + (weighted ? "takes weights" : "skips lost values"));
       return DefenceSpec.parse("trimmed-mean");
+    } else if (run.sendsDeltas()) {
+      // Clamping would erase the changes that only a few sites make
+      run.notes.add(
+          "caf alone lets plain backdoors pass; --pre-aggregators winsorize slows them, and suits workers that share their classes and words");
+      return DefenceSpec.parse("caf");
     }
-    // Replicated servers could decide differently, and a sparse codec shows only a few coordinates
-    return run.sendsDeltas() && run.config.hasOneServer() && !(codec instanceof SparseCodec)
-        ? DefenceSpec.parse("auto-winsorize caf")
-        : DefenceSpec.RECOMMENDED_CHAIN;
+    return DefenceSpec.RECOMMENDED_CHAIN;
   }
 }
