@@ -7,7 +7,7 @@ from garrison._errors import GarrisonError
 # Java reads or writes these files too. A test compares the numbers with StoredFormat.java.
 RUN = 6
 SCHEMA = 5
-OUTCOME = 2
+OUTCOME = 3
 HOME = 4
 HOME_RECORDS = 1
 PRIVACY_LEDGER = 2

@@ -87,11 +87,13 @@ record Findings(JsonNode outcome) {
               source.get("faulty").asBoolean(),
               source.get("strength").asDouble(),
               source.get("agreement").asDouble(),
-              source.get("evidence").asText()));
+              source.get("evidence").asText(),
+              source.path("held-out-rows").asLong(),
+              source.hasNonNull("error") ? source.get("error").asDouble() : null));
     }
     return spark.createDataFrame(
         rows,
         StructType.fromDDL(
-            "rank INT, source STRING, rows BIGINT, worker INT, finding STRING, faulty BOOLEAN, strength DOUBLE, agreement DOUBLE, evidence STRING"));
+            "rank INT, source STRING, rows BIGINT, worker INT, finding STRING, faulty BOOLEAN, strength DOUBLE, agreement DOUBLE, evidence STRING, held_out_rows BIGINT, error DOUBLE"));
   }
 }

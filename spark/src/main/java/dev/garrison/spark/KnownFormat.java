@@ -10,7 +10,7 @@ enum KnownFormat {
   INDEX("spark.json", 1),
   RUN("run.json", 6),
   SCHEMA("schema.json", 5),
-  OUTCOME("outcome.json", 2);
+  OUTCOME("outcome.json", 3);
 
   final String file;
   final int latest;

@@ -54,7 +54,7 @@ public enum StoredFormat {
   SITES(1),
   /** A run's {@code outcome.json}. One without sources is written as version 1. */
   @Internal
-  OUTCOME(2),
+  OUTCOME(3),
   /** A manifest of shards. One without newer contents is written as version 1. */
   @Internal
   MANIFEST(2),

@@ -5,6 +5,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.internal.sources.SourceAudit;
 import dev.garrison.experiments.internal.sources.SourceFinding;
 import dev.garrison.runner.internal.scores.Metric;
@@ -17,6 +18,7 @@ import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -35,6 +37,7 @@ public final class SourceReview {
   private final SourceAudit audit;
   private final Metric metric;
   private List<Scores> pooled = List.of();
+  private Map<String, SourceReport.HeldOut> errors = Map.of();
 
   private SourceReview(TrainerParts parts, Trainer trainer) {
     this.parts = parts;
@@ -62,6 +65,11 @@ public final class SourceReview {
   /** Returns what is known against the run before it trains. */
   public Optional<String> warning() {
     return protection.warning();
+  }
+
+  /** Measures the error of the delivered model at each source. A later call replaces the result. */
+  public void score(Parameters model, Optional<Dataset> validation) {
+    errors = SourceErrors.of(parts, model, validation);
   }
 
   /**
@@ -136,7 +144,12 @@ public final class SourceReview {
         IntStream.range(0, findings.size())
             .boxed()
             .sorted(Comparator.comparing(findings::get, SourceFinding.RANKING))
-            .map(source -> SourceReport.Entry.of(findings.get(source), protection.workerOf(source)))
+            .map(
+                source ->
+                    SourceReport.Entry.of(
+                        findings.get(source),
+                        protection.workerOf(source),
+                        Optional.ofNullable(errors.get(findings.get(source).name()))))
             .toList();
     return new SourceReport(
         protection.tolerated(),
@@ -144,6 +157,9 @@ public final class SourceReview {
         ranking.stream().filter(SourceReport.Entry::faulty).map(SourceReport.Entry::name).toList(),
         metric.label(),
         scores(card),
+        SourceReport.medianError(ranking)
+            .map(error -> metric == Metric.RMSE ? error : 1 - error)
+            .orElse(null),
         command().orElse(null),
         ranking);
   }

@@ -1,5 +1,6 @@
 package dev.garrison.runner.pages;
 
+import com.google.common.collect.Streams;
 import dev.garrison.runner.internal.sources.SourceReport;
 import dev.garrison.runner.suspects.Finding;
 import java.util.List;
@@ -19,7 +20,10 @@ final class SourcesSection {
     page.note(
         "Each mark is a source. Agreement is the correlation of its labels with predictions from other sources: random labels give about 0, and swapped ones less. Small sources scatter by chance. A finding is evidence, and no proof of bad intent; a careful poisoner stays invisible.");
     report.findingLines().forEach(line -> page.paragraph(Html.text(line + ".")));
-    Stream.concat(Stream.of(report.protection()), report.scoreLines().stream().map("test "::concat))
+    Streams.concat(
+            report.worstLine().stream(),
+            Stream.of(report.protection()),
+            report.scoreLines().stream().map("test "::concat))
         .forEach(line -> page.paragraph(Html.text(VerdictSection.sentence(line))));
     if (report.command() != null) {
       page.paragraph(Html.text("To train without the suspects:").and(Html.code(report.command())));
@@ -30,7 +34,7 @@ final class SourcesSection {
   static void table(Html page, SourceReport report) {
     page.table(
         "Sources",
-        List.of("source", "rows", "agreement", "strength", "finding"),
+        List.of("source", "rows", "error", "agreement", "strength", "finding"),
         report.ranking().stream()
             .limit(MAX_ROWS)
             .map(
@@ -38,12 +42,14 @@ final class SourcesSection {
                     List.of(
                         Html.text(source.name()),
                         Html.text(source.rows()),
+                        Html.text(source.error() == null ? "" : Finding.decimals(source.error())),
                         Html.text(Finding.decimals(source.agreement())),
                         Html.text(Finding.decimals(source.strength())),
                         Html.folded(source.diagnosis().label(), Html.code(source.evidence()))))
             .toList());
     page.paragraph(
-        Html.text("The strength of the evidence is in standard errors. All sources are in")
+        Html.text(
+                "The error is the model's RMSE, or its share of wrong classes, on the source's held-out rows. The strength of the evidence is in standard errors. All sources are in")
             .and(Html.link(SourceReport.FILE, SourceReport.FILE)));
   }
 }

@@ -320,6 +320,7 @@ final class RunSession {
       run.verdict.checkFit(run.parts, trainer, chosen.model());
     }
     config.outputs().runDir().ifPresent(dir -> run.verdict.rankColumns(run.parts, chosen.model()));
+    run.sources.ifPresent(review -> review.score(chosen.model(), run.further.validation()));
     noteAttack(left);
     config.outputs().runDir().ifPresent(run.verdict::write);
   }

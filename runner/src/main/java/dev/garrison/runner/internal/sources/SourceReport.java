@@ -1,8 +1,10 @@
 package dev.garrison.runner.internal.sources;
 
 import com.google.common.collect.Streams;
+import com.google.gson.annotations.SerializedName;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.Medians;
 import dev.garrison.experiments.internal.sources.Diagnosis;
 import dev.garrison.experiments.internal.sources.SourceFinding;
 import dev.garrison.runner.internal.DurableFiles;
@@ -10,9 +12,11 @@ import dev.garrison.runner.internal.scores.Metric;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +27,7 @@ import java.util.stream.Stream;
  * @param suspects the names of the faulty sources
  * @param metric what the scores are, like accuracy
  * @param scores on all test rows, and then without those of the suspects if they have any
+ * @param median the score of the median source on its held-out rows; null if few have enough
  * @param command trains without the suspects; null if there are none, or no command can
  * @param ranking all sources, the most suspicious first
  */
@@ -33,12 +38,25 @@ public record SourceReport(
     List<String> suspects,
     String metric,
     List<Score> scores,
+    Double median,
     String command,
     List<Entry> ranking) {
   /** The ranking's file in a run's folder. */
   public static final String FILE = "source-findings.csv";
 
   private static final int MAX_LINES = 10;
+  private static final int WORST_SOURCES = 3;
+
+  /** A source with fewer rows is neither among the worst ones, nor a part of the median. */
+  private static final int MIN_ROWS = 10;
+
+  /**
+   * The error of the run's model on one source's held-out rows.
+   *
+   * @param error the RMSE, or the share of wrong classes
+   */
+  @Internal
+  public record HeldOut(long rows, double error) {}
 
   /**
    * The scores on some test rows, which are null if they are unknown or not finite.
@@ -53,7 +71,8 @@ public record SourceReport(
   }
 
   /**
-   * A {@link SourceFinding} as it is stored. The worker is null unless exactly one has its rows.
+   * A {@link SourceFinding} as it is stored. The worker is null unless exactly one has its rows,
+   * and the error is null without held-out rows.
    */
   @Internal
   public record Entry(
@@ -64,7 +83,9 @@ public record SourceReport(
       boolean faulty,
       double strength,
       double agreement,
-      String evidence) {
+      String evidence,
+      @SerializedName("held-out-rows") long heldOutRows,
+      Double error) {
     /** Refuses an entry of a damaged file. */
     public Entry {
       Objects.requireNonNull(name);
@@ -73,7 +94,8 @@ public record SourceReport(
     }
 
     /** Rounds the figures to three decimals. */
-    public static Entry of(SourceFinding source, Optional<Integer> worker) {
+    public static Entry of(
+        SourceFinding source, Optional<Integer> worker, Optional<HeldOut> heldOut) {
       return new Entry(
           source.name(),
           source.rows(),
@@ -82,7 +104,9 @@ public record SourceReport(
           source.isFaulty(),
           Math.round(1000 * source.strength()) / 1000.0,
           Math.round(1000 * source.agreement()) / 1000.0,
-          source.evidence());
+          source.evidence(),
+          heldOut.map(HeldOut::rows).orElse(0L),
+          heldOut.map(HeldOut::error).orElse(null));
     }
 
     public Diagnosis diagnosis() {
@@ -97,6 +121,19 @@ public record SourceReport(
     suspects = List.copyOf(suspects);
     scores = List.copyOf(scores);
     ranking = List.copyOf(ranking);
+  }
+
+  /** Returns the median source's error, if at least three have enough held-out rows. */
+  public static Optional<Double> medianError(List<Entry> ranking) {
+    double[] errors = scored(ranking).mapToDouble(Entry::error).toArray();
+    return errors.length < WORST_SOURCES
+        ? Optional.empty()
+        : Optional.of(Medians.of(DoubleStream.of(errors)));
+  }
+
+  private static Stream<Entry> scored(List<Entry> ranking) {
+    return ranking.stream()
+        .filter(source -> source.error() != null && source.heldOutRows() >= MIN_ROWS);
   }
 
   private long count(Diagnosis diagnosis) {
@@ -143,6 +180,34 @@ public record SourceReport(
         .toList();
   }
 
+  /** Names the worst sources, faulty or not: by their errors, or else by their agreement. */
+  public Optional<String> worstLine() {
+    boolean byError = median != null;
+    Stream<Entry> worstFirst =
+        byError
+            ? scored(ranking).sorted(Comparator.comparingDouble(source -> -source.error()))
+            : ranking.stream()
+                .filter(source -> source.rows() >= MIN_ROWS)
+                .sorted(Comparator.comparingDouble(Entry::agreement));
+    List<String> worst =
+        worstFirst
+            .limit(WORST_SOURCES)
+            .map(
+                source ->
+                    "\"%s\" %s (%s rows)"
+                        .formatted(
+                            Escape.excerpt(source.name()),
+                            format(byError ? source.error() : source.agreement()),
+                            byError ? source.heldOutRows() : source.rows()))
+            .toList();
+    String opening =
+        byError
+            ? "the median source has a held-out %s of %s; the largest errors are "
+                .formatted(metric, format(median))
+            : "the lowest agreements are ";
+    return Optional.of(opening + String.join(", ", worst)).filter(line -> !worst.isEmpty());
+  }
+
   /** Returns a clause for each of the scores. */
   public List<String> scoreLines() {
     return scores.stream()
@@ -172,6 +237,7 @@ public record SourceReport(
     return Streams.concat(
             Stream.of(headline()),
             findingLines().stream(),
+            worstLine().stream(),
             Stream.of(protection),
             scoreLines().stream(),
             Stream.ofNullable(command).map("to train without the suspects: "::concat))
@@ -181,7 +247,8 @@ public record SourceReport(
   /** Writes {@link #FILE}. */
   public void writeCsv(Path dir) throws IOException {
     StringBuilder text =
-        new StringBuilder("rank,source,rows,worker,finding,faulty,strength,agreement,evidence\n");
+        new StringBuilder(
+            "rank,source,rows,worker,finding,faulty,strength,agreement,evidence,held_out_rows,error\n");
     int rank = 0;
     for (Entry source : ranking) {
       text.append(
@@ -195,7 +262,9 @@ public record SourceReport(
                           source.faulty(),
                           source.strength(),
                           source.agreement(),
-                          source.evidence())
+                          source.evidence(),
+                          source.heldOutRows(),
+                          source.error())
                       .map(cell -> Objects.toString(cell, ""))
                       .toList()))
           .append('\n');
