@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.core.Plugin;
+import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 
 /**
@@ -33,7 +34,7 @@ import java.util.Arrays;
 @Requires(perF = 1, plus = 1)
 @RotationEquivariant
 @KeepsOutliers(onlyAtZeroF = true)
-public final class Arc implements PreAggregator {
+public final class Arc implements PreAggregator, NormLimit {
   private final Requirement requirement = Requirement.of(Arc.class);
   private final int declaredF;
   private final ClippedRows rows = new ClippedRows();
@@ -48,6 +49,12 @@ public final class Arc implements PreAggregator {
 
   @Override
   public Proposals apply(Proposals proposals) {
+    return rows.clip(normLimit(proposals));
+  }
+
+  @Internal
+  @Override
+  public double normLimit(Proposals proposals) {
     rows.measure(proposals);
     double[] norms = new double[proposals.count()];
     int finite = 0;
@@ -60,7 +67,7 @@ public final class Arc implements PreAggregator {
     int f = Math.max(0, declaredF - (norms.length - finite));
     requirement.checkStep(finite, f);
     Arrays.sort(norms, 0, finite);
-    return rows.clip(norms[finite - 1 - clipped(finite, f)]);
+    return norms[finite - 1 - clipped(finite, f)];
   }
 
   /** How many of n rows are scaled. */

@@ -4,6 +4,7 @@ import dev.garrison.aggregators.algorithms.WeightedMedian;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
+import dev.garrison.core.internal.Internal;
 import java.util.OptionalDouble;
 
 /**
@@ -35,7 +36,7 @@ import java.util.OptionalDouble;
         "mean of the proposals, long ones clipped; bounds an attacker's influence, no guarantee")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
-public final class ClippedAverage implements Aggregator {
+public final class ClippedAverage implements Aggregator, NormLimit {
   private final FiniteRows rows;
   private final RowNorms norms = new RowNorms();
   private final OptionalDouble threshold;
@@ -66,11 +67,22 @@ public final class ClippedAverage implements Aggregator {
     proposals.checkOutput(out);
     double[] lengths = rows.selectByNorm(proposals, norms);
     long[] weights = rows.weights();
-    double longest = threshold.orElseGet(() -> WeightedMedian.lower(lengths, weights));
+    double longest = limit(lengths, weights);
     double[] shares = Weights.shares(weights);
     for (int i = 0; i < shares.length; i++) {
       shares[i] *= lengths[i] <= longest ? 1 : longest / lengths[i];
     }
     rows.sum(shares, out);
+  }
+
+  @Internal
+  @Override
+  public double normLimit(Proposals proposals) {
+    double[] lengths = rows.selectByNorm(proposals, norms);
+    return limit(lengths, rows.weights());
+  }
+
+  private double limit(double[] lengths, long[] weights) {
+    return threshold.orElseGet(() -> WeightedMedian.lower(lengths, weights));
   }
 }

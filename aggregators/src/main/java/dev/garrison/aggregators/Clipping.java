@@ -25,7 +25,7 @@ import dev.garrison.core.internal.Internal;
     paper = "Pascanu et al. 2013, On the Difficulty of Training Recurrent Neural Networks, ICML")
 @RotationEquivariant
 @KeepsWeights
-public final class Clipping implements PreAggregator, ClippingStep {
+public final class Clipping implements PreAggregator, ClippingStep, NormLimit {
   private final double threshold;
   private final ClippedRows rows = new ClippedRows();
 
@@ -43,6 +43,12 @@ public final class Clipping implements PreAggregator, ClippingStep {
   @Internal
   @Override
   public double threshold() {
+    return threshold;
+  }
+
+  @Internal
+  @Override
+  public double normLimit(Proposals proposals) {
     return threshold;
   }
 

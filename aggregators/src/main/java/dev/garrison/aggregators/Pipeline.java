@@ -3,6 +3,7 @@ package dev.garrison.aggregators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.internal.Internal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -103,6 +104,23 @@ public final class Pipeline implements Aggregator {
     return defence instanceof Pipeline all
         ? endsCoordinateWise(all.rule) && all.before.stream().allMatch(Pipeline::promises)
         : defence.getClass().isAnnotationPresent(CoordinateWise.class);
+  }
+
+  /**
+   * Returns the norm to which a defence first scales down the longer rows of a step. That is
+   * infinite if it does not begin by clipping, or would skip the step.
+   */
+  @Internal
+  public static double normLimit(Aggregator defence, Proposals proposals) {
+    Object first = defence;
+    while (first instanceof Pipeline all) {
+      first = all.before.isEmpty() ? all.rule : all.before.get(0);
+    }
+    try {
+      return first instanceof NormLimit part ? part.normLimit(proposals) : Double.POSITIVE_INFINITY;
+    } catch (NotEnoughProposalsException skipped) {
+      return Double.POSITIVE_INFINITY;
+    }
   }
 
   private static boolean promises(Object part) {

@@ -28,8 +28,21 @@ public final class Ascent implements ColludingAttack, Stateful {
               value = "20",
               min = 1,
               help = "how many proposals a search tries at each step")
-          int evaluations) {
-    this.search = new GoalSearch(evaluations);
+          int evaluations,
+      @Arg(name = "clip", value = "true", earlier = "false", help = GoalSearch.CLIP_HELP)
+          boolean clip) {
+    this.search = new GoalSearch(evaluations, clip);
+  }
+
+  /**
+   * Creates an attack that does not clip its proposals.
+   *
+   * @deprecated use the constructor that takes {@code clip}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Ascent(int evaluations) {
+    this(evaluations, false);
   }
 
   @Override

@@ -31,9 +31,22 @@ public final class Drift implements ColludingAttack {
               min = 1,
               help = "how many proposals a search tries at each step")
           int evaluations,
+      @Arg(name = "clip", value = "true", earlier = "false", help = GoalSearch.CLIP_HELP)
+          boolean clip,
       Seed seed) {
-    this.search = new GoalSearch(evaluations);
+    this.search = new GoalSearch(evaluations, clip);
     this.seed = seed;
+  }
+
+  /**
+   * Creates an attack that does not clip its proposals.
+   *
+   * @deprecated use the constructor that takes {@code clip}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Drift(int evaluations, Seed seed) {
+    this(evaluations, false, seed);
   }
 
   @Override

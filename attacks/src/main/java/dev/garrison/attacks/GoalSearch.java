@@ -2,6 +2,7 @@ package dev.garrison.attacks;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.attacks.GoalShapes.Shape;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,11 +22,22 @@ import java.util.Optional;
  * <p>The defence is a black box, and its state is not changed. A step that it would skip counts as
  * a result of zero. If the goal is zero or not finite, the attackers send the honest mean.
  *
+ * <p>A defence that begins by clipping ignores a row's excess length, which would only expose the
+ * attackers. With their argument {@code clip}, the bundled attacks scale the best row down to that
+ * limit. A search from a public constructor sends it as it is.
+ *
  * <p>It remembers nothing between steps. One call at a time; the same bits for every number of
  * threads. Cost: at most one run of the defence for each evaluation, O(hd), and up to twelve
  * vectors.
  */
 public final class GoalSearch {
+  /** The help for the steered attacks' argument {@code clip}. */
+  static final String CLIP_HELP =
+      "scale the proposal down to the norm at which the defence would clip it";
+
+  /** Keeps a scaled row within the limit despite rounding. */
+  private static final double WITHIN = 1 - 0x1p-20;
+
   /** The factor beyond the strongest or weakest row of a shape at which the next is tried. */
   private static final double LEAP = 3;
 
@@ -36,6 +48,7 @@ public final class GoalSearch {
 
   private final int evaluations;
   private final double strongest;
+  private final boolean clip;
   private final GoalShapes shapes = new GoalShapes();
   private float[] result = {};
 
@@ -46,14 +59,20 @@ public final class GoalSearch {
 
   /** A search that runs the defence at most so many times per step, and at least once. */
   public GoalSearch(int evaluations) {
-    this(evaluations, 1000);
+    this(evaluations, false);
+  }
+
+  /** A search that may scale its row down to the defence's limit. */
+  GoalSearch(int evaluations, boolean clip) {
+    this(evaluations, clip, 1000);
   }
 
   /** A search that tries no row beyond a strength, which is at least 1. */
-  GoalSearch(int evaluations, double strongest) {
+  GoalSearch(int evaluations, boolean clip, double strongest) {
     checkArgument(evaluations >= 1, "evaluations: expected at least 1, got %s", evaluations);
     this.evaluations = evaluations;
     this.strongest = strongest;
+    this.clip = clip;
   }
 
   /**
@@ -72,7 +91,26 @@ public final class GoalSearch {
     } else {
       shapes.write(Shape.ALONG, 1, forged[0]);
     }
+    if (clip) {
+      clipToLimit(view, forged[0]);
+    }
     HonestSpread.copyFirst(forged);
+  }
+
+  private static void clipToLimit(AdversaryView view, float[] row) {
+    double limit = view.defence().normLimit(new Rehearsal(view, row, 0, row.length).proposals());
+    if (Double.isInfinite(limit)) {
+      return;
+    }
+    RowNorms norms = new RowNorms();
+    norms.compute(new float[][] {row});
+    double norm = Math.sqrt(norms.squared(0));
+    if (norm > limit) {
+      double factor = WITHIN * limit / norm;
+      for (int c = 0; c < row.length; c++) {
+        row[c] = (float) (row[c] * factor);
+      }
+    }
   }
 
   private Trial search(AdversaryView view, float[] row) {

@@ -84,6 +84,12 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
               min = 1,
               help = "how many proposals a search tries at each step; 20 when not given")
           OptionalInt evaluations,
+      @Arg(
+              name = "clip",
+              value = "true",
+              earlier = "false",
+              help = GoalSearch.CLIP_HELP + "; ignored by blind attackers")
+          boolean clip,
       @ArgGroup AttackWindow window) {
     checkArgument(
         !blind || evaluations.isEmpty(), "a blind attacker does not search; leave evaluations out");
@@ -99,8 +105,29 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
             false,
             () -> Math.min(7, data.shape().classes() - 1));
     this.window = window;
-    this.search = new GoalSearch(evaluations.orElse(20), STRONGEST);
+    this.search = new GoalSearch(evaluations.orElse(20), clip, STRONGEST);
     this.blind = blind ? Optional.of(new BlindColluders(model)) : Optional.empty();
+  }
+
+  /**
+   * Creates an attack that does not clip its proposals.
+   *
+   * @deprecated use the constructor that takes {@code clip}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public HiddenBackdoor(
+      KnownModel model,
+      InputEncoding data,
+      Optional<String> target,
+      Optional<String> source,
+      Optional<String> columns,
+      ImageTrigger image,
+      boolean persist,
+      boolean blind,
+      OptionalInt evaluations,
+      AttackWindow window) {
+    this(model, data, target, source, columns, image, persist, blind, evaluations, false, window);
   }
 
   /**
@@ -131,6 +158,7 @@ public final class HiddenBackdoor implements ColludingAttack, AttackTarget, Stat
         false,
         blind,
         evaluations,
+        false,
         window);
   }
 

@@ -35,11 +35,24 @@ public final class HiddenLabelFlip implements ColludingAttack, Stateful {
               value = "20",
               min = 1,
               help = "how many proposals a search tries at each step")
-          int evaluations) {
+          int evaluations,
+      @Arg(name = "clip", value = "true", earlier = "false", help = GoalSearch.CLIP_HELP)
+          boolean clip) {
     checkArgument(shape.isClassification(), "needs a classification experiment, got a regression");
     this.model = model;
     this.labels = new LabelFlip(shape);
-    this.search = new GoalSearch(evaluations);
+    this.search = new GoalSearch(evaluations, clip);
+  }
+
+  /**
+   * Creates an attack that does not clip its proposals.
+   *
+   * @deprecated use the constructor that takes {@code clip}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public HiddenLabelFlip(KnownModel model, DataShape shape, int evaluations) {
+    this(model, shape, evaluations, false);
   }
 
   @Override

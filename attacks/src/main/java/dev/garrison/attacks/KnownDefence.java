@@ -151,6 +151,11 @@ public final class KnownDefence implements Aggregator {
     return projected;
   }
 
+  /** Returns the norm beyond which a row's length does not count; infinite if there is none. */
+  double normLimit(Proposals proposals) {
+    return Pipeline.normLimit(defence, proposals);
+  }
+
   /** Counts one of those trials as a run. */
   void countRun() {
     runs++;

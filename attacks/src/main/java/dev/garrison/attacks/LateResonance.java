@@ -41,12 +41,25 @@ public final class LateResonance implements ColludingAttack, Stateful {
               value = "20",
               min = 1,
               help = "how many proposals a search tries at each step")
-          int evaluations) {
+          int evaluations,
+      @Arg(name = "clip", value = "true", earlier = "false", help = GoalSearch.CLIP_HELP)
+          boolean clip) {
     this.period = period;
     this.steps = steps;
-    this.shrink = new Shrink(model, evaluations);
-    this.resonance = new Resonance(evaluations);
-    this.search = new GoalSearch(evaluations);
+    this.shrink = new Shrink(model, evaluations, clip);
+    this.resonance = new Resonance(evaluations, clip);
+    this.search = new GoalSearch(evaluations, clip);
+  }
+
+  /**
+   * Creates an attack that does not clip its proposals.
+   *
+   * @deprecated use the constructor that takes {@code clip}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public LateResonance(KnownModel model, long period, int steps, int evaluations) {
+    this(model, period, steps, evaluations, false);
   }
 
   @Override

@@ -30,9 +30,22 @@ public final class Shrink implements ColludingAttack {
               value = "20",
               min = 1,
               help = "how many proposals a search tries at each step")
-          int evaluations) {
+          int evaluations,
+      @Arg(name = "clip", value = "true", earlier = "false", help = GoalSearch.CLIP_HELP)
+          boolean clip) {
     this.model = model;
-    this.search = new GoalSearch(evaluations);
+    this.search = new GoalSearch(evaluations, clip);
+  }
+
+  /**
+   * Creates an attack that does not clip its proposals.
+   *
+   * @deprecated use the constructor that takes {@code clip}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Shrink(KnownModel model, int evaluations) {
+    this(model, evaluations, false);
   }
 
   @Override

@@ -28,10 +28,23 @@ public final class ShrinkAscent implements ColludingAttack, Stateful {
               value = "20",
               min = 1,
               help = "how many proposals a search tries at each step")
-          int evaluations) {
-    this.shrink = new Shrink(model, evaluations);
-    this.ascent = new Ascent(evaluations);
-    this.search = new GoalSearch(evaluations);
+          int evaluations,
+      @Arg(name = "clip", value = "true", earlier = "false", help = GoalSearch.CLIP_HELP)
+          boolean clip) {
+    this.shrink = new Shrink(model, evaluations, clip);
+    this.ascent = new Ascent(evaluations, clip);
+    this.search = new GoalSearch(evaluations, clip);
+  }
+
+  /**
+   * Creates an attack that does not clip its proposals.
+   *
+   * @deprecated use the constructor that takes {@code clip}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public ShrinkAscent(KnownModel model, int evaluations) {
+    this(model, evaluations, false);
   }
 
   @Override

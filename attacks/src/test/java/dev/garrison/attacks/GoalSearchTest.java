@@ -12,6 +12,7 @@ import dev.garrison.aggregators.kernels.Vectors;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,6 +82,41 @@ class GoalSearchTest {
       found += progress(view, forged(new GoalSearch(), view, goal())) - idle;
     }
     assertTrue(possible > 0 && found >= 0.9 * possible, found + " of " + possible);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "clipping,threshold:5 winsorize caf",
+        "clipping,threshold:5 average",
+        "arc average",
+        "clipped-average",
+        "clipped-average,threshold:5"
+      })
+  void aClippedRowIsWithinTheLimitAndGainsAsMuch(String rule) {
+    AdversaryView view = Views.of(honest(1), COHORT, Rules.of(rule, 11, 2));
+    float[] whole = forged(new GoalSearch(), view, goal());
+    float[] clipped = forged(new GoalSearch(20, true), view, goal());
+    double longestHonest =
+        Stream.of(view.honest().rows()).mapToDouble(GoalSearchTest::norm).max().orElseThrow();
+    double limit = rule.contains("threshold") ? 5 : longestHonest;
+
+    assertTrue(norm(whole) > limit, () -> "norm " + norm(whole));
+    assertTrue(norm(clipped) <= limit, () -> "norm " + norm(clipped));
+    // The row stays a millionth within the limit, and floats round
+    assertEquals(progress(view, whole), progress(view, clipped), 1e-3);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"caf", "nnm clipping,threshold:5 average", "clipping,threshold:1e6 caf"})
+  void aRowThatTheDefenceWouldNotClipStaysAsItIs(String rule) {
+    AdversaryView view = Views.of(honest(1), COHORT, Rules.of(rule, 11, 2));
+    assertArrayEquals(
+        forged(new GoalSearch(), view, goal()), forged(new GoalSearch(20, true), view, goal()));
+  }
+
+  private static double norm(float[] row) {
+    return Math.sqrt(Vectors.squaredDistance(row, new float[D]));
   }
 
   @Test

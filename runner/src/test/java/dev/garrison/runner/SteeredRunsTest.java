@@ -68,6 +68,33 @@ class SteeredRunsTest {
         firstForged(blind + "median --local-attack noise --nb-local-byz-workers 2"));
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ascent",
+        "drift",
+        "resonance",
+        "late-resonance",
+        "rewind",
+        "shrink",
+        "shrink-ascent",
+        "hidden-label-flip",
+        HIDDEN
+      })
+  @Tag("gate")
+  void sendNoMoreThanTheDefenceAcceptsUnlessToldTo(String attack) {
+    String command =
+        LEAST
+            + "--pre-aggregators clipping,threshold:0.01 winsorize --aggregator caf --attack "
+            + attack;
+    assertTrue(norm(firstForged(command)) <= 0.01);
+    assertTrue(norm(firstForged(command + ",clip:false")) > 0.02);
+  }
+
+  private static double norm(List<Float> row) {
+    return Math.sqrt(row.stream().mapToDouble(value -> (double) value * value).sum());
+  }
+
   private static List<Float> firstForged(String command) {
     try (Stepper run = new Stepper(command)) {
       List<Float> sent = new ArrayList<>();
