@@ -266,6 +266,16 @@ def test_a_red_team_chooses_a_trigger_for_arrays():
 
 
 @long
+def test_a_red_team_has_the_average_behind_the_same_clipping():
+    found = redteam(net(), SETS, cross_entropy, test=TEST, attacks="none,mimic", f=1, max_step=5)
+    assert [(row["attack"], row["rule"]) for row in found.scores] == [
+        (attack, rule)
+        for attack in ("none", "mimic")
+        for rule in ("defence", "average", "clipped-average")
+    ]
+
+
+@long
 def test_attacks_that_cannot_apply_to_a_sequence_model_are_listed():
     def loss(outputs, targets):
         return cross_entropy(outputs.transpose(1, 2), targets)

@@ -43,6 +43,8 @@ class RedTeam:
     """The page `redteam.html`, beside the other files."""
     text: str = field(repr=False)
     """The printed tables, which also name the attacks that did not apply."""
+    scores: list[dict[str, Any]] = field(default_factory=list, repr=False)
+    """A row for each run of the defence or of a control, as in `redteam-scores.csv`."""
 
 
 @dataclass(frozen=True)

@@ -123,7 +123,9 @@ def redteam(
     task = _Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples)
     passed, text, *_ = _run("redteam", task, options, Functions())
     attacks = reports.csv_rows(folder / "redteam-attacks.csv")
-    return RedTeam(passed, reports.result_line(text)[0], attacks, folder / "redteam.html", text)
+    scores = reports.csv_rows(folder / "redteam-scores.csv", texts=("worst_class", "worst_site"))
+    result = reports.result_line(text)[0]
+    return RedTeam(passed, result, attacks, folder / "redteam.html", text, scores)
 
 
 def advise(

@@ -1,6 +1,7 @@
 package dev.garrison.tools.internal;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import dev.garrison.attacks.Attack;
 import dev.garrison.cluster.internal.attack.LocalAttacks;
@@ -20,13 +21,23 @@ public final class StandardAttacks {
   /**
    * Rises whenever the list or the behaviour of a member changes, so that reports can be compared.
    */
-  public static final int VERSION = 3;
+  public static final int VERSION = 4;
 
   /** How reports name the set. */
   public static final String TITLE = title(VERSION);
 
   private static final String TIMED = "late-resonance";
   private static final String DRIFT = "drift";
+  private static final String MIMIC = "mimic";
+
+  /** The version that added an attack, for those that version 1 lacks. */
+  private static final ImmutableMap<String, Integer> ADDED = ImmutableMap.of(DRIFT, 3, MIMIC, 4);
+
+  /** The steered attacks' argument. Versions before {@link #FIRST_CLIPPED} turn it off. */
+  private static final String CLIP = "clip";
+
+  /** The first version whose steered attacks send no more than the defence accepts. */
+  public static final int FIRST_CLIPPED = 4;
 
   /** The attacks on the score; those that break most defences come first. */
   public static final ImmutableList<String> UNTARGETED =
@@ -40,7 +51,8 @@ public final class StandardAttacks {
           "rop",
           "nan",
           "silent",
-          DRIFT);
+          DRIFT,
+          MIMIC);
 
   /** The one targeted attack. */
   public static final String BACKDOOR = "hidden-backdoor";
@@ -62,7 +74,7 @@ public final class StandardAttacks {
 
   /** Returns the named attacks of a version. Version 2 adds only the chosen triggers. */
   public static List<String> names(int version) {
-    return NAMES.stream().filter(name -> version >= 3 || !name.equals(DRIFT)).toList();
+    return NAMES.stream().filter(name -> version >= ADDED.getOrDefault(name, 1)).toList();
   }
 
   /** How reports name a version of the set. */
@@ -107,6 +119,20 @@ public final class StandardAttacks {
             && isBundled(registry, TIMED)
         ? spec.set("period", Long.toString(steps.getAsLong())).toString()
         : attack;
+  }
+
+  /**
+   * Returns an attack as the versions before {@link #FIRST_CLIPPED} run it, unless the user has
+   * said whether it clips.
+   */
+  public static String unclipped(PluginRegistry registry, String attack) {
+    PluginSpec spec = PluginSpec.parse(attack);
+    boolean steered =
+        registry.knows(Attack.KIND, spec.name())
+            && isBundled(registry, spec.name())
+            && registry.describe(Attack.KIND, spec.name()).arguments().stream()
+                .anyMatch(argument -> argument.name().equals(CLIP));
+    return steered && !spec.args().containsKey(CLIP) ? spec.set(CLIP, "false").toString() : attack;
   }
 
   /** Whether a name stands for a bundled backdoor. */

@@ -40,7 +40,16 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
   /** The version of the standard set that each name stands for. */
   private static final ImmutableMap<String, Integer> VERSIONS =
       ImmutableMap.of(
-          STANDARD, StandardAttacks.VERSION, "standard-1", 1, "standard-2", 2, "standard-3", 3);
+          STANDARD,
+          StandardAttacks.VERSION,
+          "standard-1",
+          1,
+          "standard-2",
+          2,
+          "standard-3",
+          3,
+          "standard-4",
+          4);
 
   /** If every step waits for all workers, this attack only costs time. */
   static final String SLOW = "slow";
@@ -102,6 +111,13 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
   /** Whether a set asks for every family of chosen triggers that fits the data. */
   boolean choosesTriggers() {
     return sets.contains(ALL) || standardVersion().orElse(1) >= 2;
+  }
+
+  /**
+   * Returns whether steered attacks clip their rows by default. An earlier set keeps its own way.
+   */
+  boolean clips() {
+    return standardVersion().orElse(StandardAttacks.VERSION) >= StandardAttacks.FIRST_CLIPPED;
   }
 
   /** Returns the latest version of the standard set that was asked for, if any. */

@@ -8,10 +8,9 @@ import dev.garrison.tools.internal.Assessments;
 import dev.garrison.tools.internal.Criterion;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a defence costs single classes and sites, beside the plain average. */
+/** What a defence costs single classes and sites, beside its controls. */
 record CostTables(Findings findings) {
   private static final String CLASS = "worst class's recall";
   private static final String SITE = "worst site";
@@ -19,17 +18,19 @@ record CostTables(Findings findings) {
   private record Line(String attack, String rule, Assessments models) {}
 
   private List<Line> compared() {
-    return findings.compared().stream()
-        .flatMap(
-            row ->
-                Stream.of(
-                    new Line(row.attack(), "defence", row.models()),
-                    new Line(row.attack(), "average", findings.scores().control(row))))
-        .filter(line -> !line.models().models().isEmpty())
-        .toList();
+    List<Line> lines = new ArrayList<>();
+    for (Row row : findings.compared()) {
+      lines.add(new Line(row.attack(), "defence", row.models()));
+      for (Control control : Control.values()) {
+        lines.add(
+            new Line(row.attack(), control.ruleName, findings.scores().control(control, row)));
+      }
+    }
+    lines.removeIf(line -> line.models().models().isEmpty());
+    return lines;
   }
 
-  /** The defence and the average, without an attack and under the defence's worst one. */
+  /** The defence and the controls, without an attack and under the defence's worst one. */
   TextTable summary() {
     return table(compared());
   }
@@ -86,13 +87,17 @@ record CostTables(Findings findings) {
     return new TextTable(columns, rows);
   }
 
-  /** A row for each run of the defence or the average, in full precision. */
+  /** A row for each run of the defence or a control, in full precision. */
   TextTable runs() {
     List<List<String>> rows = new ArrayList<>();
     for (Trial trial : findings.trials()) {
       rows.add(run(trial.key(), "defence", trial.model()));
-      Optional.ofNullable(findings.scores().controls().get(trial.key().toString()))
-          .ifPresent(model -> rows.add(run(trial.key(), "average", model)));
+      for (Control control : Control.values()) {
+        findings
+            .scores()
+            .control(control, trial.key())
+            .ifPresent(model -> rows.add(run(trial.key(), control.ruleName, model)));
+      }
     }
     return new TextTable(
         List.of(

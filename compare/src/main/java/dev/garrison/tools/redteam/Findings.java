@@ -2,6 +2,7 @@ package dev.garrison.tools.redteam;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Streams;
 import dev.garrison.tools.internal.Assessments;
 import dev.garrison.tools.internal.Criterion;
 import java.util.Comparator;
@@ -47,14 +48,21 @@ record Findings(
     return new Assessments(Lists.transform(trials(), Trial::model)).constant(metric());
   }
 
-  /** The rows that are compared with the plain average: the clean one, and the worst attack's. */
+  /**
+   * The rows that are compared with the controls: the clean one, and the worst attack's. An attack
+   * that only stalls training says nothing about the rule, so the worst other one follows it.
+   */
   List<Row> compared() {
-    return Stream.concat(
+    List<Row> attacked =
+        judged()
+            .filter(row -> !row.attack().equals(RedTeamRequest.NONE))
+            .sorted(Comparator.comparingDouble(row -> row.worst().merit()))
+            .toList();
+    return Streams.concat(
             Row.clean(rows).stream(),
-            judged()
-                .filter(row -> !row.attack().equals(RedTeamRequest.NONE))
-                .min(Comparator.comparingDouble(row -> row.worst().merit()))
-                .stream())
+            attacked.stream().limit(1),
+            attacked.stream().filter(row -> !row.worst().skippedMost()).limit(1))
+        .distinct()
         .toList();
   }
 

@@ -11,7 +11,7 @@ import java.util.OptionalDouble;
  *
  * @param metric empty for the data's usual score
  * @param require the worst final score that passes
- * @param control whether the plain average runs too
+ * @param control whether the controls run too
  */
 record Judging(Optional<Criterion> metric, OptionalDouble require, boolean control) {
   static final String NO_CONTROL = "no-control";

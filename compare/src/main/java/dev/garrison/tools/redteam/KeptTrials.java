@@ -27,8 +27,8 @@ import java.util.Set;
 /**
  * The completed runs of a red team, in its report folder. Each run is added to {@code redteam.csv}
  * as soon as it ends, so that repeating the command after any interruption makes only the missing
- * runs. Runs of another build are not reused, and move to a subfolder. The folder is locked until
- * this is closed. Any thread.
+ * runs. Runs of another build, or of steered attacks that clip differently, are not reused, and
+ * move to a subfolder. The folder is locked until this is closed. Any thread.
  */
 final class KeptTrials implements AutoCloseable {
   private static final String REMEDY =
@@ -93,7 +93,7 @@ final class KeptTrials implements AutoCloseable {
     List<Trial> trials = read();
     Optional<ScoresFile> stored =
         there
-            .filter(other -> setting.get().isOfSameBuild(other))
+            .filter(other -> setting.get().canReuse(other))
             .flatMap(same -> ScoresFile.read(dir))
             .filter(all -> trials.stream().allMatch(all::has));
     if (stored.isEmpty()) {
@@ -178,7 +178,7 @@ final class KeptTrials implements AutoCloseable {
         DurableFiles.write(file, CsvTables.runs(found));
         open = true;
       }
-      store(scores().with(trial, false));
+      store(scores().with(trial));
       if (!trial.detail().equals(Detail.NONE)) {
         // First, since a run counts as done once it has its line below
         added.add(trial);

@@ -10,7 +10,6 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Quietly;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.recommendation.ServerClipping;
 import dev.garrison.runner.trainers.internal.RunRules;
 import dev.garrison.tools.internal.StandardAttacks;
 import dev.garrison.tools.internal.triggers.TriggerProbe;
@@ -109,16 +108,11 @@ record Plan(
     return targets.chosen().resolve(attack, TriggerProbe.Result.NONE);
   }
 
-  /** The same run with the plain average in place of the defence. */
-  OptionValues control(TrialKey key) {
-    OptionValues defended = options(key);
-    return defended
-        .with(
-            ServerClipping.stageOf(defended)
-                .map(ServerClipping::atWorkers)
-                .orElse(OptionValues.none()))
-        .without(Flags.names(Flags.AGGREGATOR, Flags.PRE_AGGREGATORS))
-        .with(Flags.AGGREGATOR.name(), AVERAGE);
+  /** The controls that the defence has. */
+  List<Control> controls() {
+    return hasDefence()
+        ? Stream.of(Control.values()).filter(control -> control.appliesTo(this)).toList()
+        : List.of();
   }
 
   /** A sentence on the sites that attack, since their own scores suffer under any defence. */
@@ -154,7 +148,7 @@ record Plan(
   }
 
   /** Whether the runs have a server's defence other than the plain average. */
-  boolean hasDefence() {
+  private boolean hasDefence() {
     RunConfig config = rehearsal();
     return Flags.AGGREGATOR.isGiven(request.shared())
         && !(config.aggregator().name().equals(AVERAGE) && config.preAggregators().isEmpty());
@@ -168,12 +162,14 @@ record Plan(
             .with(Flags.MAX_STEP.name(), steps)
             .with(HostFlags.CHECKPOINT_DIR.name(), "-")
             .with(HostFlags.NO_PROGRESS.name(), ImmutableList.of());
-    return key.attack().equals(NONE)
-        ? run
-        : run.with(request.attacked())
-            .with(
-                Flags.ATTACK.name(),
-                StandardAttacks.timed(registry, runnable(key.attack()), () -> steps));
+    if (key.attack().equals(NONE)) {
+      return run;
+    }
+    String attack = StandardAttacks.timed(registry, runnable(key.attack()), () -> steps);
+    return run.with(request.attacked())
+        .with(
+            Flags.ATTACK.name(),
+            selection.clips() ? attack : StandardAttacks.unclipped(registry, attack));
   }
 
   /**

@@ -123,7 +123,7 @@ final class Preflight {
     Criterion metric = judging.metric(usual);
     metric.check(experiment.train().shape());
     try (Training training = Training.prepare(registry, config, stop, 0)) {
-      scores = Optional.of(new ScoresFile(usual, metric, training.warnings(), Map.of(), Map.of()));
+      scores = Optional.of(ScoresFile.empty(usual, metric, training.warnings()));
       assess(training).required(metric);
     }
   }

@@ -201,13 +201,13 @@ final class RedTeamOptions {
         "require",
         "VALUE",
         "the worst final score that any run may have: a minimum, or for rmse and loss a maximum");
-    own.flag(Judging.NO_CONTROL, "leave out the runs of the plain average, two for each seed");
+    own.flag(Judging.NO_CONTROL, "leave out the runs of the plain and the clipped average");
     own.one(Targets.LIMIT, "SHARE", "greatest success of a targeted attack in any run, in [0, 1]");
     own.one(
         "attacks",
         "LIST",
         "comma-separated attacks, with their arguments, like none,little,z:1.5,empire; none"
-            + " is a run without Byzantine workers; standard is none and a fixed set of the most harmful attacks, with backdoors whose triggers the clean run chooses; standard-1, standard-2 and standard-3 name its versions; default all, which is none and every attack that the list does not name");
+            + " is a run without Byzantine workers; standard is none and a fixed set of the most harmful attacks, with backdoors whose triggers the clean run chooses; standard-1 to standard-4 name its versions; default all, which is none and every attack that the list does not name");
     own.one("nb-real-byz-workers", "B", "workers that attack; default --nb-decl-byz-workers");
     own.one(
         "processes",

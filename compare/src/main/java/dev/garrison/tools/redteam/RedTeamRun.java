@@ -51,25 +51,22 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   /** About how much longer a run takes under an attack, since many try the defence first. */
   private static final double ATTACKED = 2;
 
-  /** What a run is for. */
-  private enum Role {
-    /** The defence under an attack. */
-    TRIAL(""),
-    /** A clean run that only chooses triggers and gives baselines. */
-    BASELINE("baselines under "),
-    /** The plain average in place of the defence. */
-    CONTROL("plain average under ");
-
-    final String prefix;
-
-    Role(String prefix) {
-      this.prefix = prefix;
-    }
-  }
-
-  private record Job(TrialKey key, Role role) {
+  /**
+   * A run to make.
+   *
+   * @param isTrial false for a control, and for a clean run that only chooses triggers and gives
+   *     baselines
+   * @param control what runs in place of the defence
+   */
+  private record Job(TrialKey key, boolean isTrial, Optional<Control> control) {
     boolean isClean() {
-      return role != Role.CONTROL && key.attack().equals(RedTeamRequest.NONE);
+      return control.isEmpty() && key.attack().equals(RedTeamRequest.NONE);
+    }
+
+    String name() {
+      return isTrial
+          ? key.toString()
+          : control.map(rule -> rule.title).orElse("baselines") + " under " + key;
     }
   }
 
@@ -102,8 +99,8 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   /** Each text is shown once: every run would repeat a warning about f, for example. */
   private final Set<String> said = ConcurrentHashMap.newKeySet();
 
-  /** Ends the runs, at a signal or at the first failure. */
-  private final StopSignal end = new StopSignal();
+  /** Ends the current batch, at a signal or at the first failure. */
+  private StopSignal end;
 
   private Optional<RuntimeException> failure = Optional.empty();
   private BatchProgress progress;
@@ -137,7 +134,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     for (long seed : plan.seeds()) {
       TrialKey clean = new TrialKey(RedTeamRequest.NONE, seed);
       if (!missingTrials.contains(clean) && !probe(seed).attacks().isEmpty()) {
-        open.add(new Job(clean, Role.BASELINE));
+        open.add(new Job(clean, false, Optional.empty()));
       }
       open.addAll(trialJobs(key -> key.seed() == seed && !isChosen(key)));
     }
@@ -148,7 +145,10 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   }
 
   private List<Job> trialJobs(Predicate<TrialKey> wanted) {
-    return missingTrials.stream().filter(wanted).map(key -> new Job(key, Role.TRIAL)).toList();
+    return missingTrials.stream()
+        .filter(wanted)
+        .map(key -> new Job(key, true, Optional.empty()))
+        .toList();
   }
 
   /** What a seed's missing trials need to know from its clean run. */
@@ -206,7 +206,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
           .ifPresent(
               dir ->
                   err.println(
-                      "another build of Garrison made the results there; running again, and keeping them in "
+                      "another build of Garrison or version of the attacks made the results there; running again, and keeping them in "
                           + dir));
       makeTrials(config, isBrief(config, preflight));
       makeControls();
@@ -267,7 +267,9 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
         judging.require().orElse(metric.worst()),
         plan.targets(),
         kept.scores().judged(metric),
-        ImmutableList.copyOf(Iterables.concat(notes, ThreatModel.describe(plan, registry))));
+        ImmutableList.copyOf(
+            Iterables.concat(
+                controlNote().stream().toList(), notes, ThreatModel.describe(plan, registry))));
   }
 
   private int conclude() {
@@ -279,35 +281,51 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     return made.containsAll(open) || !stop.isAsked() ? status : Program.INTERRUPTED;
   }
 
-  /** Runs the plain average without an attack, and under the one that harmed the defence most. */
+  /** Runs the controls without an attack, and under the one that harmed the defence most. */
   private void makeControls() throws IOException {
-    if (stop.isAsked() || !judging.control() || !plan.hasDefence()) {
+    if (stop.isAsked() || !judging.control()) {
       return;
     }
-    List<Trial> missing =
-        findings().compared().stream()
-            .flatMap(row -> row.trials().stream())
-            .filter(trial -> !kept.scores().controls().containsKey(trial.key().toString()))
-            .toList();
-    if (missing.isEmpty()) {
-      return;
+    List<Trial> compared =
+        findings().compared().stream().flatMap(row -> row.trials().stream()).toList();
+    for (Control control : plan.controls()) {
+      List<Trial> missing =
+          compared.stream()
+              .filter(trial -> kept.scores().control(control, trial.key()).isEmpty())
+              .toList();
+      if (!missing.isEmpty() && !stop.isAsked()) {
+        makeControl(control, missing);
+      }
     }
+  }
+
+  /** Each control is a batch of its own, so that one which cannot run spares the other. */
+  private void makeControl(Control control, List<Trial> missing) throws IOException {
     RunConfig config;
     try {
-      config = RunConfig.of(plan.control(missing.get(0).key()));
+      config = RunConfig.of(control.options(plan, missing.get(0).key()));
     } catch (UserException e) {
-      leaveOutControl(e.getMessage());
+      leaveOutControl(control, e.getMessage());
       return;
     }
     open.clear();
-    missing.forEach(trial -> open.add(new Job(trial.key(), Role.CONTROL)));
+    missing.forEach(trial -> open.add(new Job(trial.key(), false, Optional.of(control))));
     int processes = fitting(config);
     double seconds = missing.stream().mapToDouble(Trial::seconds).sum();
     makeRuns(mayStayHere() && !ProcessCost.pays(seconds, processes) ? 1 : processes, 0, 0);
   }
 
-  private void leaveOutControl(String reason) {
-    notes.add("The plain average cannot run with these options (%s).".formatted(reason));
+  private void leaveOutControl(Control control, String reason) {
+    notes.add("The %s cannot run with these options (%s).".formatted(control.title, reason));
+  }
+
+  /** Returns a sentence on the clipped control, if it has run. */
+  private Optional<String> controlNote() {
+    return kept.scores().clippedControls().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The clipped average has the defence's clipping and nothing else. Other attacks may harm it more, so test it before you prefer it: keep the other options, drop --pre-aggregators, and give --aggregator %s."
+                .formatted(Control.CLIPPED.rule(plan)));
   }
 
   private int fitting(RunConfig config) {
@@ -332,6 +350,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   private void makeRuns(int processes, int done, int later) throws IOException {
     Path store = plan.request().reportDir().resolve(STORE);
     delete(store);
+    end = new StopSignal();
     stop.whenAsked(end::ask);
     progress = new BatchProgress(done + open.size() + later, done, plan.request().progress());
     Batch batch = Batch.of(store, manifests(), progress, this);
@@ -373,29 +392,33 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
 
   private Manifest manifest(Job job, Function<OptionValues, Manifest> describe) {
     TrialKey key = resolved(job.key);
-    Manifest run = describe.apply(job.role == Role.CONTROL ? plan.control(key) : plan.options(key));
+    Manifest run =
+        describe.apply(
+            job.control
+                .map(control -> control.options(plan, key))
+                .orElseGet(() -> plan.options(key)));
     return job.isClean() ? run.with(probe(key.seed())) : run;
   }
 
   @Override
   public String name(int index) {
-    return open.get(index).role.prefix + open.get(index).key;
+    return open.get(index).name();
   }
 
   @Override
   public void printed(int index, String line) {
     // Warnings about the average would read as if they were about the defence
-    if (open.get(index).role != Role.CONTROL && said.add(line)) {
+    if (open.get(index).control.isEmpty() && said.add(line)) {
       progress.println(name(index) + ": " + line);
     }
   }
 
   @Override
   public String ended(int index, StoredRun run) throws IOException {
-    boolean control = open.get(index).role == Role.CONTROL;
+    Optional<Control> control = open.get(index).control;
     if (!run.isDone()) {
-      if (!end.isAsked() && control && run.trace().isEmpty()) {
-        leaveOutControl(run.failure().orElseThrow());
+      if (!end.isAsked() && control.isPresent() && run.trace().isEmpty()) {
+        leaveOutControl(control.get(), run.failure().orElseThrow());
         end.ask();
       } else if (!end.isAsked()) {
         String reason = name(index) + ": " + run.failure().orElseThrow();
@@ -414,9 +437,9 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     if (job.isClean()) {
       probes.put(job.key.seed(), TriggerProbe.Result.read(run.folder()));
     }
-    if (control) {
-      kept.store(kept.scores().with(Trial.of(job.key, run, kept.scores().usual()), true));
-    } else if (job.role == Role.TRIAL) {
+    if (control.isPresent()) {
+      kept.store(kept.scores().with(control.get(), Trial.of(job.key, run, kept.scores().usual())));
+    } else if (job.isTrial) {
       waiting.put(job.key, run);
     }
     addCompleteTrials();

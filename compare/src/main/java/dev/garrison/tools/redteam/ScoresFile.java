@@ -1,7 +1,6 @@
 package dev.garrison.tools.redteam;
 
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Lists;
 import com.google.gson.Gson;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.internal.DurableFiles;
@@ -26,13 +25,15 @@ import java.util.Optional;
  * @param warnings what the runner said of the settings before training
  * @param runs the defence's models, by their {@link TrialKey}
  * @param controls the plain average's
+ * @param clippedControls the clipped average's; files of releases up to 0.6.0 lack the key
  */
 record ScoresFile(
     Criterion usual,
     Criterion metric,
     List<String> warnings,
     Map<String, Assessment> runs,
-    Map<String, Assessment> controls) {
+    Map<String, Assessment> controls,
+    Map<String, Assessment> clippedControls) {
   static final String NAME = "redteam-scores.json";
 
   ScoresFile {
@@ -41,6 +42,8 @@ record ScoresFile(
     warnings = List.copyOf(warnings);
     runs = ImmutableSortedMap.copyOf(runs);
     controls = ImmutableSortedMap.copyOf(controls);
+    clippedControls =
+        ImmutableSortedMap.copyOf(Objects.requireNonNullElse(clippedControls, Map.of()));
   }
 
   /** Empty if the folder has no such file; refuses a damaged one. */
@@ -61,15 +64,33 @@ record ScoresFile(
     DurableFiles.write(dir.resolve(NAME), new Gson().toJson(this) + "\n");
   }
 
-  ScoresFile judged(Criterion by) {
-    return new ScoresFile(usual, by, warnings, runs, controls);
+  /** Returns the scores before the first run. */
+  static ScoresFile empty(Criterion usual, Criterion metric, List<String> warnings) {
+    return new ScoresFile(usual, metric, warnings, Map.of(), Map.of(), Map.of());
   }
 
-  ScoresFile with(Trial trial, boolean control) {
-    Map<String, Assessment> more = new HashMap<>(control ? controls : runs);
+  ScoresFile judged(Criterion by) {
+    return new ScoresFile(usual, by, warnings, runs, controls, clippedControls);
+  }
+
+  /** Adds a run of the defence. */
+  ScoresFile with(Trial trial) {
+    return new ScoresFile(usual, metric, warnings, added(runs, trial), controls, clippedControls);
+  }
+
+  /** Adds a run of a control. */
+  ScoresFile with(Control control, Trial trial) {
+    Map<String, Assessment> more = added(models(control), trial);
+    return switch (control) {
+      case PLAIN -> new ScoresFile(usual, metric, warnings, runs, more, clippedControls);
+      case CLIPPED -> new ScoresFile(usual, metric, warnings, runs, controls, more);
+    };
+  }
+
+  private static Map<String, Assessment> added(Map<String, Assessment> models, Trial trial) {
+    Map<String, Assessment> more = new HashMap<>(models);
     more.put(trial.key().toString(), trial.model());
-    return new ScoresFile(
-        usual, metric, warnings, control ? runs : more, control ? more : controls);
+    return more;
   }
 
   boolean has(Trial trial) {
@@ -81,10 +102,22 @@ record ScoresFile(
     return trial.judged(usual, runs.getOrDefault(trial.key().toString(), trial.model()));
   }
 
-  /** The plain average's models under a row's attack; none unless it has all the row's seeds. */
-  Assessments control(Row row) {
-    List<String> keys = Lists.transform(row.trials(), trial -> trial.key().toString());
-    return new Assessments(
-        controls.keySet().containsAll(keys) ? Lists.transform(keys, controls::get) : List.of());
+  /** Returns a control's model of one run, if that has ended. */
+  Optional<Assessment> control(Control control, TrialKey key) {
+    return Optional.ofNullable(models(control).get(key.toString()));
+  }
+
+  /** A control's models under a row's attack; none unless it has all the row's seeds. */
+  Assessments control(Control control, Row row) {
+    List<Assessment> found =
+        row.trials().stream().flatMap(trial -> control(control, trial.key()).stream()).toList();
+    return new Assessments(found.size() == row.trials().size() ? found : List.of());
+  }
+
+  private Map<String, Assessment> models(Control control) {
+    return switch (control) {
+      case PLAIN -> controls;
+      case CLIPPED -> clippedControls;
+    };
   }
 }

@@ -56,6 +56,9 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
   /** The format of a folder without chosen triggers or an ensemble. */
   private static final int USUAL_FORMAT = 3;
 
+  /** The format with those, but without a clipped control or {@link #UNCLIPPED}. */
+  private static final int TRIGGERS_FORMAT = 4;
+
   private static final Gson GSON =
       new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
   private static final String VALUES = "common";
@@ -63,6 +66,9 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
   private static final String DATA = "data";
   private static final String PLUGINS = "--plugins";
   private static final String SITE_TESTS = "the hash of the sites' test examples";
+
+  /** Present if an earlier version of the standard set keeps the steered attacks from clipping. */
+  private static final String UNCLIPPED = "unclipped-attacks";
 
   /**
    * The setting of a command. Reads the data.
@@ -76,6 +82,9 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     values.put("--max-step", Long.toString(request.steps()));
     add(values, request.shared());
     add(values, request.attacked());
+    if (!plan.selection().clips()) {
+      values.put(UNCLIPPED, "true");
+    }
     if (!request.plugins().isEmpty()) {
       // Hashed, since the same path may hold a new version
       values.put(PLUGINS, digest(request.plugins()));
@@ -100,11 +109,16 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
       values.put(SITE_TESTS, tests.hash().toString());
     }
     return new Setting(
-        ImmutableSortedMap.copyOfSorted(values),
-        experiment.fingerprint(),
-        plan.targets().chosen().families().isEmpty() && !config.isEnsemble()
-            ? USUAL_FORMAT
-            : StoredFormat.RED_TEAM.current());
+        ImmutableSortedMap.copyOfSorted(values), experiment.fingerprint(), format(plan, config));
+  }
+
+  private static int format(Plan plan, RunConfig config) {
+    if (!plan.selection().clips() || plan.controls().contains(Control.CLIPPED)) {
+      return StoredFormat.RED_TEAM.current();
+    }
+    return plan.targets().chosen().families().isEmpty() && !config.isEnsemble()
+        ? USUAL_FORMAT
+        : TRIGGERS_FORMAT;
   }
 
   private static void add(Map<String, String> values, OptionValues options) {
@@ -175,7 +189,12 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     return text(BUILD);
   }
 
-  boolean isOfSameBuild(Setting there) {
+  /** Returns whether the runs of a setting without {@link #differences} are this one's too. */
+  boolean canReuse(Setting there) {
+    return isOfSameBuild(there) && text(UNCLIPPED).equals(there.text(UNCLIPPED));
+  }
+
+  private boolean isOfSameBuild(Setting there) {
     return there.format >= USUAL_FORMAT && build().equals(there.build());
   }
 
@@ -187,6 +206,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     boolean sameBuild = isOfSameBuild(there);
     Stream<String> named =
         Sets.union(there.values.keySet(), values.keySet()).stream()
+            .filter(name -> !name.equals(UNCLIPPED))
             .filter(name -> sameBuild || !Set.of(BUILD, PLUGINS, SITE_TESTS).contains(name))
             .filter(name -> sameBuild || !isRefitted(name))
             .filter(name -> !text(name).equals(there.text(name)) && !hasOnlyMoved(name, there))

@@ -68,7 +68,7 @@ final class Warnings {
         row ->
             row.models()
                 .costs(
-                    findings.scores().control(row),
+                    findings.scores().control(Control.PLAIN, row),
                     findings.metric(),
                     (metric, value) -> AttackTable.decimals(value))
                 .forEach(cost -> lines.add("the defence does harm without an attack: " + cost)));

@@ -1,9 +1,11 @@
 package dev.garrison.tools.redteam;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
+import com.google.common.collect.MoreCollectors;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;
 import dev.garrison.tools.UnevenData;
@@ -114,6 +116,42 @@ class JudgingTest {
         "The attacking sites are [0-3] with seed 1",
         "none: average",
         "reverse: defence");
+  }
+
+  @Test
+  void aDefenceThatClipsStandsBesideTheAverageBehindItsClipping() throws IOException {
+    String team =
+        "--dataset blobs --model jvm-logistic --nb-workers 3 --f 1 --lr 0.5 --max-step 10 --metric loss ";
+    String defended =
+        team
+            + "--pre-aggregators clipping,threshold:0.3 --aggregator median --attacks none,silent,mimic";
+    run(0, defended + " --no-control");
+    // Silence stalls this defence, so the worst other attack is compared too
+    assertHas(
+        run(0, defended).out(),
+        "\n  none +average ",
+        "\n  none +clipped-average ",
+        "\n  silent +defence ",
+        "\n  mimic +clipped-average ",
+        "--aggregator clipped-average,threshold:0.3");
+    assertHas(read("redteam.html"), "<td[^>]*>clipped-average</td>");
+    assertEquals(5, Setting.read(folder).orElseThrow().format());
+    String control = scores("mimic,1,clipped-average,");
+    assertHas(run(0, defended + " --no-control").out(), "\n  mimic +clipped-average ");
+
+    run(0, team + "--aggregator clipped-average,threshold:0.3 --attacks mimic --overwrite");
+    assertEquals(control, scores("mimic,1,defence,"));
+    assertFalse(read("redteam-scores.csv").contains("clipped-average"));
+    assertEquals(3, Setting.read(folder).orElseThrow().format());
+  }
+
+  /** Returns the rest of the line of scores that begins with these cells. */
+  private String scores(String cells) throws IOException {
+    return read("redteam-scores.csv")
+        .lines()
+        .filter(line -> line.startsWith(cells))
+        .collect(MoreCollectors.onlyElement())
+        .substring(cells.length());
   }
 
   @Test

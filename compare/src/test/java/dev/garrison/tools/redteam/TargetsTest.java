@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.Outcome;
@@ -22,6 +23,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("gate")
 class TargetsTest {
@@ -110,7 +113,7 @@ class TargetsTest {
 
   @Test
   void theStandardSetIsFixedAndTakesTheNamedTrigger() {
-    assertEquals(3, StandardAttacks.VERSION);
+    assertEquals(4, StandardAttacks.VERSION);
     assertEquals(
         "none late-resonance ascent optimal-empire huge shrink hidden-label-flip nan silent hidden-%s rop %<s,scale:2"
             .formatted(BACKDOOR),
@@ -129,10 +132,30 @@ class TargetsTest {
             .toList(),
         plan("--attacks standard-2").attacks());
     List<String> third = new ArrayList<>(plan("--attacks standard-3").attacks());
-    assertEquals(third, plan("--attacks standard").attacks());
+    List<String> fourth = new ArrayList<>(plan("--attacks standard-4").attacks());
+    assertEquals(fourth, plan("--attacks standard").attacks());
+    assertTrue(fourth.remove("mimic"));
+    assertEquals(third, fourth);
     assertTrue(third.remove("drift"));
     assertEquals(third, plan("--attacks standard-2").attacks());
     assertEquals(11, plan("--attacks standard-1,hidden-" + BACKDOOR).attacks().size());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          standard | ascent | ascent
+          ascent | ascent | ascent
+          standard-3 | ascent | ascent,clip:false
+          standard-1 | late-resonance | late-resonance,period:30,clip:false
+          standard-3 | huge | huge
+          standard-3,drift,clip:true | drift,clip:true | drift,clip:true
+          """)
+  void steeredAttacksOfEarlierSetsDoNotClip(String attacks, String row, String expected) {
+    RunConfig run = plan("--attacks " + attacks).config(new TrialKey(row, 1));
+    assertEquals(expected, run.attack().orElseThrow().toString());
   }
 
   @Test
@@ -147,6 +170,10 @@ class TargetsTest {
             "every honest proposal, can do at least this much harm in 30 steps")) {
       assertTrue(out.contains(words) && page.contains(words), out);
     }
+    assertTrue(run(0, "--attacks standard-1").err().contains("runs are there already"));
+    // Its ascent does not clip, so it cannot stand for today's
+    assertTrue(run(0, "--attacks ascent").err().contains("keeping them in"));
+    assertTrue(Files.readString(folder.resolve("earlier-1/redteam.csv")).contains("\nshrink,1,"));
     assertTrue(
         run(0, "--overwrite --attacks label-flip").out().contains("knows only their examples"));
   }

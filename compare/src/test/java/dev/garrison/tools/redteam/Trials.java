@@ -3,7 +3,6 @@ package dev.garrison.tools.redteam;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.tools.internal.Criterion;
 import java.util.List;
-import java.util.Map;
 
 /** Trials for tests of what becomes of them. */
 final class Trials {
@@ -30,7 +29,7 @@ final class Trials {
         planned,
         require,
         targets,
-        new ScoresFile(Criterion.ACCURACY, Criterion.ACCURACY, List.of(), Map.of(), Map.of()),
+        ScoresFile.empty(Criterion.ACCURACY, Criterion.ACCURACY, List.of()),
         List.of());
   }
 }

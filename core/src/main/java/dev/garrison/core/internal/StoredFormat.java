@@ -19,10 +19,10 @@ public enum StoredFormat {
   /** A sweep, and the manifests and results in its store. */
   SWEEP(2),
   /**
-   * A red team's folder, marked in {@code redteam.json}. One without chosen triggers is written as
-   * version 3.
+   * A red team's folder, marked in {@code redteam.json}. It is written in the lowest version, from
+   * 3 on, that holds its contents.
    */
-  RED_TEAM(4),
+  RED_TEAM(5),
   /** A run of the signSGD study, marked in {@code signsgd.json}. */
   STUDY(3),
   /** A cluster's folder of credentials, marked in its file {@code format}. */
