@@ -15,6 +15,8 @@ from garrison._sites.privacy.torch_slots import SlotDraws
 from garrison._sites.privacy.torch_tape import Program
 
 SIZES = [0, *(border + k for border in (2, 8, 16, 32, 64) for k in (-1, 0, 1))]
+# Examples that are computed alone cross no border between slots, and each takes a whole pass
+FEW_SIZES = [0, 1, 2, 9, 65]
 OTHERS, RARE = 65, 9
 # The sums are in double precision
 SLACK = 1 + 1e-9
@@ -91,9 +93,9 @@ def draw_case(seed, hostile, batched=True):
     return draws, learner, draws.choice([1e-3, 1, 50])
 
 
-def largest_move(draws, learner, clip):
+def largest_move(draws, learner, clip, sizes=SIZES):
     moves = []
-    for size in SIZES:
+    for size in sizes:
         rows = draws.sample(range(OTHERS), size)
         without = learner.clipped_sum(rows, clip)
         rows.insert(draws.randint(0, size), OTHERS)
@@ -101,13 +103,14 @@ def largest_move(draws, learner, clip):
     return np.max(moves)
 
 
-# These seeds draw each kind of first layer, and both losses
-@pytest.mark.quick("[016]-*")
-@pytest.mark.parametrize("batched", [True, False])
+@pytest.mark.parametrize(
+    ("batched", "sizes"),
+    [(True, SIZES), (False, FEW_SIZES), pytest.param(False, SIZES, marks=pytest.mark.long)],
+)
 @pytest.mark.parametrize("hostile", [huge, cancelling, overflowing])
 @pytest.mark.parametrize("seed", range(8))
-def test_one_row(seed, hostile, batched):
-    assert largest_move(*draw_case(seed, hostile, batched)) <= SLACK
+def test_one_row(seed, hostile, batched, sizes):
+    assert largest_move(*draw_case(seed, hostile, batched), sizes) <= SLACK
 
 
 @pytest.mark.parametrize("in_order", [False, True])
