@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
+import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.testing.Outcome;
@@ -59,6 +60,28 @@ class ReleasedSiteTest extends SiteCommands {
       assertComplete(others);
     }
     assertRehearsalIsTheSame(UNTIL + 6, TABLE);
+  }
+
+  @Test
+  @Timeout(600)
+  void aSiteOfTheLatestReleaseTrainsPrivatelyAndKeepsItsLedgerWhenUpgraded() throws Exception {
+    String run = "--privacy rate:0.2,noise:3 " + UNTIL;
+    String limited = TABLE + " --max-steps 50 --privacy-budget epsilon:3,delta:1e-5";
+    try (RunningProgram site = releasedSite(Release.latest(), "a", limited)) {
+      List<Future<Integer>> others = List.of(join("b", TABLE), join("c", TABLE));
+      train(run + 3 + served());
+      assertEquals(0, site.status(), site::text);
+      assertComplete(others);
+    }
+    assertEquals(3, PrivacyLedger.read(dir.resolve("a-home")).gradients());
+    String log = Files.readString(dir.resolve("a-home/log.jsonl"));
+
+    List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
+    train(run + 5 + served());
+    assertComplete(sites);
+    assertEquals(5, PrivacyLedger.read(dir.resolve("a-home")).gradients());
+    assertTrue(printed.out().contains("--max-steps 50"), printed::out);
+    assertTrue(Files.readString(dir.resolve("a-home/log.jsonl")).startsWith(log));
   }
 
   @Test
