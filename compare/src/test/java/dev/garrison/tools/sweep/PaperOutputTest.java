@@ -157,6 +157,7 @@ class PaperOutputTest {
     try (PDDocument pdf = Loader.loadPDF(root.resolve("f.pdf").toFile())) {
       // A PDF's lengths are floats.
       assertEquals(3.5 * 72, pdf.getPage(0).getMediaBox().getWidth(), 1e-3);
+      assertTrue(pdf.getVersion() <= 1.5f, "pdfTeX warns of version " + pdf.getVersion());
     }
     assertTrue(outcome.err().matches("(?s)caption: .*trust.*over the seeds.*"), outcome.err());
     String svg = Files.readString(root.resolve("f.svg"));
