@@ -108,11 +108,12 @@ public final class RowSources {
         names, IntStream.of(rows).map(this::sourceOf).toArray(), rejected, origin);
   }
 
-  RowSources takenFrom(Dataset whole) {
+  /** Returns the same sources, as those of rows that were taken from a data set. */
+  public RowSources takenFrom(Dataset whole) {
     return new RowSources(names, byRow, rejected, Optional.of(origin.orElse(whole)));
   }
 
-  /** Returns the whole data set, if these are the sources of a {@link Dataset#subset}. */
+  /** Returns the whole data set, if these are the sources of a subset or of relabelled rows. */
   public Optional<Dataset> origin() {
     return origin;
   }

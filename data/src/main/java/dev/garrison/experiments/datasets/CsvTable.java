@@ -3,8 +3,11 @@ package dev.garrison.experiments.datasets;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserText;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.items.MajorityLabels;
 import dev.garrison.experiments.internal.tables.Kind;
 import dev.garrison.experiments.internal.tables.Table;
 import dev.garrison.experiments.internal.tables.TableCache;
@@ -16,6 +19,7 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * A table in a file as examples: numbers standardized, words one-hot, both as the training rows
@@ -116,6 +120,19 @@ public final class CsvTable {
         options.skipLines(),
         options.reading() == CsvOptions.Reading.LITERAL,
         sheet);
+  }
+
+  /** Returns the table with {@link MajorityLabels} in its training rows, if f is given. */
+  @Internal
+  public CsvTable withMajority(OptionalInt f) {
+    if (f.isEmpty()) {
+      return this;
+    } else if (table.train().rowSources().isEmpty() || !table.train().shape().isClassification()) {
+      throw new UserException(
+          "csv: majority counts the sources that gave each class, so it needs --source and a classification; leave it out");
+    }
+    Dataset train = new MajorityLabels(table.train(), f.getAsInt());
+    return new CsvTable(new Table(table.schema(), train, table.test(), table.notes()), file);
   }
 
   /** Its training and test examples. */

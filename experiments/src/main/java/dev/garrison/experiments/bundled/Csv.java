@@ -1,6 +1,7 @@
 package dev.garrison.experiments.bundled;
 
 import com.google.common.base.Suppliers;
+import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
@@ -9,9 +10,11 @@ import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.CsvOptions;
 import dev.garrison.experiments.datasets.CsvTable;
 import dev.garrison.experiments.internal.SendsFiles;
+import dev.garrison.experiments.internal.items.MajorityLabels;
 import dev.garrison.experiments.internal.tables.TableCache;
 import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.schema.Schema;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -29,18 +32,45 @@ public final class Csv extends DatasetExperiment implements SendsFiles {
    * @param choices what the user says about the table
    * @param reading how its columns and cells are read
    * @param further how its rows are split, and which inputs are made
+   * @param majority an item's class must lead by more sources than this to replace its rows' own
    * @param registry finds model and partition
    */
+  @Internal
   public Csv(
       @ArgGroup Options options,
       @ArgGroup CsvChoices choices,
       @ArgGroup CsvOptions reading,
       @ArgGroup TableOptions further,
+      @Arg(
+              name = MajorityLabels.ARGUMENT,
+              min = 0,
+              help =
+                  "an item's training rows get the class that leads by more than this many sources; unset: each row keeps its own")
+          OptionalInt majority,
       PluginRegistry registry) {
     this(
         options,
         registry,
-        Suppliers.memoize(() -> CsvTable.read(choices, reading, further, TableCache.of(registry))));
+        Suppliers.memoize(
+            () ->
+                CsvTable.read(choices, reading, further, TableCache.of(registry))
+                    .withMajority(majority)));
+  }
+
+  /**
+   * Creates the experiment with each row's own label.
+   *
+   * @deprecated create the experiment from its arguments, with {@code Experiment.create}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Csv(
+      Options options,
+      CsvChoices choices,
+      CsvOptions reading,
+      TableOptions further,
+      PluginRegistry registry) {
+    this(options, choices, reading, further, OptionalInt.empty(), registry);
   }
 
   /**

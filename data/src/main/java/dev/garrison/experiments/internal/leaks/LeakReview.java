@@ -2,8 +2,10 @@ package dev.garrison.experiments.internal.leaks;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.ReaderArgument;
 import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.ArrayList;
@@ -35,6 +37,8 @@ public final class LeakReview {
   private String replacedByGroups = "";
 
   private boolean partsCopies;
+  private boolean repeatsInputs;
+  private Optional<String> repeatedText = Optional.empty();
   private Optional<TimeOrder> timeOrder = Optional.empty();
   private List<String> codes = List.of();
 
@@ -168,6 +172,40 @@ public final class LeakReview {
     NumberedCodes found = NumberedCodes.in(table, explained);
     codes = found.named();
     found.warnings().forEach(warning -> warnings.add(warning.followedBy(replacedByGroups)));
+  }
+
+  /**
+   * Checks for items that several rows describe.
+   *
+   * @param groups each row's value of {@code split-by}; empty without that argument
+   */
+  public void checkItems(RawTable table, ImmutableLongArray groups, Optional<RowSources> sources) {
+    repeatsInputs = RepeatedRows.in(table, table.inputs()).isPresent();
+    Optional<RawColumn> text = RepeatedItems.text(table);
+    repeatedText = text.map(RawColumn::name);
+    if (text.isPresent()) {
+      List<int[]> items =
+          RepeatedItems.group(table.size(), row -> RepeatedItems.bits(table, row, text.get()));
+      warnings.addAll(RepeatedItems.warnings(table, items));
+    } else if (!groups.isEmpty() && sources.isPresent()) {
+      List<int[]> items = RepeatedItems.group(table.size(), groups::get);
+      List<TableNote> differing = RepeatedItems.warnings(table, items);
+      // One source's visits of a patient are no answers, nor are rows that share no input
+      if (RepeatedItems.differsWithin(items, sources.get()::sourceOf)
+          && differing.size() < table.inputs().size()) {
+        warnings.addAll(differing);
+      }
+    }
+  }
+
+  /** Returns whether rows repeat each other's inputs more often than chance explains. */
+  public boolean repeatsInputs() {
+    return repeatsInputs;
+  }
+
+  /** Returns a column of text whose cells repeat in many rows, as when several raters label it. */
+  public Optional<String> repeatedText() {
+    return repeatedText;
   }
 
   /** Why the rows or their split may make the scores too good, each with its remedy. */

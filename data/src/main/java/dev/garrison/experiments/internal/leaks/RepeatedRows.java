@@ -35,14 +35,19 @@ final class RepeatedRows {
   }
 
   static Optional<RepeatedRows> in(RawTable table) {
-    long[] hashes = hashes(table, table.columns());
+    return in(table, table.columns());
+  }
+
+  /** Compares only some columns, such as the inputs. */
+  static Optional<RepeatedRows> in(RawTable table, List<RawColumn> columns) {
+    long[] hashes = hashes(table, columns);
     long[] sorted = hashes.clone();
     Arrays.sort(sorted);
     int count =
         (int) IntStream.range(1, sorted.length).filter(k -> sorted[k] == sorted[k - 1]).count();
     return count >= Math.max(LEAST_REPEATS, LEAST_SHARE * table.size())
             && table.size() - count >= LEAST_DIFFERENT
-            && exceedChance(table, hashes)
+            && exceedChance(table, columns, hashes)
         ? Optional.of(new RepeatedRows(hashes, count))
         : Optional.empty();
   }
@@ -72,7 +77,7 @@ final class RepeatedRows {
    * copies is the largest of these estimates: that all columns are independent, or that one is
    * independent of the rest.
    */
-  private static boolean exceedChance(RawTable table, long[] hashes) {
+  private static boolean exceedChance(RawTable table, List<RawColumn> columns, long[] hashes) {
     int size = table.size();
     int[] probes = table.spread(PROBES);
     int[] copies = others(size, probes, row -> hashes[row]);
@@ -82,7 +87,7 @@ final class RepeatedRows {
     double[] independent = new double[probes.length];
     Arrays.fill(independent, size - 1);
     double[] expected = new double[probes.length];
-    for (RawColumn column : table.columns()) {
+    for (RawColumn column : columns) {
       int[] sameCell = others(size, probes, row -> hash(table, row, column));
       int[] sameRest = others(size, probes, row -> hashes[row] - hash(table, row, column));
       for (int k = 0; k < probes.length; k++) {

@@ -106,8 +106,16 @@ final class ColumnNames {
                                 ? ", or a name: "
                                     + NearestName.of(wanted, names)
                                         .map(near -> "did you mean " + Notes.quoted(near) + "?")
-                                        .orElse(Notes.some(names))
+                                        .orElse(Notes.some(names) + reshaping(argument, wanted))
                                 : " (the first row holds no names, or say header:true)")));
+  }
+
+  /** Ends a refusal of a column that a table with one column for each rater would lack. */
+  private String reshaping(String argument, String wanted) {
+    boolean severalLabels =
+        argument.equals("label")
+            && split(wanted).stream().filter(name -> find(name).isPresent()).count() > 1;
+    return argument.equals("source") || severalLabels ? SourceColumn.RESHAPE : "";
   }
 
   /** The names in {@code a+b} or {@code a,b}. A column's name may itself hold these signs. */

@@ -26,6 +26,10 @@ public final class SourceColumn {
   /** With more sources per row than this, the column is a row's identifier. */
   public static final double MAX_SOURCES_PER_ROW = 0.9;
 
+  /** Ends the refusals that a table with one column for each rater meets. */
+  static final String RESHAPE =
+      "; if each rater has a column, make a row of each answer, as pandas does with table.melt(id_vars=INPUTS, var_name=\"rater\", value_name=\"label\").dropna(subset=\"label\")";
+
   private final TableFile file;
   private final int position;
   private final Set<String> excluded;
@@ -165,8 +169,8 @@ public final class SourceColumn {
     }
     if (count < MIN_SOURCES && excluded.isEmpty()) {
       throw refusal(
-          "has only %s, and it takes %d to outvote a bad one; name a finer column, or leave --source out"
-              .formatted(Notes.count(count, "source"), MIN_SOURCES));
+          "has only %s, and it takes %d to outvote a bad one; name a finer column, or leave --source out%s"
+              .formatted(Notes.count(count, "source"), MIN_SOURCES, RESHAPE));
     } else if (count > MAX_SOURCES_PER_ROW * byRow.size()) {
       throw refusal(
           "has %d different values in %d rows, so it names rows and not their sources; give --source a column like the rater or the branch"

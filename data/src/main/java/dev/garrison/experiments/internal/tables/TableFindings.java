@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.SetMultimap;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.items.MajorityLabels;
 import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.NoteGroup;
@@ -48,7 +49,9 @@ public final class TableFindings {
 
   /** Empty unless the examples are the rows of one table in memory. */
   public static Optional<TableFindings> of(Dataset examples) {
-    return examples instanceof EncodedRows rows ? Optional.of(rows.findings()) : Optional.empty();
+    return MajorityLabels.undo(examples) instanceof EncodedRows rows
+        ? Optional.of(rows.findings())
+        : Optional.empty();
   }
 
   /**

@@ -142,7 +142,10 @@ final class TableLoader {
 
   /** Reads the table. The annotations are those of an imposed schema. */
   Table load(SchemaAnnotations annotations) {
-    checkRequest(request, options, notes);
+    if (atSite || options.choosesTestRows()) {
+      checkRequest(request, options, notes);
+    }
+    checkFile(request, notes);
     if (request.schema().isEmpty()) {
       notes.findings().addSharedChoice(SharedChoice.SCHEMA, 0);
     }
@@ -160,7 +163,8 @@ final class TableLoader {
 
   static void checkRequest(TableRequest request, TableOptions options, Notes notes) {
     checkFile(request, notes);
-    if (request.testFile().isPresent() && options.choosesTestRows()) {
+    if (request.testFile().isPresent()
+        && (options.choosesTestRows() || options.splitBy().isPresent())) {
       throw notes.refusal("test-file has the test rows; leave split and split-by out");
     }
   }
@@ -308,13 +312,18 @@ final class TableLoader {
     used.addAll(fields.all());
     fields.skipMistakesIn(lenient);
     Optional<SplitKeys> keys =
-        options.hashes() || memory.isPresent()
+        (options.hashes() || memory.isPresent()) && !isTestFileWithoutGroups(file)
             ? Optional.of(new SplitKeys(file, fields, options.splitBy()))
             : Optional.empty();
     if (options.isThorough()) {
       keys.ifPresent(SplitKeys::allowBlanks);
     }
     return RawRows.read(file, fields, missing, keys, sources, examples);
+  }
+
+  private boolean isTestFileWithoutGroups(TableFile file) {
+    return file.notes() == testNotes
+        && options.splitBy().filter(name -> file.names().find(name).isEmpty()).isPresent();
   }
 
   /** Takes the test rows out; both parts keep the file's order. */

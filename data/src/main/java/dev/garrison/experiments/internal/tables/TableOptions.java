@@ -36,7 +36,7 @@ public record TableOptions(
     @Arg(
             name = "split-by",
             help =
-                "column, such as a patient's number, whose equal cells keep their rows in one part; under split:latest, the column with the time; unset: none")
+                "column, such as a patient's number, whose equal cells keep their rows in one part, also in validation; under split:latest, the column with the time; unset: none")
         Optional<String> splitBy,
     @Arg(
             name = "calendar",
@@ -287,8 +287,8 @@ public record TableOptions(
     return groupedBy().isPresent() || is(Method.HASH);
   }
 
-  /** Beside a test file, {@code split:inputs} still applies to validation. */
+  /** Beside a test file, {@code split:inputs} and {@code split-by} still apply to validation. */
   boolean choosesTestRows() {
-    return splitBy.isPresent() || (split.isPresent() && !is(Method.INPUTS));
+    return split.isPresent() && !is(Method.INPUTS);
   }
 }

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.Lists;
+import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.leaks.RawColumn;
 import dev.garrison.experiments.internal.leaks.RawTable;
@@ -36,7 +37,11 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
                 notes.findings().key().map(TableFindings.Key::column).stream(),
                 options.splitBy().stream())
             .collect(Collectors.toSet());
-    review().checkColumns(raw(rows), keys);
+    RawTable table = raw(rows);
+    review().checkColumns(table, keys);
+    ImmutableLongArray groups =
+        options.groupedBy().isPresent() ? rows.keys() : ImmutableLongArray.of();
+    review().checkItems(table, groups, rows.sources());
     tell();
   }
 
