@@ -6,6 +6,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.items.MajorityLabels;
 import dev.garrison.experiments.partitions.AllExamples;
 import dev.garrison.experiments.partitions.ClassBalanced;
 import dev.garrison.runner.config.RunConfig;
@@ -19,19 +20,17 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.InProcess;
+import dev.garrison.runner.trials.PooledTraining;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 
 /**
- * Trains a run's model again without its defence: one worker draws from all rows, with the same
- * inputs, optimizer, schedule and number of steps. This shows what training by source gains or
- * costs.
+ * Trains a run's model again without its defence: one worker draws from all rows with their own
+ * labels, and has the same inputs, optimizer, schedule and number of steps. This shows what
+ * training by source gains or costs.
  */
 final class PooledControl {
-  /** The worker's batch stands for those of all workers, up to this size. */
-  private static final int MAX_BATCH = 256;
-
   private static final Set<String> KEPT =
       Flags.names(
           Flags.EXPERIMENT,
@@ -94,29 +93,21 @@ final class PooledControl {
     OptionValues options =
         run.options()
             .without(Sets.difference(run.options().given(), KEPT))
-            .with(Flags.NB_WORKERS.name(), 1)
-            .with(Flags.AGGREGATOR.name(), "average")
+            .with(PooledTraining.undefended(run))
             .with(Flags.MAX_STEP.name(), steps)
             .with(HostFlags.CHECKPOINT_DIR.name(), "-");
-    // The learning rate may rely on a bounded step
-    List<String> clips =
-        run.preAggregators().stream()
-            .filter(stage -> stage.name().equals("clipping"))
-            .map(PluginSpec::toString)
-            .toList();
-    return RunConfig.of(
-        clips.isEmpty() ? options : options.with(Flags.PRE_AGGREGATORS.name(), clips));
+    return RunConfig.of(options);
   }
 
   private static Experiment experiment(TrainerParts run) {
     Experiment own = run.experiment();
-    long all = (long) own.batchSize() * run.config().population().workers();
+    Dataset rows = MajorityLabels.undo(own.train());
     boolean balanced = Flags.CLASS_WEIGHTS.get(run.config().options()).equals("balanced");
     return Experiment.of(
-        own.train(),
-        own.train(),
+        rows,
+        rows,
         own.model(),
-        Math.max(own.batchSize(), (int) Math.min(MAX_BATCH, all)),
+        PooledTraining.batchSize(run.config(), own.batchSize()),
         balanced ? new ClassBalanced(PluginSpec.of("iid"), run.registry()) : new AllExamples());
   }
 }

@@ -5,6 +5,7 @@ import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.items.MajorityLabels;
 import dev.garrison.experiments.internal.sources.PackedSources;
 import dev.garrison.experiments.internal.sources.SourceAudit;
 import dev.garrison.experiments.internal.sources.SourceFinding;
@@ -15,6 +16,7 @@ import dev.garrison.runner.defence.DefenceProperties;
 import dev.garrison.runner.internal.vote.Ensemble;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trials.PooledTraining;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -56,6 +58,10 @@ final class SourceProtection {
   }
 
   private void checkCertificate() {
+    if (majority().isPresent()) {
+      throw Flags.TRAINER.refusal(
+          "majority labels let one source reach another worker's model, which voids the certificate; leave majority out");
+    }
     int count = Math.min(names.size(), parts.config().population().workers());
     int[] byName = SourcePacking.byName(names, count);
     if (workers.entries().stream().anyMatch(entry -> byName[entry.getKey()] != entry.getValue())) {
@@ -68,6 +74,13 @@ final class SourceProtection {
     }
   }
 
+  /** Returns the number of sources that cannot decide an item's majority label. */
+  private Optional<Integer> majority() {
+    return Optional.of(parts.experiment().train())
+        .filter(MajorityLabels.class::isInstance)
+        .map(rows -> ((MajorityLabels) rows).f());
+  }
+
   /** Returns the worker that has all of a source's rows. */
   Optional<Integer> workerOf(int source) {
     return Optional.of(workers.get(source))
@@ -78,7 +91,13 @@ final class SourceProtection {
   /** Returns why no bad source is tolerated, with the remedy. */
   private Optional<String> obstacle() {
     RunConfig config = parts.config();
-    if (workers.size() > workers.keySet().size() || parts.copies().replication() > 1) {
+    if (PooledTraining.isUsedBy(config.experiment())) {
+      return Optional.of(
+          "it pools all rows but the suspects'; the short form with --f trains a defended model");
+    } else if (majority().filter(margin -> margin < f).isPresent()) {
+      return Optional.of(
+          "fewer than --f sources can decide a majority label; give majority:%d".formatted(f));
+    } else if (workers.size() > workers.keySet().size() || parts.copies().replication() > 1) {
       return Optional.of(
           "a source's rows reach several workers; leave --partition and --assignment out");
     } else if (f == 0 || config.population().workers() <= 2L * f) {

@@ -14,7 +14,6 @@ import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.StandardArguments;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.sites.Federated;
-import dev.garrison.experiments.internal.sources.SourceAudit;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.experiments.partitions.Iid;
 import dev.garrison.runner.config.WorkerRoles;
@@ -35,9 +34,6 @@ final class ClassChoice {
   private static final String WEAKER =
       "the defence is weaker if the workers' mixes of classes differ";
 
-  /** From this many classes on, the sources' unlike mixes cost a rule more than balancing does. */
-  private static final int MIN_CLASSES_BY_SOURCE = 5;
-
   private ClassChoice() {}
 
   static void make(Choices run) {
@@ -48,11 +44,6 @@ final class ClassChoice {
     Experiment experiment = run.experiment();
     if (experiment instanceof Tensors) {
       run.notes.add(noteOnPythonSites(run));
-      return;
-    }
-    if (SourceAudit.appliesTo(experiment.train())
-        && experiment.train().shape().classes() < MIN_CLASSES_BY_SOURCE) {
-      // Balancing within each worker would erase what the sources' base rates say about the inputs
       return;
     }
     Optional<PluginSpec> partition = partition(run);

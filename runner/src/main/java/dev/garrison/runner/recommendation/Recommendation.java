@@ -56,19 +56,22 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
     return of(new Choices(registry, config, kind, () -> readQuietly(registry, config)));
   }
 
-  private static Recommendation of(Choices run) {
-    if (!resume(run)) {
-      if (run.config.isServed()) {
-        ChainChoice.make(run);
-      }
-      ClassChoice.make(run);
-      new RateChoice(run).make();
-    }
+  private static Recommendation of(Choices open) {
+    Choices run = resume(open) ? open : SourceBalance.settle(choose(open), Recommendation::choose);
     // One NaN would cost a whole proposal, whereas a lost sign abstains
     if (HostFlags.UDP.isGiven(run.given) && !run.codec().packsSigns()) {
       run.choose(HostFlags.UDP_FILL, "zero");
     }
     return new Recommendation(run.chosen(), List.copyOf(run.notes), List.copyOf(run.warnings));
+  }
+
+  private static Choices choose(Choices run) {
+    if (run.config.isServed()) {
+      ChainChoice.make(run);
+    }
+    ClassChoice.make(run);
+    new RateChoice(run).make();
+    return run;
   }
 
   /**

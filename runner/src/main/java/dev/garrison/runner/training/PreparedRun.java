@@ -11,6 +11,7 @@ import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.SchemaArgument;
+import dev.garrison.runner.diagnostics.ItemWarning;
 import dev.garrison.runner.diagnostics.RareClassWarning;
 import dev.garrison.runner.diagnostics.RowOwners;
 import dev.garrison.runner.diagnostics.RunVerdict;
@@ -153,6 +154,7 @@ final class PreparedRun implements AutoCloseable {
                         .stream(),
                     selection.warning().stream(),
                     sources.flatMap(SourceReview::warning).stream(),
+                    ItemWarning.of(parts.experiment()).stream(),
                     // Federations often have few, long steps
                     selection
                         .tooShort(lastStep())

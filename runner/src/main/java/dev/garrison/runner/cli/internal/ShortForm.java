@@ -60,6 +60,9 @@ public final class ShortForm {
   private final String path;
   private final OptionValues given;
 
+  /** A red team or a sweep studies the defence, so only a plain run may do without it. */
+  private boolean mayPool;
+
   private ShortForm(String path, OptionValues given) {
     this.path = path;
     this.given = given;
@@ -74,7 +77,9 @@ public final class ShortForm {
     Arguments given =
         Arguments.parse(
             CommandLineOptions.withLabel(), Collections.nCopies(words.length, "FILE"), words);
-    return of(given, Set.of());
+    Optional<ShortForm> form = of(given, Set.of());
+    form.ifPresent(plain -> plain.mayPool = true);
+    return form;
   }
 
   /**
@@ -124,15 +129,27 @@ public final class ShortForm {
     try (PluginRegistry registry =
         Libraries.log4jDuring(
             () -> PluginRegistry.load(Kinds.ALL, Flags.plugins(given)).providing(readings))) {
-      TaskChoice task = TaskChoice.of(registry, data(registry), options);
+      PluginSpec typed = data(registry);
+      TaskChoice task = TaskChoice.of(registry, typed, options);
       choices.addAll(task.reasons());
       warnOfSubmittedText(task.options());
       readings = readings.with(TypedCommand.class, new TypedCommand(List.of(path), given));
       task.latestScore().ifPresent(score -> readings = readings.with(LatestScore.class, score));
       OptionValues open = ShortFormDefence.withRequiredRule(task.options());
       defence = ShortFormDefence.of(registry, options, open.words());
-      defence.ifPresent(found -> readings = readings.with(Recommendation.class, found));
-      return defence.map(found -> ShortFormDefence.add(found, open)).orElse(open).words();
+      if (defence.isEmpty()) {
+        return open.words();
+      }
+      OptionValues defended = ShortFormDefence.add(defence.get(), open);
+      Optional<OptionValues> pooled =
+          mayPool && !typed.args().containsKey(Flags.PARTITION.name())
+              ? new PooledChoice(registry, options, defence.get())
+                  .insteadOf(defended, task.resumesPooled(), choices::add)
+              : Optional.empty();
+      if (pooled.isEmpty()) {
+        readings = readings.with(Recommendation.class, defence.get());
+      }
+      return pooled.orElse(defended).words();
     }
   }
 

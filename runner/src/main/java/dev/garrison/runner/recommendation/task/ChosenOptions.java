@@ -171,14 +171,17 @@ final class ChosenOptions {
         Ints.constrainToRange(
             (int) Math.ceil(2 / data.rarestShare()), least, data.hasWideText() ? 128 : 4 * least);
     return Math.min(
-        wanted, Math.max(1, data.examples() / (data.hasSources() ? sourceWorkers().workers() : 2)));
+        wanted,
+        Math.max(
+            1, data.examples() / (data.hasSources() ? sourceWorkers(given, data).workers() : 2)));
   }
 
-  private SourceWorkers sourceWorkers() {
+  /** Returns the workers and f for a table with sources, as far as the user has left them open. */
+  static SourceWorkers sourceWorkers(OptionValues given, DataSummary data) {
     Optional<Integer> workers = Flags.NB_WORKERS.find(given);
     Function<Optional<Integer>, SourceWorkers> choice =
         f ->
-            trainer.declares(Feature.ENSEMBLE)
+            Abilities.ofTrainer(given).declares(Feature.ENSEMBLE)
                 ? SourceWorkers.byName(
                     data.train().rowSources().orElseThrow().names().size(), workers, f)
                 : SourceWorkers.of(data.allRows(), workers, f);
@@ -190,7 +193,7 @@ final class ChosenOptions {
   }
 
   private void chooseWorkersForSources() {
-    SourceWorkers choice = sourceWorkers();
+    SourceWorkers choice = sourceWorkers(given, data);
     if (!HostFlags.PEERS.isGiven(given)) {
       choose(Flags.NB_WORKERS, choice.workers());
     }
@@ -258,7 +261,7 @@ final class ChosenOptions {
   private double weightDecay(boolean linear) {
     if (!linear) {
       return data.isFlat()
-          ? (data.shape().isClassification() ? 5.0 : 20.0) / data.examples()
+          ? (data.shape().isClassification() ? 5.0 : 20.0) / data.distinct()
           : 1e-4;
     }
     return Recipe.linear(data).weightDecay();

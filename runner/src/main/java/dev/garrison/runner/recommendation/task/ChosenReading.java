@@ -7,31 +7,25 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Chooses how the short form reads a table. The user's arguments stay. */
 final class ChosenReading {
   /** With fewer groups, the test rows would be those of one or two. */
   private static final int LEAST_GROUPS = 10;
-
-  /** Fewer different texts are stock phrases, which new rows will have too. */
-  private static final int MIN_TEXTS = 100;
-
-  private static final double MIN_REPEATED_SHARE = 0.1;
 
   private ChosenReading() {}
 
@@ -50,11 +44,7 @@ final class ChosenReading {
     }
     Map<String, String> args = new LinkedHashMap<>(spec.args());
     if (earlier.isPresent()) {
-      Set<String> keys =
-          splits(spec)
-              ? Set.of("revision", "task", "text", "text-buckets", "text-revision")
-              : Set.of(
-                  "revision", "task", "text", "text-buckets", "text-revision", "split", "split-by");
+      Set<String> keys = inherited(spec, earlier.get());
       Maps.filterKeys(earlier.get().data().args(), keys::contains).forEach(args::putIfAbsent);
       if (earlier.get().resumed() && earlier.get().sourcesTogether()) {
         args.putIfAbsent("notation", "whole-file");
@@ -67,6 +57,18 @@ final class ChosenReading {
     return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
   }
 
+  /** Returns the arguments that an earlier run has settled. */
+  private static Set<String> inherited(PluginSpec spec, EarlierRun earlier) {
+    Set<String> keys =
+        new HashSet<>(Set.of("revision", "task", "text", "text-buckets", "text-revision"));
+    if (!splits(spec)) {
+      keys.addAll(Set.of("split", "split-by"));
+    } else if (!choosesSplit(spec) && earlier.data().args().containsKey("test-file")) {
+      keys.add("split-by");
+    }
+    return keys;
+  }
+
   static boolean isFree(OptionValues given) {
     return HostFlags.INIT_FROM.get(given).isEmpty()
         && !HostFlags.PEERS.isGiven(given)
@@ -74,7 +76,16 @@ final class ChosenReading {
   }
 
   private static boolean splits(PluginSpec spec) {
-    return Stream.of("split", "split-by", "test-file").anyMatch(spec.args()::containsKey);
+    return choosesSplit(spec) || spec.args().containsKey("test-file");
+  }
+
+  private static boolean choosesSplit(PluginSpec spec) {
+    return Stream.of("split", "split-by").anyMatch(spec.args()::containsKey);
+  }
+
+  /** Beside a test file, split:random is refused. */
+  private static String undoing(PluginSpec spec) {
+    return splits(spec) ? "" : "; split:random undoes this choice";
   }
 
   /** Reads the data, with the parts of a table's dates if it has any. */
@@ -118,47 +129,33 @@ final class ChosenReading {
   /** Returns the data split by a text that many rows repeat, as when several raters label it. */
   static DataSummary splitByText(
       PluginRegistry registry, DataSummary data, OptionValues given, Consumer<String> notes) {
-    if (!isFree(given) || splits(data.experiment()) || !isOpen(data.experiment())) {
+    if (!isFree(given) || choosesSplit(data.experiment())) {
       return data;
     }
-    Optional<String> column =
-        data.textColumns().stream()
-            .filter(text -> repeats(data, text))
-            .map(Column::name)
-            .findFirst();
+    Optional<String> column = data.review().flatMap(LeakReview::repeatedText);
     // Unless it is listed as text, the column of split-by is no input
+    List<String> texts = Lists.transform(data.textColumns(), Column::name);
     PluginSpec listed =
-        TextChoice.withText(data.experiment(), Lists.transform(data.textColumns(), Column::name));
+        isOpen(data.experiment())
+            ? TextChoice.withText(data.experiment(), texts)
+            : data.experiment();
     Optional<DataSummary> split =
         column
             .flatMap(name -> DataSummary.tryRead(registry, listed.set("split-by", name)))
             .filter(other -> hasSimilarTestSize(data, other));
     if (split.isPresent()) {
       notes.accept(
-          "a split by the column %s, since its texts repeat, and a model would be scored on texts that it has seen; split:random undoes this choice"
-              .formatted(Escape.excerpt(column.orElseThrow())));
+          "a split by the column %s, since its texts repeat, and a model would be scored on texts that it has seen%s"
+              .formatted(Escape.excerpt(column.orElseThrow()), undoing(data.experiment())));
     }
     return split.orElse(data);
-  }
-
-  private static boolean repeats(DataSummary data, Column text) {
-    int position = ((TableInputs) data.schema().inputs()).columns().indexOf(text);
-    Dataset rows = data.allRows();
-    double[] digests =
-        IntStream.range(0, rows.size())
-            .mapToDouble(row -> rows.cells(row).orElseThrow()[position])
-            .filter(Double::isFinite)
-            .toArray();
-    long distinct = DoubleStream.of(digests).distinct().count();
-    return distinct >= MIN_TEXTS
-        && (double) (digests.length - distinct) >= MIN_REPEATED_SHARE * rows.size();
   }
 
   /** The data with each row's copies on one side of every split, if rows repeat. */
   static DataSummary keepCopiesTogether(
       PluginRegistry registry, DataSummary data, OptionValues given, Consumer<String> notes) {
     Map<String, String> args = data.experiment().args();
-    if (data.review().filter(LeakReview::partsCopies).isEmpty()
+    if (data.review().filter(review -> review.partsCopies() || repeatsItems(data, review)).isEmpty()
         || !isFree(given)
         || args.containsKey("split")) {
       return data;
@@ -169,9 +166,14 @@ final class ChosenReading {
     if (split.isPresent()) {
       notes.accept(
           "a split that keeps rows with equal inputs together, since rows repeat more often than chance explains, and a model would be scored on rows that it has seen"
-              + (splits(data.experiment()) ? "" : "; split:random undoes this choice"));
+              + undoing(data.experiment()));
     }
     return split.orElse(data);
+  }
+
+  /** Raters' answers repeat the inputs but not the label. A given column says what an item is. */
+  private static boolean repeatsItems(DataSummary data, LeakReview review) {
+    return review.repeatsInputs() && !data.experiment().args().containsKey("split-by");
   }
 
   /** Keeps that choice of an earlier run. */

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Compares a linear model with small nets, once for each reading of a table. Not thread-safe. */
@@ -27,13 +29,18 @@ final class Contests {
   private static final double MIN_GAIN = 0.005;
 
   /** Both must also lead by this many standard errors. */
-  private static final double CLEAR_LEAD = 1.5;
+  static final double CLEAR_LEAD = 1.5;
 
   /** With more inputs and classes, only one net is tried. */
   private static final int WIDE = 200;
 
   /** With fewer rows, a table with sources also tries a linear model with a stronger decay. */
   private static final long FEW_ROWS_PER_WEIGHT = 10;
+
+  /** A table with items tries decays that differ by at most this factor, if so few cover them. */
+  private static final double DECAY_RATIO = 6;
+
+  private static final int MAX_DECAYS = 6;
 
   /** The best trial of each kind of model, and the one to take. */
   record Contest(DataSummary data, Trial linear, Optional<Trial> net, Trial winner) {}
@@ -97,7 +104,9 @@ final class Contests {
 
   private static Stream<Recipe> linearRecipes(DataSummary data) {
     Recipe usual = Recipe.linear(data);
-    if (!data.textColumns().isEmpty()) {
+    if (data.items() < data.examples()) {
+      return decaysForItems(data).mapToObj(usual::withDecayTimes);
+    } else if (!data.textColumns().isEmpty()) {
       // Topics and intents need far less decay than noisy labels, such as moods
       return Stream.of(0.4, 4.0, 20.0).limit(data.hasWideText() ? 2 : 3).map(usual::withDecayTimes);
     }
@@ -105,6 +114,19 @@ final class Contests {
         data.examples()
             < FEW_ROWS_PER_WEIGHT * data.shape().features() * Math.max(1, data.classes() - 1);
     return data.hasSources() && fewRows ? Stream.of(usual, usual.tightened()) : Stream.of(usual);
+  }
+
+  /**
+   * Returns factors for the usual decay, evenly spaced from the weakest for rows to the strongest
+   * for items. An item's rows may be as good as one row, or as independent ones.
+   */
+  private static DoubleStream decaysForItems(DataSummary data) {
+    double weakest = (data.textColumns().isEmpty() ? 1 : 0.4) * data.distinct() / data.examples();
+    double strongest = (data.hasWideText() ? 4.0 : 20.0) * data.distinct() / data.items();
+    double range = StrictMath.log(strongest / weakest);
+    int steps = Math.min(MAX_DECAYS - 1, (int) Math.ceil(range / StrictMath.log(DECAY_RATIO)));
+    return IntStream.rangeClosed(0, steps)
+        .mapToDouble(step -> weakest * StrictMath.exp(range * step / steps));
   }
 
   /** A net on hashed words is slow, so it is tried only if the other columns need one. */

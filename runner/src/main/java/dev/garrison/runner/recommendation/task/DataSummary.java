@@ -1,5 +1,6 @@
 package dev.garrison.runner.recommendation.task;
 
+import com.google.common.base.Suppliers;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -7,7 +8,8 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.internal.items.Items;
+import dev.garrison.experiments.internal.items.MajorityLabels;
 import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.sources.TrialRows;
 import dev.garrison.experiments.internal.sparse.TextHashing;
@@ -20,6 +22,7 @@ import dev.garrison.runner.internal.Quietly;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
 
@@ -28,37 +31,46 @@ import org.apache.logging.log4j.LogManager;
  *
  * @param experiment reads the data
  * @param schema of the examples
- * @param train the training examples; of a table with sources, only the {@link TrialRows}
+ * @param allRows the training examples, including those that have no say in the choices
  * @param test the test examples, on which no choice may depend
- * @param classes how many classes occur among the training examples; 0 for a regression
- * @param rarestShare the share of the rarest of those; 1 for a regression
+ * @param sample made when it is first needed, since a table's sources must be judged for it
  */
 record DataSummary(
-    PluginSpec experiment,
-    Schema schema,
-    Dataset train,
-    Dataset test,
-    int classes,
-    double rarestShare) {
+    PluginSpec experiment, Schema schema, Dataset allRows, Dataset test, Supplier<Sample> sample) {
+  /** With fewer training examples, none can be spared for validation. */
+  static final int MIN_VALIDATED = 50;
+
+  /**
+   * The training examples that the choices follow.
+   *
+   * @param train of a table with sources, only the {@link TrialRows}
+   * @param classes how many classes occur among them; 0 for a regression
+   * @param distinct how many count for a penalty; the copies of an item count once
+   * @param rarestShare the share of the rarest class; 1 for a regression
+   */
+  record Sample(Dataset train, int classes, int distinct, double rarestShare) {
+    static Sample of(Dataset all) {
+      Dataset train = all.rowSources().isPresent() ? TrialRows.of(all) : all;
+      boolean copies = train.splitKey(0).isPresent() && repeatsInputs(all);
+      int[] sizes = new int[train.shape().classes()];
+      for (int index = 0; sizes.length > 0 && index < train.size(); index++) {
+        sizes[(int) train.target(index)]++;
+      }
+      int[] present = IntStream.of(sizes).filter(size -> size > 0).toArray();
+      return new Sample(
+          train,
+          present.length,
+          copies ? Items.byInputs(train).count() : train.size(),
+          IntStream.of(present).min().orElse(train.size()) / (double) train.size());
+    }
+  }
 
   /** Logs nothing, since the run reads the data again and has the same notes. */
   static DataSummary read(PluginRegistry registry, PluginSpec spec) {
     Experiment read = Quietly.get(() -> Experiment.create(registry, spec, new Seed(0)));
-    Dataset train =
-        read.train().rowSources().isPresent() ? TrialRows.of(read.train()) : read.train();
-
-    int[] sizes = new int[train.shape().classes()];
-    for (int index = 0; sizes.length > 0 && index < train.size(); index++) {
-      sizes[(int) train.target(index)]++;
-    }
-    int[] present = IntStream.of(sizes).filter(size -> size > 0).toArray();
+    Dataset all = MajorityLabels.undo(read.train());
     return new DataSummary(
-        spec,
-        read.schema(),
-        train,
-        read.test(),
-        present.length,
-        IntStream.of(present).min().orElse(train.size()) / (double) train.size());
+        spec, read.schema(), all, read.test(), Suppliers.memoize(() -> Sample.of(all)));
   }
 
   /**
@@ -81,24 +93,65 @@ record DataSummary(
 
   /** The same under arguments that give the same examples. */
   DataSummary named(PluginSpec spec) {
-    return new DataSummary(spec, schema, train, test, classes, rarestShare);
+    return new DataSummary(spec, schema, allRows, test, sample);
+  }
+
+  Dataset train() {
+    return sample.get().train();
+  }
+
+  int classes() {
+    return sample.get().classes();
+  }
+
+  int distinct() {
+    return sample.get().distinct();
+  }
+
+  double rarestShare() {
+    return sample.get().rarestShare();
   }
 
   DataShape shape() {
-    return train.shape();
+    return allRows.shape();
   }
 
   int examples() {
-    return train.size();
+    return train().size();
+  }
+
+  /** Returns whether each split holds out whole items, which may have several rows. */
+  boolean isSplitByItems() {
+    boolean byRow =
+        "hash".equals(experiment.args().get("split")) && !experiment.args().containsKey("split-by");
+    return allRows.splitKey(0).isPresent() && !byRow;
+  }
+
+  /** Returns the number of training items; unless splits keep items whole, each row is one. */
+  int items() {
+    return isSplitByItems()
+        ? (int)
+            IntStream.range(0, examples())
+                .mapToLong(row -> train().splitKey(row).orElseThrow())
+                .distinct()
+                .count()
+        : examples();
+  }
+
+  /** Returns whether inputs or texts repeat more often than chance explains. */
+  boolean repeatsInputs() {
+    return repeatsInputs(allRows());
+  }
+
+  private static boolean repeatsInputs(Dataset rows) {
+    return TableFindings.of(rows)
+        .map(TableFindings::review)
+        .filter(review -> review.repeatsInputs() || review.repeatedText().isPresent())
+        .isPresent();
   }
 
   Optional<TableFindings> findings() {
     return TableFindings.of(allRows());
-  }
-
-  /** Returns all training examples, including those that have no say in the choices. */
-  Dataset allRows() {
-    return train.rowSources().flatMap(RowSources::origin).orElse(train);
   }
 
   boolean hasSources() {
@@ -115,7 +168,7 @@ record DataSummary(
 
   /** Returns whether text and many classes give even a linear model over 100,000 weights. */
   boolean hasWideText() {
-    return !textColumns().isEmpty() && (long) shape().features() * classes > 100_000;
+    return !textColumns().isEmpty() && (long) shape().features() * classes() > 100_000;
   }
 
   /** Returns the number of inputs, where a text counts as many as give the same norm. */
@@ -141,8 +194,8 @@ record DataSummary(
       rest = TextAblation.of(rest.rows(), column);
     }
     Dataset rows = hasSources() ? TrialRows.of(allRows(), rest.rows()) : rest.rows();
-    return Optional.of(
-        new DataSummary(experiment, rest.schema(), rows, test, classes, rarestShare));
+    Sample narrow = new Sample(rows, classes(), distinct(), rarestShare());
+    return Optional.of(new DataSummary(experiment, rest.schema(), rest.rows(), test, () -> narrow));
   }
 
   boolean hasDates() {
@@ -158,6 +211,6 @@ record DataSummary(
 
   /** Whether a run can spare examples for validation. */
   boolean canValidate() {
-    return examples() >= 50 && examples() > classes;
+    return examples() >= MIN_VALIDATED && examples() > classes();
   }
 }

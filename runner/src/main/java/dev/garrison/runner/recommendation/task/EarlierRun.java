@@ -3,6 +3,7 @@ package dev.garrison.runner.recommendation.task;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.internal.items.MajorityLabels;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.Flags;
@@ -52,6 +53,14 @@ record EarlierRun(OptionValues options, boolean resumed, boolean sourcesTogether
 
   PluginSpec data() {
     return RunConfig.experiment(options);
+  }
+
+  /** Returns a table with this run's argument for majority labels, unless it has its own. */
+  PluginSpec withMajority(PluginSpec table) {
+    String f = data().args().get(MajorityLabels.ARGUMENT);
+    return f == null || table.args().containsKey(MajorityLabels.ARGUMENT)
+        ? table
+        : table.set(MajorityLabels.ARGUMENT, f);
   }
 
   /** The options that it has settled, by having them or by lacking them. */

@@ -36,7 +36,7 @@ record Recipe(
     // Adam moves every weight by about the rate, so more inputs need a smaller one
     return new Recipe(
         data.shape().isClassification() ? "jvm-logistic" : "linear-regression",
-        (data.shape().classes() <= 2 ? 2.0 : 1.0) / data.examples(),
+        (data.shape().classes() <= 2 ? 2.0 : 1.0) / data.distinct(),
         0,
         Math.min(0.1, 0.5 / Math.sqrt(data.effectiveInputs())),
         steps,
@@ -56,18 +56,15 @@ record Recipe(
   static Recipe net(DataSummary data, double weightDecay, double l1) {
     return new Recipe(
         NET,
-        weightDecay / data.examples(),
-        l1 / Math.sqrt(data.examples()),
+        weightDecay / data.distinct(),
+        l1 / Math.sqrt(data.distinct()),
         Math.min(0.03, 0.25 / Math.sqrt(data.effectiveInputs())),
         200 * Ints.constrainToRange(data.examples() / 600, 3, 10),
         4,
         false);
   }
 
-  /**
-   * Returns this recipe with a stronger decay, for noisy labels and items that several sources
-   * rate.
-   */
+  /** Returns this recipe with a stronger decay, for noisy labels. */
   Recipe tightened() {
     return withDecayTimes(30);
   }

@@ -132,14 +132,16 @@ public final class ShardedTask {
         IntStream.of(train.classSizes(IntStream.range(0, train.shards())))
             .filter(size -> size > 0)
             .summaryStatistics();
+    double rarestShare = Math.min(1, classes.getMin() / (double) train.size());
+    DataSummary.Sample all =
+        new DataSummary.Sample(train, (int) classes.getCount(), train.size(), rarestShare);
     // No choice depends on the test rows, so they are not read
     return new DataSummary(
         shards.with(given.all(Flags.EXPERIMENT.argsName())),
         train.schema(),
         train,
         train,
-        (int) classes.getCount(),
-        Math.min(1, classes.getMin() / (double) train.size()));
+        () -> all);
   }
 
   private OptionValues inherit(EarlierRun run) {

@@ -10,6 +10,7 @@ import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.scores.LatestScore;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.trials.PooledTraining;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,11 +23,15 @@ import java.util.function.Supplier;
  *
  * @param options the chosen options under their short names, followed by the given ones
  * @param reasons what was chosen by looking at the data, and why; a line each
+ * @param resumesPooled whether the resumed run trains on pooled rows; empty for a new run
  * @param latestScore the score on the latest rows, if the table is ordered in time
  */
 @Internal
 public record TaskChoice(
-    OptionValues options, List<String> reasons, Optional<LatestScore> latestScore) {
+    OptionValues options,
+    List<String> reasons,
+    Optional<Boolean> resumesPooled,
+    Optional<LatestScore> latestScore) {
   /**
    * Reads the data, and tries models on them.
    *
@@ -38,7 +43,8 @@ public record TaskChoice(
     PluginSpec spec =
         earlier.map(run -> ChosenReading.keepCopiesTogether(completed, run)).orElse(completed);
     if (HostFlags.CHECK_DATA.isGiven(given)) {
-      return new TaskChoice(given.with(Flags.EXPERIMENT.name(), spec), List.of(), Optional.empty());
+      return new TaskChoice(
+          given.with(Flags.EXPERIMENT.name(), spec), List.of(), Optional.empty(), Optional.empty());
     }
     Supplier<DataSummary> reading = () -> ChosenReading.read(registry, spec);
     DataSummary data =
@@ -46,11 +52,21 @@ public record TaskChoice(
     if (earlier.isEmpty()) {
       return search(registry, data, given);
     }
+    List<String> reasons = new ArrayList<>(List.of("the reading and the model of the earlier run"));
+    DataSummary labelled =
+        earlier.get().resumed()
+            ? data.named(earlier.get().withMajority(data.experiment()))
+            : new MajorityChoice(registry, given, reasons::add).apply(data, Optional.empty());
     return new TaskChoice(
         new ChosenOptions(
-                registry, GivenRate.after(given, earlier.get()), data, Optional.empty(), earlier)
+                registry,
+                GivenRate.after(given, earlier.get()),
+                labelled,
+                Optional.empty(),
+                earlier)
             .all(),
-        List.of("the reading and the model of the earlier run"),
+        List.copyOf(reasons),
+        earlier.filter(EarlierRun::resumed).map(run -> PooledTraining.isUsedBy(run.data())),
         Optional.empty());
   }
 
@@ -108,11 +124,12 @@ public record TaskChoice(
                   "a split that ignores time, although neighbours in time are alike; split:latest tests on the latest rows, and "
                       + score.clause()));
     }
+    Optional<Recipe> recipe = best.map(ModelSearch.Choice::recipe);
+    data = new MajorityChoice(registry, given, reasons::add).apply(data, recipe);
     return new TaskChoice(
-        new ChosenOptions(
-                registry, adapted, data, best.map(ModelSearch.Choice::recipe), Optional.empty())
-            .all(),
+        new ChosenOptions(registry, adapted, data, recipe, Optional.empty()).all(),
         List.copyOf(reasons),
+        Optional.empty(),
         latest);
   }
 }

@@ -43,7 +43,10 @@ final class TextChoice {
       BiFunction<DataSummary, Consumer<String>, DataSummary> split,
       Consumer<String> notes) {
     List<String> prose = read.findings().map(TableFindings::prose).orElse(List.of());
-    if (prose.isEmpty() || !read.canValidate()) {
+    // This reading may not be the last, so its sources are not judged for a sample
+    boolean tooFew =
+        read.hasSources() ? read.allRows().size() < DataSummary.MIN_VALIDATED : !read.canValidate();
+    if (prose.isEmpty() || tooFew) {
       return split.apply(read, notes);
     } else if (prose.size() == 1 && !read.textColumns().isEmpty()) {
       notes.accept(onlyInput(prose.get(0)));

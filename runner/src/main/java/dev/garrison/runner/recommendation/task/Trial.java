@@ -23,6 +23,10 @@ record Trial(Recipe recipe, boolean classes, Answers answers, Optional<RowSource
     return answers.all().get(row).error();
   }
 
+  boolean isRight(int row) {
+    return answers.all().get(row).predicted() == answers.all().get(row).actual();
+  }
+
   int rows() {
     return answers.all().size();
   }

@@ -1,17 +1,12 @@
 package dev.garrison.runner.recommendation.task;
 
-import dev.garrison.experiments.RowSources;
-import dev.garrison.experiments.internal.sources.SourcePacking;
-import dev.garrison.experiments.internal.sources.SourceWorkers;
-import java.util.Comparator;
+import dev.garrison.runner.trials.SourceGroups;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * Keeps f sources from deciding a comparison of trials. It packs the sources into groups, and
- * leaves out the f groups with the highest values and the f with the lowest.
+ * Keeps f sources from deciding a comparison of trials, by {@link SourceGroups#middle}.
  *
  * @param f as the user gave it
  */
@@ -21,23 +16,7 @@ record TrialVote(Optional<Integer> f) {
     if (trial.sources().isEmpty()) {
       return IntStream.range(0, trial.rows()).toArray();
     }
-    RowSources sources = trial.sources().get();
-    SourceWorkers groups =
-        SourceWorkers.bySize(
-            sources.sizes(),
-            source -> false,
-            Optional.empty(),
-            f.map(given -> Math.min(given, (sources.count() - 1) / 2)));
-    return Stream.of(
-            sources.rowsByGroup(
-                SourcePacking.bySize(sources.sizes(), groups.workers()), groups.workers()))
-        .sorted(
-            Comparator.comparingDouble(
-                rows -> IntStream.of(rows).mapToDouble(value).average().orElseThrow()))
-        .skip(groups.f())
-        .limit(groups.workers() - 2L * groups.f())
-        .flatMapToInt(IntStream::of)
-        .toArray();
+    return SourceGroups.middle(trial.sources().get(), f, value);
   }
 
   /** Returns a trial without the groups with the highest and the lowest errors. */

@@ -21,6 +21,7 @@ import dev.garrison.experiments.internal.validation.Folds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -74,6 +75,14 @@ final class Trials {
   /** On the test rows, for a score that is only reported. */
   static Trials tested(PluginRegistry registry, int threads, DataSummary data) {
     return new Trials(registry, threads, List.of(new Fold(data.train(), data.test())));
+  }
+
+  /** Returns the same folds, with other labels for training. */
+  Trials relabelled(UnaryOperator<Dataset> labels) {
+    return new Trials(
+        registry,
+        threads,
+        folds.stream().map(fold -> new Fold(labels.apply(fold.train()), fold.held())).toList());
   }
 
   /** False if all rows are in one group. */

@@ -1,0 +1,133 @@
+package dev.garrison.runner.trials;
+
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
+import com.google.common.collect.Lists;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.internal.items.MajorityLabels;
+import dev.garrison.experiments.internal.sources.SourceAudit;
+import dev.garrison.experiments.internal.validation.Answers;
+import dev.garrison.experiments.internal.validation.Answers.Answer;
+import dev.garrison.experiments.internal.validation.Folds;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.Quietly;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.DivergedException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+
+/**
+ * Compares two ways to train a table with sources, on one or two quarters of its items. No test row
+ * is read, and no suspect's row is scored. Thread-safe.
+ */
+@Internal
+public final class SourceTrials {
+  private static final int FOLDS = 4;
+  private static final int MAX_ROWS = 20_000;
+
+  /** With fewer rows in the first fold, a second one is scored too. */
+  private static final int ENOUGH_ROWS = 1500;
+
+  /** The choice of class weights and that of pooled training share the defended model's trial. */
+  private static final LoadingCache<Dataset, Map<Task, Answers>> CACHE =
+      CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(() -> new ConcurrentHashMap<>()));
+
+  private record Task(TrialRun run, int fold) {}
+
+  private final PluginRegistry registry;
+  private final Experiment experiment;
+  private final Folds folds;
+
+  /** Takes an experiment whose training rows are in memory, and have sources. */
+  public SourceTrials(PluginRegistry registry, Experiment experiment) {
+    this.registry = registry;
+    this.experiment = experiment;
+    folds = Folds.of(experiment.train(), FOLDS, new Seed(0));
+  }
+
+  /**
+   * Compares two runs on as few folds as give enough rows.
+   *
+   * @throws UserException if the rows are too few for a trial
+   * @throws DivergedException if a trial diverges
+   */
+  public Comparison compare(RunConfig usual, RunConfig other) {
+    return compare(usual, other, experiment.train().size() / FOLDS < ENOUGH_ROWS ? 2 : 1);
+  }
+
+  /** Compares them on two folds, so that every row has been trained on at least once. */
+  Comparison compareOnAllRows(RunConfig usual, RunConfig other) {
+    return compare(usual, other, 2);
+  }
+
+  private Comparison compare(RunConfig usual, RunConfig other, int count) {
+    if (folds.count() < FOLDS) {
+      throw new UserException("there are too few items to hold some out");
+    }
+    List<Dataset> held = IntStream.range(0, count).mapToObj(this::held).toList();
+    List<String> names = new ArrayList<>();
+    List<Long> items = new ArrayList<>();
+    for (Dataset rows : held) {
+      RowSources sources = rows.rowSources().orElseThrow();
+      for (int row = 0; row < rows.size(); row++) {
+        items.add(rows.splitKey(row).orElse(names.size()));
+        names.add(sources.names().get(sources.sourceOf(row)));
+      }
+    }
+    RowSources sources = RowSources.of(names);
+    int f = usual.population().declared();
+    int unnoticed = SourceAudit.of(experiment.train()).suspects().isEmpty() ? f : f - 1;
+    if (sources.count() <= Math.max(2, 2 * unnoticed)) {
+      throw new UserException("too few unsuspected sources have held-out rows");
+    }
+    List<Task> tasks = new ArrayList<>();
+    for (RunConfig run : List.of(usual, other)) {
+      IntStream.range(0, count).forEach(fold -> tasks.add(new Task(shorten(run), fold)));
+    }
+    List<Answers> answers = tasks.parallelStream().map(task -> answers(task, held)).toList();
+    List<List<Answer>> byRun =
+        Lists.partition(answers, count).stream().map(SourceTrials::join).toList();
+    return Comparison.of(byRun.get(0), byRun.get(1), sources, items::get, f);
+  }
+
+  private Dataset held(int fold) {
+    Dataset rows = folds.validation(fold, MAX_ROWS);
+    int[] unsuspected = SourceAudit.of(experiment.train()).unsuspected(rows);
+    if (unsuspected.length == 0) {
+      throw new UserException("only suspects have held-out rows");
+    }
+    return rows.subset(unsuspected);
+  }
+
+  private TrialRun shorten(RunConfig run) {
+    String batchSize = run.experiment().args().get(Flags.BATCH_SIZE.name());
+    return TrialRun.of(
+        registry, run, batchSize == null ? experiment.batchSize() : Integer.parseInt(batchSize));
+  }
+
+  private Answers answers(Task task, List<Dataset> held) {
+    Map<Task, Answers> known = CACHE.getUnchecked(MajorityLabels.undo(experiment.train()));
+    if (!known.containsKey(task)) {
+      Dataset train = folds.training(task.fold());
+      known.put(
+          task,
+          Quietly.get(
+              () -> task.run().answers(registry, experiment, train, held.get(task.fold()))));
+    }
+    return known.get(task);
+  }
+
+  private static List<Answer> join(List<Answers> folds) {
+    return folds.stream().flatMap(answers -> answers.all().stream()).toList();
+  }
+}
