@@ -11,8 +11,10 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.internal.items.Items;
 import dev.garrison.experiments.internal.items.MajorityLabels;
 import dev.garrison.experiments.internal.sources.SourceAudit;
+import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.experiments.internal.validation.Answers;
 import dev.garrison.experiments.internal.validation.Answers.Answer;
 import dev.garrison.experiments.internal.validation.Folds;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -46,13 +49,23 @@ public final class SourceTrials {
 
   private final PluginRegistry registry;
   private final Experiment experiment;
+  private final boolean byInputs;
   private final Folds folds;
 
   /** Takes an experiment whose training rows are in memory, and have sources. */
   public SourceTrials(PluginRegistry registry, Experiment experiment) {
     this.registry = registry;
     this.experiment = experiment;
-    folds = Folds.of(experiment.train(), FOLDS, new Seed(0));
+    Dataset train = experiment.train();
+    // Whatever the test split does, a trial must not score the items that it trains on
+    byInputs =
+        train.splitKey(0).isEmpty()
+            && TableFindings.of(train).map(found -> found.review().repeatsItems()).orElse(true);
+    folds = Folds.of(train, FOLDS, new Seed(0), itemsOf(train));
+  }
+
+  private IntToLongFunction itemsOf(Dataset rows) {
+    return byInputs ? Items.byInputs(rows)::itemOf : row -> rows.splitKey(row).orElse(row);
   }
 
   /**
@@ -79,8 +92,11 @@ public final class SourceTrials {
     List<Long> items = new ArrayList<>();
     for (Dataset rows : held) {
       RowSources sources = rows.rowSources().orElseThrow();
+      IntToLongFunction itemOf = itemsOf(rows);
+      // No item is in two folds, but each fold may number its own from 0
+      long offset = names.size();
       for (int row = 0; row < rows.size(); row++) {
-        items.add(rows.splitKey(row).orElse(names.size()));
+        items.add(offset + itemOf.applyAsLong(row));
         names.add(sources.names().get(sources.sourceOf(row)));
       }
     }

@@ -203,6 +203,11 @@ public final class LeakReview {
     return repeatsInputs;
   }
 
+  /** Returns whether inputs or texts repeat, so that several rows seem to describe one item. */
+  public boolean repeatsItems() {
+    return repeatsInputs || repeatedText.isPresent();
+  }
+
   /** Returns a column of text whose cells repeat in many rows, as when several raters label it. */
   public Optional<String> repeatedText() {
     return repeatedText;

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntToDoubleFunction;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -29,21 +30,26 @@ public final class Folds {
 
   /** Makes at most {@code count} folds, whose examples are in a random order. None is empty. */
   public static Folds of(Dataset data, int count, Seed seed) {
+    return of(data, count, seed, index -> data.splitKey(index).orElse(index));
+  }
+
+  /** Keeps the examples with one key together, in place of those with one split key. */
+  public static Folds of(Dataset data, int count, Seed seed, IntToLongFunction key) {
     int[] order = IntStream.range(0, data.size()).toArray();
     Draws.shuffle(order, seed.random());
     return new Folds(
         data,
         order,
-        data.time(0).isPresent() ? periods(data, order, count) : deal(data, order, count));
+        data.time(0).isPresent() ? periods(data, order, count) : deal(data, order, count, key));
   }
 
   /** Dealing the groups out by their labels gives every fold its share of each. */
-  private static int[] deal(Dataset data, int[] order, int count) {
+  private static int[] deal(Dataset data, int[] order, int count, IntToLongFunction key) {
     Map<Long, Integer> groups = new HashMap<>();
     int[] folds = new int[order.length];
     for (int index : sorted(order, data::target)) {
       folds[index] =
-          groups.computeIfAbsent(data.splitKey(index).orElse(index), key -> groups.size() % count);
+          groups.computeIfAbsent(key.applyAsLong(index), unseen -> groups.size() % count);
     }
     return folds;
   }

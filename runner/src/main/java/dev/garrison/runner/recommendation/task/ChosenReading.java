@@ -155,7 +155,9 @@ final class ChosenReading {
   static DataSummary keepCopiesTogether(
       PluginRegistry registry, DataSummary data, OptionValues given, Consumer<String> notes) {
     Map<String, String> args = data.experiment().args();
-    if (data.review().filter(review -> review.partsCopies() || repeatsItems(data, review)).isEmpty()
+    if (data.review()
+            .filter(review -> review.partsCopies() || hasUnnamedItems(data, review))
+            .isEmpty()
         || !isFree(given)
         || args.containsKey("split")) {
       return data;
@@ -172,7 +174,7 @@ final class ChosenReading {
   }
 
   /** Raters' answers repeat the inputs but not the label. A given column says what an item is. */
-  private static boolean repeatsItems(DataSummary data, LeakReview review) {
+  private static boolean hasUnnamedItems(DataSummary data, LeakReview review) {
     return review.repeatsInputs() && !data.experiment().args().containsKey("split-by");
   }
 

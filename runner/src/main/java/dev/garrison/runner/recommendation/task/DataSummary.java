@@ -146,7 +146,7 @@ record DataSummary(
   private static boolean repeatsInputs(Dataset rows) {
     return TableFindings.of(rows)
         .map(TableFindings::review)
-        .filter(review -> review.repeatsInputs() || review.repeatedText().isPresent())
+        .filter(LeakReview::repeatsItems)
         .isPresent();
   }
 
