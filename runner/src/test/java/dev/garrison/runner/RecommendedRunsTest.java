@@ -188,6 +188,14 @@ class RecommendedRunsTest {
   }
 
   @Test
+  void onlyTheSmallestMajorityIsToldItsCost() {
+    String command = "--dataset blobs --model jvm-logistic --f 1 --max-step 1 --nb-workers ";
+    String cost = "9 points of accuracy with 3 workers";
+    assertTrue(train(command + 3, "-").out().contains(cost));
+    assertFalse(train(command + 4, "-").out().contains(cost));
+  }
+
+  @Test
   void anUnscaledRegressionIsLearnt() {
     Outcome outcome = train("--dataset linreg --nb-workers 5 --f 1 --max-step 100", "-");
     assertTrue(outcome.result("r2") > 0.95, outcome.out());
