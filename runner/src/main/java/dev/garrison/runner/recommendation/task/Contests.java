@@ -143,8 +143,13 @@ final class Contests {
 
   /** Compares two trials on the same rows, without the sources that favour either the most. */
   boolean clearlyBeats(Trial complex, Trial simple) {
-    int[] rows = vote.rows(simple, row -> simple.error(row) - complex.error(row));
+    int[] rows = decidingRows(complex, simple);
     return rows.length > 1 && leads(complex.only(rows), simple.only(rows));
+  }
+
+  /** Returns the validation rows on which two trials are compared. */
+  int[] decidingRows(Trial complex, Trial simple) {
+    return vote.rows(simple, row -> simple.error(row) - complex.error(row));
   }
 
   private static boolean leads(Trial complex, Trial simple) {

@@ -164,15 +164,21 @@ final class ModelSearch {
           contest.linear().rows(), contest.linear().metric(), contest.linear().score());
       return;
     }
+    // The scores on all rows may point the other way
+    int[] rows = contests.decidingRows(contest.net().get(), contest.linear());
+    Trial linear = contest.linear().only(rows);
     note(
-        "%s: on %d validation rows, the %s is %.3f for a linear model and %.3f for a net",
+        "%s: on %d validation rows%s, the %s is %.3f for a linear model and %.3f for a net",
         contest.winner().recipe().isNet()
             ? "a small net"
             : "a linear model, since a net is not clearly better",
-        contest.linear().rows(),
-        contest.linear().metric(),
-        contest.linear().score(),
-        contest.net().get().score());
+        rows.length,
+        rows.length < contest.linear().rows()
+            ? ", without the sources that favour either most"
+            : "",
+        linear.metric(),
+        linear.score(),
+        contest.net().get().only(rows).score());
   }
 
   /** Numbered classes, such as digits, are told far better by a classifier than by rounding. */
