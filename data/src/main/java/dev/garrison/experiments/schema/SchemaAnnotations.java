@@ -17,20 +17,24 @@ import java.util.Set;
 public final class SchemaAnnotations {
   /** No units, and images as their pixels are stored. */
   public static final SchemaAnnotations NONE =
-      new SchemaAnnotations(ImmutableMap.of(), false, ImmutableSet.of(), false, Optional.empty());
+      new SchemaAnnotations(
+          ImmutableMap.of(), false, ImmutableSet.of(), false, Optional.empty(), ImmutableMap.of());
 
   private final ImmutableMap<String, String> units;
   private final boolean displayedImages;
   private final ImmutableSet<String> constantWords;
   private final boolean fillsMerged;
   private final Optional<String> sourceColumn;
+  private final ImmutableMap<String, Scaling> moments;
 
   private SchemaAnnotations(
       ImmutableMap<String, String> units,
       boolean displayedImages,
       ImmutableSet<String> constantWords,
       boolean fillsMerged,
-      Optional<String> sourceColumn) {
+      Optional<String> sourceColumn,
+      ImmutableMap<String, Scaling> moments) {
+    this.moments = moments;
     this.fillsMerged = fillsMerged;
     this.sourceColumn = sourceColumn;
     this.units = units;
@@ -52,30 +56,55 @@ public final class SchemaAnnotations {
   /** A copy with other {@link #units}. */
   public SchemaAnnotations withUnits(Map<String, String> byColumn) {
     return new SchemaAnnotations(
-        ImmutableMap.copyOf(byColumn), displayedImages, constantWords, fillsMerged, sourceColumn);
+        ImmutableMap.copyOf(byColumn),
+        displayedImages,
+        constantWords,
+        fillsMerged,
+        sourceColumn,
+        moments);
   }
 
   /** A copy with another value of {@link #displayedImages}. */
   public SchemaAnnotations withDisplayedImages(boolean displayed) {
-    return new SchemaAnnotations(units, displayed, constantWords, fillsMerged, sourceColumn);
+    return new SchemaAnnotations(
+        units, displayed, constantWords, fillsMerged, sourceColumn, moments);
   }
 
   /** A copy with other {@link #constantWords}. */
   public SchemaAnnotations withConstantWords(Set<String> columns) {
     return new SchemaAnnotations(
-        units, displayedImages, ImmutableSet.copyOf(columns), fillsMerged, sourceColumn);
+        units, displayedImages, ImmutableSet.copyOf(columns), fillsMerged, sourceColumn, moments);
   }
 
   /** A copy with another value of {@link #fillsMerged}. */
   @Internal
   public SchemaAnnotations withFillsMerged(boolean fills) {
-    return new SchemaAnnotations(units, displayedImages, constantWords, fills, sourceColumn);
+    return new SchemaAnnotations(
+        units, displayedImages, constantWords, fills, sourceColumn, moments);
   }
 
   /** Returns a copy with another {@link #sourceColumn}. */
   @Internal
   public SchemaAnnotations withSourceColumn(Optional<String> name) {
-    return new SchemaAnnotations(units, displayedImages, constantWords, fillsMerged, name);
+    return new SchemaAnnotations(units, displayedImages, constantWords, fillsMerged, name, moments);
+  }
+
+  /** Returns a copy with other {@link #moments}. They are stored only with a column of sources. */
+  @Internal
+  public SchemaAnnotations withMoments(Map<String, Scaling> byColumn) {
+    return new SchemaAnnotations(
+        units,
+        displayedImages,
+        constantWords,
+        fillsMerged,
+        sourceColumn,
+        ImmutableMap.copyOf(byColumn));
+  }
+
+  /** Returns the mean and deviation of all training rows, where the sources voted for others. */
+  @Internal
+  public ImmutableMap<String, Scaling> moments() {
+    return moments;
   }
 
   /** Returns the column of the rows' sources. A file that has it is read source by source. */

@@ -3,6 +3,8 @@ package dev.garrison.experiments.schema;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.internal.TableLimits;
@@ -85,8 +87,18 @@ final class SchemaReader {
                 column
                     .find("unit")
                     .ifPresent(unit -> units.put(column.get("name").word(), unit.text())));
+    Map<String, UserJson> moments =
+        json.find("moments").map(UserJson::members).orElse(ImmutableMap.of());
     return SchemaAnnotations.NONE
         .withUnits(units)
+        .withMoments(
+            Maps.transformValues(
+                moments,
+                column ->
+                    checked(
+                        column,
+                        both ->
+                            new Scaling(both.get("mean").real(), both.get("deviation").real()))))
         .withSourceColumn(json.find("source").map(UserJson::word))
         .withFillsMerged(json.find("fill-merged").map(UserJson::bool).orElse(false))
         .withConstantWords(
@@ -123,6 +135,7 @@ final class SchemaReader {
         "decimal",
         "date-order",
         "source",
+        "moments",
         "fill-merged");
     TableInputs table =
         new TableInputs(

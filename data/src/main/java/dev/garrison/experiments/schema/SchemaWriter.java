@@ -67,6 +67,9 @@ final class SchemaWriter {
       members.add(member("decimal", quoted(word(notation.decimal()))));
       members.add(member("date-order", quoted(word(notation.dates()))));
       annotations.sourceColumn().ifPresent(name -> members.add(member("source", quoted(name))));
+      if (annotations.sourceColumn().isPresent() && !annotations.moments().isEmpty()) {
+        members.add(member("moments", moments(annotations.moments())));
+      }
       if (annotations.fillsMerged()) {
         members.add(member("fill-merged", true));
       }
@@ -187,6 +190,19 @@ final class SchemaWriter {
 
   private static String lines(List<String> json) {
     return "[\n    " + String.join(",\n    ", json) + "\n  ]";
+  }
+
+  private static String moments(Map<String, Scaling> byColumn) {
+    return byColumn.entrySet().stream()
+        .map(
+            column ->
+                member(
+                    column.getKey(),
+                    "{%s, %s}"
+                        .formatted(
+                            member("mean", column.getValue().mean()),
+                            member("deviation", column.getValue().deviation()))))
+        .collect(Collectors.joining(", ", "{", "}"));
   }
 
   private static String texts(List<String> texts) {

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.datasets;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.shards.ManifestMaker;
 import dev.garrison.experiments.internal.sites.SiteData;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,6 +58,35 @@ class UnlikeInputsTest {
 
   private CsvTable trained(String shape, long seed) {
     return Tables.read(table(shape, seed, 600, value -> value), "calendar:true,decimal:point");
+  }
+
+  private Path stations(double factor) {
+    Random random = new Random(1);
+    return Tables.write(
+        folder,
+        "station,x,y",
+        600,
+        k ->
+            "s%d,%s,%d"
+                .formatted(
+                    k % 12,
+                    factor * ((k % 12 < 8 ? 6 : 600) + random.nextGaussian()),
+                    random.nextInt(2)));
+  }
+
+  @Test
+  void rowsLikeAllTrainingRowsAreNotBlamedForAVotedScaling() {
+    CsvTable same = Tables.read(stations(1), "source:station,test-file:" + stations(1));
+    assertFalse(same.notes().toString().contains("column x"), same.notes()::toString);
+    SchemaAnnotations annotations = same.split().train().annotations();
+    // A third of the rows lie at 600, and the others at 6
+    assertEquals(204, annotations.moments().get("x").mean(), 1);
+    assertEquals(
+        annotations.moments(),
+        SchemaAnnotations.parse(annotations.toJson(same.schema()), "schema").moments());
+    Tables.assertSays(
+        "column x: is far off",
+        Tables.read(stations(1), "source:station,test-file:" + stations(100)).notes());
   }
 
   @ParameterizedTest

@@ -5,6 +5,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Scaling;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,9 @@ public final class InputDrift {
   private final List<Column> columns;
   private final Map<Integer, NumberDrift> numbers = new TreeMap<>();
 
+  /** The comparisons with all training rows, for the columns whose scaling was voted on. */
+  private final Map<Integer, NumberDrift> unvoted = new TreeMap<>();
+
   /** The columns whose rows so far all have the same category, with its position. */
   private final Map<Integer, Integer> only = new TreeMap<>();
 
@@ -30,13 +34,21 @@ public final class InputDrift {
    * Prepares for rows that begin with these columns.
    *
    * @param judged false for a column that has no scale, or that is computed from another
+   * @param moments those of all training rows, where they are not the scaling
    */
-  public InputDrift(List<Column> columns, Predicate<Column> judged) {
+  public InputDrift(List<Column> columns, Predicate<Column> judged, Map<String, Scaling> moments) {
     this.columns = columns;
     for (int k = 0; k < columns.size(); k++) {
       if (judged.test(columns.get(k))) {
         if (columns.get(k) instanceof Column.Numeric numeric) {
           numbers.put(k, new NumberDrift(numeric));
+          Scaling all = moments.get(numeric.name());
+          if (all != null) {
+            unvoted.put(
+                k,
+                new NumberDrift(
+                    new Column.Numeric(numeric.name(), numeric.date(), all, all.mean())));
+          }
         } else if (columns.get(k) instanceof Column.Categorical) {
           only.put(k, -1);
         }
@@ -50,6 +62,9 @@ public final class InputDrift {
         (k, column) -> {
           if (!Double.isNaN(raw[k])) {
             column.add(raw[k]);
+            if (unvoted.containsKey(k)) {
+              unvoted.get(k).add(raw[k]);
+            }
           }
         });
     if (rows++ == 0) {
@@ -66,7 +81,12 @@ public final class InputDrift {
   /** A phrase for each column that is far off the schema's scale, by its name. */
   public Map<String, String> farOff() {
     Map<String, String> found = new LinkedHashMap<>();
-    numbers.forEach((k, column) -> column.farOff().ifPresent(how -> found.put(name(k), how)));
+    numbers.forEach(
+        (k, column) ->
+            column
+                .farOff()
+                .filter(how -> isUnlikeAllRows(k))
+                .ifPresent(how -> found.put(name(k), how)));
     return found;
   }
 
@@ -78,6 +98,7 @@ public final class InputDrift {
             column
                 .change()
                 .filter(how -> column.farOff().isEmpty())
+                .flatMap(how -> unvoted.getOrDefault(k, column).change())
                 .ifPresent(how -> found.put(name(k), how)));
     only.forEach(
         (k, category) -> {
@@ -101,6 +122,11 @@ public final class InputDrift {
         "column %s: %s; unless these rows are a special selection, check the column's unit and source",
         Escape.excerpt(column),
         how);
+  }
+
+  private boolean isUnlikeAllRows(int position) {
+    NumberDrift all = unvoted.get(position);
+    return all == null || all.farOff().isPresent() || all.change().isPresent();
   }
 
   private String name(int position) {

@@ -8,6 +8,7 @@ import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,8 +23,8 @@ final class ColumnMisfits {
   private final ListMultimap<Notes, TableNote> warnings = LinkedListMultimap.create();
 
   /** Adds the findings about the labelled rows of one file. */
-  void add(Schema schema, Fields fields, Rows rows, Notes notes) {
-    InputDrift drift = drift(schema, true);
+  void add(Schema schema, SchemaAnnotations annotations, Fields fields, Rows rows, Notes notes) {
+    InputDrift drift = drift(schema, annotations, true);
     rows.values().forEach(drift::add);
     Map<String, String> scales = drift.farOff();
     // A row of an unknown class is a mistake of its own
@@ -57,7 +58,7 @@ final class ColumnMisfits {
   }
 
   /** The check for the raw values of a table's rows, which may end with the label. */
-  static InputDrift drift(Schema schema, boolean labelled) {
+  static InputDrift drift(Schema schema, SchemaAnnotations annotations, boolean labelled) {
     TableInputs table = (TableInputs) schema.inputs();
     List<Column> columns = new ArrayList<>(table.columns());
     if (labelled && schema.label() instanceof Label.Value) {
@@ -69,7 +70,8 @@ final class ColumnMisfits {
         column ->
             column instanceof Column.Numeric numeric
                 ? hasScale(numeric)
-                : !computed.contains(column.name()));
+                : !computed.contains(column.name()),
+        annotations.moments());
   }
 
   static boolean hasScale(Column.Numeric column) {

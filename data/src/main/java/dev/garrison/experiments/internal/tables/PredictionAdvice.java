@@ -6,6 +6,7 @@ import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,16 +24,18 @@ final class PredictionAdvice {
   private final Fields fields;
   private final List<Column> columns;
   private final InputDrift drift;
+  private final Map<String, Scaling> moments;
   private final BitSet warnedOfRange = new BitSet();
   private final boolean standardized;
   private boolean warnedOfGap;
   private long previousLine;
 
-  PredictionAdvice(TableFile file, Fields fields, Schema schema) {
+  PredictionAdvice(TableFile file, Fields fields, Schema schema, SchemaAnnotations annotations) {
+    moments = annotations.moments();
     this.file = file;
     this.fields = fields;
     columns = Matching.table(schema, file.notes()).columns();
-    drift = ColumnMisfits.drift(schema, false);
+    drift = ColumnMisfits.drift(schema, annotations, false);
     standardized =
         columns.stream()
             .anyMatch(
@@ -94,10 +97,11 @@ final class PredictionAdvice {
   }
 
   /** A deviation of 1 marks an unscaled or constant column, whose range is unknown. */
-  private static boolean isFar(Column column, double value) {
+  private boolean isFar(Column column, double value) {
     return column instanceof Column.Numeric numeric
         && numeric.scaling().deviation() != 1
-        && Math.abs(numeric.scaling().apply(value)) > FAR;
+        && Math.abs(numeric.scaling().apply(value)) > FAR
+        && Math.abs(moments.getOrDefault(column.name(), numeric.scaling()).apply(value)) > FAR;
   }
 
   /** Predictions that are pasted beside the table would be off from a skipped row on. */

@@ -159,7 +159,7 @@ public final class PrivateTable {
       Placeholders.check(fields, usable, own);
       Outliers.check(fields, usable, own);
       file.warnOfUnusedValues();
-      misfits.add(schema, fields, usable, own);
+      misfits.add(schema, annotations, fields, usable, own);
       return read;
     }
   }

@@ -3,6 +3,8 @@ package dev.garrison.experiments.internal.tables;
 import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.math.DoubleMath;
+import com.google.common.math.Stats;
 import com.google.common.primitives.Ints;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.TableLimits;
@@ -20,7 +22,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -43,6 +47,7 @@ final class SchemaFit {
   private final List<String> constants = new ArrayList<>();
   private final List<TableNote> problems = new ArrayList<>();
   private final Set<String> constantWords = new HashSet<>();
+  private final Map<String, Scaling> moments = new LinkedHashMap<>();
   private Optional<SourceScaling> sources = Optional.empty();
 
   /**
@@ -160,15 +165,27 @@ final class SchemaFit {
         cells ->
             new Column.Numeric(
                 field.name(), field.kind() == Kind.DATE, scaling(field, cells), mean(cells));
-    return sources
-        .map(vote -> vote.confirm(row -> train.get(row)[k], fit))
-        .orElseGet(() -> fit.apply(values));
+    if (sources.isEmpty()) {
+      return fit.apply(values);
+    }
+    Column.Numeric voted = sources.get().confirm(row -> train.get(row)[k], fit);
+    Stats all = Stats.of(values);
+    double deviation = all.count() == 0 ? 0 : all.populationStandardDeviation();
+    // Sums in another order differ in their last digits
+    if (request.scale()
+        && deviation > 0
+        && Double.isFinite(deviation)
+        && !DoubleMath.fuzzyEquals(deviation, voted.scaling().deviation(), 1e-6 * deviation)) {
+      moments.put(field.name(), new Scaling(all.mean(), deviation));
+    }
+    return voted;
   }
 
   /** What is stored with the {@link #schema}, which must have been made. */
   SchemaAnnotations annotations() {
     return SchemaAnnotations.NONE
         .withUnits(fields.units())
+        .withMoments(moments)
         .withConstantWords(constantWords)
         .withFillsMerged(file.fillsMerged());
   }

@@ -112,7 +112,7 @@ public final class StreamedTable {
 
   /** A new check for the raw values that {@link #read} hands over. */
   public InputDrift drift() {
-    return ColumnMisfits.drift(schema, true);
+    return ColumnMisfits.drift(schema, annotations, true);
   }
 
   /** Writes raw values into a batch as an example. */
@@ -148,7 +148,7 @@ public final class StreamedTable {
           || FileFormat.of(path).filter(BinaryFormat.class::isInstance).isEmpty()) {
         fields.compareUnits(annotations);
         ColumnMisfits misfits = new ColumnMisfits();
-        misfits.add(schema, fields, rows, notes);
+        misfits.add(schema, annotations, fields, rows, notes);
         misfits.warnExceptOf(Set.of());
       }
       return new EncodedRows(rows, schema, annotations, notes);

@@ -205,7 +205,7 @@ final class TableLoader {
       fields.compareUnits(annotations);
       file.warnOfUnusedValues();
       Outliers.check(fields, rows, notes);
-      misfits.add(schema, fields, rows, notes);
+      misfits.add(schema, annotations, fields, rows, notes);
       ConstantColumns.warnOfVarying(Matching.table(schema, notes).columns(), rows, notes);
       // These rows, or those of other sites, may have other words to learn from
       return table(
@@ -372,7 +372,7 @@ final class TableLoader {
         if (!request.testFile().get().equals(request.file())) {
           review(fields).ofTestFile(parts.train(), test);
         }
-        misfits.add(schema, fields, test, testNotes);
+        misfits.add(schema, annotations, fields, test, testNotes);
         fields.compareUnits(annotations);
       }
     }

@@ -41,7 +41,7 @@ public final class TableReader implements AutoCloseable {
     file.checkConversions(fields);
     fields.allowAnyWord(annotations.constantWords());
     encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, file.notes()));
-    advice = new PredictionAdvice(file, fields, schema);
+    advice = new PredictionAdvice(file, fields, schema, annotations);
     mistakes = new Mistakes(file, fields);
     raw = new double[fields.all().size()];
   }
