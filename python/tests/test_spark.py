@@ -122,7 +122,9 @@ def test_a_fitted_and_a_loaded_model_give_the_scored_probabilities(kind, spark, 
     file = tmp_path / "scored.csv"
     model = GarrisonClassifier(**given, max_step=6, predictions=file).fit(rows)
     assert model.outcome.notes["probabilities"].startswith("corrected")
-    assert any("were not judged" in line for line in model.warnings) == (kind != "by_source")
+    assert ("no worker is judged" in model.outcome.notes.get("defence", "")) == (
+        kind != "by_source"
+    )
     scored = [float(row["probability_1"]) for row in csv.DictReader(file.read_text().splitlines())]
     model.save(str(tmp_path / "model"))
     for way in model, GarrisonModel.load(str(tmp_path / "model")):
@@ -180,6 +182,19 @@ def test_a_model_says_what_f_does_not_cover(pipeline):
     assert model.sources.count() == 0
 
 
+def test_workers_that_a_hash_has_filled_are_neither_judged_nor_compared(spark):
+    """Each amount is above zero in ten rows, which some workers lack."""
+    amounts = [f"if(id % 600 = {k}, 100.0D + id % 7, 0) AS amount{k}" for k in range(4)]
+    rows = spark.range(6000, numPartitions=2).selectExpr("randn(1) AS x", *amounts)
+    label = "5 * x + amount0 + amount1 + amount2 + amount3 + randn(200) AS label"
+    model = GarrisonRegressor(model="linear-regression", max_step=300).fit(
+        rows.selectExpr("*", label)
+    )
+    assert model.suspects == []
+    assert not any(worker["compared"] for worker in model.outcome.workers)
+    assert not any("constant" in line or "not judged" in line for line in model.warnings)
+
+
 def test_a_branch_that_reports_cents_is_named_and_outvoted(spark):
     """The inputs are an array, and a column that is named like the label's position."""
     sales = spark.sql(
@@ -197,6 +212,7 @@ def test_a_branch_that_reports_cents_is_named_and_outvoted(spark):
     assert model.suspects == ["3"]
     ranking = model.sources.collect()
     assert (ranking[0].source, ranking[0].finding) == ("3", "other-unit")
+    assert ranking[0].error > 1000 > 6 > max(row.error for row in ranking[1:])
     assert sorted(row.worker for row in ranking) == list(range(7))
     finding, tolerance = model.warnings
     assert finding.startswith('source "3"')

@@ -71,6 +71,10 @@ class SourceRunsTest {
     assertEquals(List.of(), outcome.suspects());
     assertEquals(RunOutcome.Verdict.PASSED, outcome.verdict());
     assertTrue(report.scores().get(1).pooled() < 0.5, report.toString());
+    SourceReport.Entry worst = report.ranking().get(0);
+    assertEquals(180, worst.heldOutRows());
+    assertTrue(worst.error() > 0.85 && report.median() > 0.85, report.toString());
+    assertHas(report.worstLine().orElseThrow(), "the largest errors are \"" + name);
     assertHas(
         Files.readString(run.resolve(SourceReport.FILE)),
         "1," + Escape.csv(name) + ",720,4,swapped-labels,true");

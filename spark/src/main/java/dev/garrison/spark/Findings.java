@@ -55,7 +55,10 @@ record Findings(JsonNode outcome) {
       lines.add("%d sources look faulty in all; the model's sources list them".formatted(faulty));
     }
     int unjudged = unjudgedWorkers();
-    if (unjudged > 0 && !outcome.has("sources") && outcome.path("workers").size() > 1) {
+    boolean judges =
+        !outcome.has("sources")
+            && !outcome.at("/notes/defence").asText().contains("no worker is judged");
+    if (unjudged > 0 && judges && outcome.path("workers").size() > 1) {
       lines.add(
           "%s of the workers were not judged, so the model's suspects may lack a liar; the run was too short, or compared too few proposals"
               .formatted(unjudged));

@@ -63,12 +63,10 @@ interface Library {
   /** Returns each item's group, so that the groups have about equal sizes. */
   int[] packBySize(long[] sizes, int groups);
 
-  /** Returns the encoded statistics of the sources in a file. */
+  /** Returns the encoded findings about the sources in a file. */
   byte[] measureSources(Path file, String schema, String column);
 
-  /**
-   * Judges all sources by those statistics, and packs them. It chooses the numbers that are null.
-   */
+  /** Packs all sources by those findings. It chooses the numbers that are null. */
   String packSources(
       String column, List<byte[]> panels, Map<String, Long> rows, Integer workers, Integer f);
 

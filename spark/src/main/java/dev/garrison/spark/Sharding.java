@@ -106,8 +106,8 @@ record Sharding(
         here.merge(
             parts(columns, shards, schema, programs),
             line -> {
-              // Shards of whole sources differ by design, so only the notes on their cells count
-              if (packing.isEmpty() || line.matches("\\w+: worker-\\d+\\.rows: .*")) {
+              // Shards differ by chance or by design, so only the notes on their cells count
+              if (line.matches("\\w+: worker-\\d+\\.rows: .*")) {
                 say.accept(line);
               }
             });

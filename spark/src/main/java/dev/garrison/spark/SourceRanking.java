@@ -15,9 +15,9 @@ import org.apache.spark.broadcast.Broadcast;
 import scala.Tuple2;
 
 /**
- * Judges a table's sources on the executors, and packs them into workers. Each task measures a
- * panel of whole sources, of which large ones are sampled, and one task then compares all. The
- * driver gets a few numbers for each source, and no row. Not thread-safe.
+ * Judges a table's sources on the executors, and packs them into workers. Each task judges a panel
+ * of whole sources, of which large ones are sampled, and one task then packs all. The driver gets a
+ * few numbers for each source, and no row. Not thread-safe.
  */
 final class SourceRanking {
   private static final int MIN_SOURCES = 3;

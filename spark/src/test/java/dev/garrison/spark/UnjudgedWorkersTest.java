@@ -18,4 +18,13 @@ class UnjudgedWorkersTest {
     List<String> warnings = new Findings(Json.parse(outcome.formatted(false))).verdicts();
     assertTrue(warnings.get(0).startsWith("1 of the workers were not judged"), warnings::toString);
   }
+
+  @Test
+  void workersThatStandForNobodyGetNoWarning() throws IOException {
+    String outcome =
+        """
+        {"notes": {"defence": "a hash dealt the rows, so no worker is judged"},
+          "workers": [{"compared": false, "finding": null}, {"compared": false, "finding": null}]}""";
+    assertEquals(List.of(), new Findings(Json.parse(outcome)).verdicts());
+  }
 }

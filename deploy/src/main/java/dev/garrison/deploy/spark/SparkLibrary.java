@@ -1,6 +1,7 @@
 package dev.garrison.deploy.spark;
 
 import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -13,8 +14,8 @@ import dev.garrison.experiments.internal.shards.Manifest;
 import dev.garrison.experiments.internal.shards.ManifestMaker;
 import dev.garrison.experiments.internal.sources.PackedSources;
 import dev.garrison.experiments.internal.sources.SourceAudit;
+import dev.garrison.experiments.internal.sources.SourceFinding;
 import dev.garrison.experiments.internal.sources.SourcePacking;
-import dev.garrison.experiments.internal.sources.SourcePanel;
 import dev.garrison.experiments.internal.tables.BinaryCells;
 import dev.garrison.experiments.internal.tables.StreamedTable;
 import dev.garrison.experiments.internal.tables.TableFormat;
@@ -28,6 +29,7 @@ import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -49,6 +51,9 @@ import org.apache.logging.log4j.LogManager;
  */
 @Internal
 public final class SparkLibrary {
+  private static final Gson PANEL_JSON =
+      new GsonBuilder().serializeSpecialFloatingPointValues().create();
+
   /** Takes the consumer of all log lines of this class loader. */
   public SparkLibrary(Consumer<String> log) {
     LogManager.setFactory(new RoutedLog(log));
@@ -139,19 +144,21 @@ public final class SparkLibrary {
             Schema.parse(schema, Schema.FILE_NAME),
             SchemaAnnotations.parse(schema, Schema.FILE_NAME),
             TableFormat.AUTO);
-    return SourceAudit.measure(table.load(file, Optional.of(column))).toBytes();
+    List<SourceFinding> findings = SourceAudit.of(table.load(file, Optional.of(column))).findings();
+    return PANEL_JSON.toJson(findings).getBytes(StandardCharsets.UTF_8);
   }
 
   public String packSources(
       String column, List<byte[]> panels, Map<String, Long> rows, Integer workers, Integer f) {
+    List<SourceFinding> judged =
+        panels.stream()
+            .map(panel -> new String(panel, StandardCharsets.UTF_8))
+            .flatMap(json -> Stream.of(PANEL_JSON.fromJson(json, SourceFinding[].class)))
+            .toList();
     return new Gson()
         .toJson(
             PackedSources.pack(
-                column,
-                SourcePanel.join(panels),
-                rows,
-                Optional.ofNullable(workers),
-                Optional.ofNullable(f)));
+                column, judged, rows, Optional.ofNullable(workers), Optional.ofNullable(f)));
   }
 
   public Function<byte[], Function<byte[], double[]>> model(

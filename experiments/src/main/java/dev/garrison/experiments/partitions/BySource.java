@@ -14,7 +14,7 @@ import dev.garrison.experiments.internal.sources.SourcePacking;
 
 /**
  * Keeps each source's rows with one worker, so that f counts sources. Unless the packing is hashed,
- * the sources that look faulty share one worker. Immutable.
+ * the sources that the screening suspects share one worker. Immutable.
  */
 @Plugin(name = BySource.NAME, summary = "each source's rows stay with one worker; see --source")
 @Internal
@@ -50,7 +50,7 @@ public final class BySource implements Partition {
     int[] packing =
         hashed
             ? SourcePacking.byName(sources.names(), workers)
-            : SourcePacking.bySize(sources.sizes(), SourceAudit.of(data)::isSuspect, workers);
+            : SourcePacking.bySize(sources.sizes(), SourceAudit.of(data)::isSetApart, workers);
     int[][] shards = sources.rowsByGroup(packing, workers);
     for (int worker = 0; worker < workers; worker++) {
       if (shards[worker].length == 0) {

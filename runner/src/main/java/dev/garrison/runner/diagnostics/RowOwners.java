@@ -88,6 +88,11 @@ public final class RowOwners {
   public static Optional<String> mixedRowsNote(TrainerParts parts, JsonObject identity) {
     RunConfig config = parts.config();
     Dataset train = parts.experiment().train();
+    if (SimulatedWorkers.hasDealtShards(identity) && PackedSources.of(train).isEmpty()) {
+      return Optional.of(
+              "a hash dealt the rows to the workers of one process, so no worker is judged")
+          .filter(note -> SimulatedWorkers.areUndisturbed(identity, config.options()));
+    }
     String partition = SimulatedWorkers.partition(identity);
     boolean same = partition.equals("all-examples");
     boolean dealt =

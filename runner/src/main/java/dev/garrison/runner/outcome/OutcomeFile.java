@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,8 +85,21 @@ final class OutcomeFile {
         .map(Suspects::holdings)
         .filter(holdings -> !holdings.isEmpty())
         .ifPresent(holdings -> json.add("holdings", GSON.toJsonTree(holdings)));
-    outcome.sources().ifPresent(report -> json.add("sources", GSON.toJsonTree(report)));
+    outcome.sources().ifPresent(report -> addSources(json, report));
     return GSON.toJson(json) + "\n";
+  }
+
+  /** A report that was read from format 2 keeps that format and its keys. */
+  private static void addSources(JsonObject json, SourceReport report) {
+    JsonObject sources = GSON.toJsonTree(report).getAsJsonObject();
+    if (report.ranking().stream().allMatch(source -> source.heldOutRows() == null)) {
+      json.addProperty(StoredFormat.KEY, 2);
+      sources.remove("median");
+      for (JsonElement source : sources.getAsJsonArray("ranking")) {
+        source.getAsJsonObject().keySet().removeAll(List.of("held-out-rows", "error"));
+      }
+    }
+    json.add("sources", sources);
   }
 
   private static JsonObject privacy(PrivacyClaim claim, RunOutcome outcome) {

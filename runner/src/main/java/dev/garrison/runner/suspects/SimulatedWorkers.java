@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.shards.ShardNotes;
 import dev.garrison.experiments.partitions.BySource;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.Flags;
@@ -40,9 +41,19 @@ public final class SimulatedWorkers {
     return text.getAsString().replaceFirst("^.*,of:\\(?", "").replaceFirst("[,)].*", "");
   }
 
-  /** Returns whether such workers all draw from the same rows, or only carry sources. */
+  /** Returns whether Spark's estimator has dealt the shards, and they are not a user's files. */
+  public static boolean hasDealtShards(JsonObject identity) {
+    return identity.get("experiment") instanceof JsonObject experiment
+        && experiment.get("args") instanceof JsonObject args
+        && args.get(ShardNotes.ARGUMENT) instanceof JsonPrimitive file
+        && !file.getAsString().equals("unset");
+  }
+
+  /** Returns whether such workers have the same rows, rows that Spark dealt, or whole sources. */
   static boolean areNotJudged(Path dir, JsonObject identity, boolean hasSources) {
-    return (hasSources || Set.of("all-examples", BySource.NAME).contains(partition(identity)))
+    boolean alike =
+        hasSources || Set.of("all-examples", BySource.NAME).contains(partition(identity));
+    return (alike || hasDealtShards(identity))
         && SavedRun.findIntact(dir)
             .filter(run -> areUndisturbed(identity, run.options()))
             .isPresent();

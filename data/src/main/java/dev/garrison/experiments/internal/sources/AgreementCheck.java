@@ -138,7 +138,8 @@ final class AgreementCheck {
             strength,
             "its cases are harder, or some labels are wrong: " + figures);
       }
-      return actual < -0.4 * expected / freedom(own)
+      // They are swapped only if reversing them would confirm them
+      return -actual * freedom(own) > expected / 2
               && fisher(actual) < -2 / Math.sqrt(freedom(own) * (double) own.effectiveRows())
           ? new Evidence(
               Diagnosis.SWAPPED_LABELS,

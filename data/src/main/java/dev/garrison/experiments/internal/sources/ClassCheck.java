@@ -15,6 +15,9 @@ final class ClassCheck {
   /** Two classes that trusted sources confuse more often than this give no fault. */
   private static final double MAX_CONFUSION = 0.3;
 
+  /** Honest sources' shares differ by at least this much, as arcsines of their roots. */
+  static final double MIN_ANGLE_DEVIATION = 0.08;
+
   private final List<String> classes;
   private final Multiset<LabelStatistics.Pair> usual;
   private final Multiset<Integer> users = HashMultiset.create();
@@ -101,7 +104,7 @@ final class ClassCheck {
     // The arcsine of a share's root has the standard error 1 / (2 √n)
     double strength =
         (StrictMath.asin(Math.sqrt(share)) - StrictMath.asin(Math.sqrt(Math.max(0.1, confused))))
-            / StrictMath.hypot(0.5 / Math.sqrt(rows), 0.08);
+            / StrictMath.hypot(0.5 / Math.sqrt(rows), MIN_ANGLE_DEVIATION);
     boolean beyondRandom = (2 * share - 1) * Math.sqrt(rows) > 3.2;
     // A source that is still trusted inflates the usual confusion, so a lesser finding comes first
     boolean clear =

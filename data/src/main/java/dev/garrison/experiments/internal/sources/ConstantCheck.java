@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Finds a source that always gives one label, although its cases call for others. An honest source
- * may have another base rate, so the test allows for how far the sources' rates differ. Immutable.
+ * may have another base rate, so the test allows for how far the sources' rates differ. Not
+ * thread-safe.
  */
 final class ConstantCheck {
   /**
@@ -43,9 +44,7 @@ final class ConstantCheck {
     voters = sources.stream().filter(own -> own.rows() >= AgreementCheck.MIN_ROWS).toList();
     usualOthers =
         Spread.median(voters.stream().mapToDouble(own -> 1 - (double) own.modeRows() / own.rows()));
-    List<LabelStatistics> constant = voters.stream().filter(ConstantCheck::isConstant).toList();
-    widespread = 2 * constant.size() >= voters.size();
-    constant.forEach(own -> baseRates.computeIfAbsent(mode(own), this::baseRate));
+    widespread = 2 * voters.stream().filter(ConstantCheck::isConstant).count() >= voters.size();
   }
 
   private static boolean isConstant(LabelStatistics own) {
@@ -98,7 +97,8 @@ final class ConstantCheck {
     double others = expectedOthers(own, label);
     double deviation =
         Math.max(
-            MIN_DEVIATION * (1 + 1.5 / voters.size()), 1.75 * baseRates.get(label).deviation());
+            MIN_DEVIATION * (1 + 1.5 / voters.size()),
+            1.75 * baseRates.computeIfAbsent(label, this::baseRate).deviation());
     // Integrate the chance of no other label over a normal shift of the log odds
     double chance = Double.MIN_NORMAL;
     for (int step = -120; step <= 20; step++) {

@@ -1,7 +1,11 @@
 package dev.garrison.experiments.internal.sources;
 
+import com.google.common.primitives.Doubles;
 import com.google.errorprone.annotations.FormatMethod;
 import dev.garrison.core.internal.Escape;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
 import java.util.Locale;
 
 /**
@@ -12,9 +16,23 @@ import java.util.Locale;
  * @param text a clause with the figures
  */
 record Evidence(Diagnosis diagnosis, double strength, String text) {
+  static final Comparator<Evidence> GRAVEST_FIRST =
+      Comparator.comparing(Evidence::diagnosis).thenComparingDouble(found -> -found.strength());
+
   @FormatMethod
   static Evidence of(Diagnosis diagnosis, double strength, String format, Object... values) {
     return new Evidence(diagnosis, strength, String.format(Locale.ROOT, format, values));
+  }
+
+  boolean standsOut() {
+    return diagnosis.isFault() || diagnosis == Diagnosis.DIFFERS;
+  }
+
+  /** Formats a positive factor with two significant digits. */
+  static String rounded(double factor) {
+    double finite = Doubles.constrainToRange(factor, Double.MIN_NORMAL, Double.MAX_VALUE);
+    return Escape.excerpt(
+        new BigDecimal(finite, new MathContext(2)).stripTrailingZeros().toPlainString());
   }
 
   static String quoted(String name) {

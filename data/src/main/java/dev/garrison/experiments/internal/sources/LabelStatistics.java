@@ -7,7 +7,6 @@ import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.ImmutableDoubleArray;
-import dev.garrison.core.internal.Internal;
 import java.util.stream.DoubleStream;
 
 /**
@@ -19,8 +18,7 @@ import java.util.stream.DoubleStream;
  * @param meanPrediction for each class, or of the one real label
  * @param confusion for classes, the rows of each label and likeliest class
  */
-@Internal
-public record LabelStatistics(
+record LabelStatistics(
     long rows,
     long modeRows,
     double labelVariance,
@@ -30,8 +28,7 @@ public record LabelStatistics(
     ImmutableDoubleArray meanPrediction,
     Multiset<Pair> confusion) {
   /** A row's label, and the class that the model finds likeliest. */
-  @Internal
-  public record Pair(int label, int predicted) {}
+  record Pair(int label, int predicted) {}
 
   /** Variances below this one come from rounding. */
   private static final double MIN_VARIANCE = 1e-12;
@@ -58,8 +55,7 @@ public record LabelStatistics(
   }
 
   /** Sums up one source's rows. Not thread-safe. */
-  @Internal
-  public static final class Builder {
+  static final class Builder {
     private final double[] labels;
     private final double[] predictions;
     private final Multiset<Double> values = HashMultiset.create();

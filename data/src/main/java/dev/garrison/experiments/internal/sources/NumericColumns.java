@@ -5,75 +5,54 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
-import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Holds each source's magnitudes in the columns that can have a unit. Immutable. */
+/** Holds each source's magnitudes in the columns that can have a unit. Not thread-safe. */
 final class NumericColumns {
   /** A larger source is sampled. */
-  private static final int MAX_ROWS = 2000;
+  static final int MAX_ROWS = 2000;
 
-  private final List<String> names = new ArrayList<>();
-  private final List<List<Magnitude>> bySource = new ArrayList<>();
+  /** A column of numbers, with its position among a row's cells, and among the inputs or -1. */
+  record Quantity(String name, int cell, int input, Scaling scaling) {
+    boolean isLabel() {
+      return input < 0;
+    }
+  }
+
+  private final Dataset data;
+  private final Batch batch;
+  private final List<Quantity> quantities = new ArrayList<>();
+  private final List<List<Magnitude>> bySource;
+  private final List<UnitCheck> checks;
 
   NumericColumns(Dataset data, int[][] rows) {
-    Schema schema = data.schema();
-    List<ToDoubleFunction<Batch>> decoders = new ArrayList<>();
-    List<Integer> positions = new ArrayList<>();
+    this.data = data;
+    batch = new Batch(data.shape(), 1);
     List<Column> columns = columns(data);
     int offset = 0;
     for (int k = 0; k < columns.size(); k++) {
       if (columns.get(k) instanceof Column.Numeric column && !column.date()) {
-        int input = offset;
-        names.add(column.name());
-        positions.add(k);
-        decoders.add(batch -> unscaled(column.scaling(), batch.inputs()[input]));
+        quantities.add(new Quantity(column.name(), k, offset, column.scaling()));
       }
       offset += columns.get(k).width();
     }
-    if (schema.label() instanceof Label.Value label) {
-      names.add(label.name());
-      positions.add(columns.size());
-      decoders.add(batch -> unscaled(label.scaling(), batch.targets()[0]));
+    if (data.schema().label() instanceof Label.Value label) {
+      quantities.add(new Quantity(label.name(), columns.size(), -1, label.scaling()));
     }
-    Batch batch = new Batch(data.shape(), 1);
-    for (int[] own : rows) {
-      List<DoubleStream.Builder> values =
-          Stream.generate(DoubleStream::builder).limit(names.size()).toList();
-      for (int row : ReferenceModel.sample(own, MAX_ROWS)) {
-        Optional<double[]> cells = data.cells(row);
-        if (cells.isEmpty()) {
-          data.read(row, batch, 0);
-        }
-        for (int k = 0; k < names.size(); k++) {
-          values
-              .get(k)
-              .add(
-                  cells.isPresent()
-                      ? cells.get()[positions.get(k)]
-                      : decoders.get(k).applyAsDouble(batch));
-        }
-      }
-      bySource.add(values.stream().map(column -> Magnitude.of(column.build())).toList());
-    }
+    bySource = Stream.of(rows).map(this::magnitudes).toList();
+    checks =
+        IntStream.range(0, quantities.size())
+            .mapToObj(k -> new UnitCheck(bySource.stream().map(own -> own.get(k)).toList()))
+            .toList();
   }
 
-  /**
-   * Undoes a scaling for arrays, which keep no cells. A zero comes back without a rounding error.
-   */
-  private static double unscaled(Scaling scaling, float value) {
-    return value == scaling.apply(0) ? 0 : scaling.invert(value);
-  }
-
-  private static List<Column> columns(Dataset data) {
+  static List<Column> columns(Dataset data) {
     return data.schema().inputs() instanceof TableInputs table
         ? table.columns()
         : IntStream.range(0, data.shape().input().size() == 1 ? data.shape().features() : 0)
@@ -81,21 +60,56 @@ final class NumericColumns {
             .toList();
   }
 
-  List<String> names() {
-    return names;
+  /** Returns a row's unscaled cells. Those of an array are decoded, with exact zeros. */
+  double[] cells(int row) {
+    Optional<double[]> stored = data.cells(row);
+    if (stored.isPresent()) {
+      return stored.get();
+    }
+    data.read(row, batch, 0);
+    double[] cells = new double[batch.inputs().length + 1];
+    for (Quantity column : quantities) {
+      float value = column.isLabel() ? batch.targets()[0] : batch.inputs()[column.input()];
+      cells[column.cell()] =
+          value == column.scaling().apply(0) ? 0 : column.scaling().invert(value);
+    }
+    return cells;
+  }
+
+  /** Returns an input as the reference model sees it, and 0 for a missing one. */
+  double scaled(int row, Quantity column) {
+    return ReferenceFeatures.boundedInput(column.scaling().apply(cells(row)[column.cell()]));
+  }
+
+  /** Returns the magnitude of some rows in each of the {@link #quantities}. */
+  List<Magnitude> magnitudes(int[] rows) {
+    List<double[]> sample =
+        IntStream.of(ReferenceModel.sample(rows, MAX_ROWS)).mapToObj(this::cells).toList();
+    return quantities.stream()
+        .map(column -> Magnitude.of(sample.stream().mapToDouble(cells -> cells[column.cell()])))
+        .toList();
+  }
+
+  /** Returns the inputs that are numbers, and then a regression's label. */
+  List<Quantity> quantities() {
+    return quantities;
   }
 
   List<Magnitude> of(int source) {
     return bySource.get(source);
   }
 
+  UnitCheck check(int column) {
+    return checks.get(column);
+  }
+
   /** Returns the sources that are grossly off in any column. */
   BitSet inOtherUnits() {
     BitSet sources = new BitSet();
-    for (int k = 0; k < names.size(); k++) {
-      int column = k;
-      UnitCheck check = new UnitCheck(bySource.stream().map(own -> own.get(column)).toList());
-      IntStream.range(0, bySource.size()).filter(check::isGross).forEach(sources::set);
+    for (int source = 0; source < bySource.size(); source++) {
+      List<Magnitude> own = of(source);
+      sources.set(
+          source, IntStream.range(0, own.size()).anyMatch(k -> check(k).isGross(own.get(k))));
     }
     return sources;
   }

@@ -5,6 +5,7 @@ import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,19 +44,21 @@ public record PackedSources(
   }
 
   /**
-   * Judges sources, and packs them as the partition {@code by-source} does.
+   * Packs sources as the partition {@code by-source} does.
    *
-   * @param rows the number of each source's training rows, of which the panel may have had a sample
+   * @param judged the findings of all panels, in any order
+   * @param rows the number of each source's training rows, of which its panel may have had a sample
    * @param workers as the user gave it; likewise f
    */
   public static PackedSources pack(
       String column,
-      SourcePanel panel,
+      List<SourceFinding> judged,
       Map<String, Long> rows,
       Optional<Integer> workers,
       Optional<Integer> f) {
     List<SourceFinding> findings =
-        panel.findings().stream()
+        judged.stream()
+            .sorted(Comparator.comparing(SourceFinding::name))
             .map(
                 found ->
                     new SourceFinding(
@@ -64,10 +67,11 @@ public record PackedSources(
                         found.diagnosis(),
                         finite(found.strength()),
                         finite(found.agreement()),
-                        found.evidence()))
+                        found.evidence(),
+                        found.setApart()))
             .toList();
     long[] sizes = findings.stream().mapToLong(SourceFinding::rows).toArray();
-    IntPredicate suspected = source -> findings.get(source).isFaulty();
+    IntPredicate suspected = source -> findings.get(source).setApart();
     SourceWorkers size = SourceWorkers.bySize(sizes, suspected, workers, f);
     return new PackedSources(
         column,

@@ -4,7 +4,9 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.Draws;
+import dev.garrison.experiments.schema.Scaling;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
@@ -17,7 +19,7 @@ final class ReferenceFeatures {
   private static final int MAX_INPUTS = 256;
 
   private static final int MAX_HINGES = 80;
-  private static final double MAX_INPUT = 4;
+  static final double MAX_INPUT = 4;
   private static final double MAX_LABEL = 8;
 
   private record Hinge(int first, int second, double weight, double bias) {}
@@ -28,7 +30,11 @@ final class ReferenceFeatures {
   private final Hinge[] hinges;
   private final double[] features;
 
-  ReferenceFeatures(Dataset data) {
+  /** Further scalings, by the position of an input, or -1 for a real label. */
+  private final Map<Integer, Scaling> rescaled;
+
+  ReferenceFeatures(Dataset data, Map<Integer, Scaling> rescaled) {
+    this.rescaled = rescaled;
     this.data = data;
     batch = new Batch(data.shape(), 1);
     inputs = Math.min(MAX_INPUTS, data.shape().features());
@@ -53,15 +59,26 @@ final class ReferenceFeatures {
     return feature > inputs;
   }
 
-  /** Returns a row's features, which are valid until the next call. */
-  double[] of(int row) {
+  /** Returns a row, which is valid until the next call. */
+  Batch read(int row) {
     data.read(row, batch, 0);
+    rescaled.forEach(
+        (input, scaling) -> {
+          if (input >= 0) {
+            batch.inputs()[input] = scaling.apply(batch.inputs()[input]);
+          }
+        });
+    return batch;
+  }
+
+  /** Returns an example's features, which are valid until the next call. */
+  double[] of(Batch example) {
     Arrays.fill(features, 0);
     features[0] = 1;
-    float[] values = batch.inputs();
+    float[] values = example.inputs();
     for (int k = 0; k < values.length; k++) {
       if (values[k] != 0) {
-        features[1 + k % inputs] += bounded(values[k], MAX_INPUT);
+        features[1 + k % inputs] += boundedInput(values[k]);
       }
     }
     for (int k = 0; k < hinges.length; k++) {
@@ -73,22 +90,26 @@ final class ReferenceFeatures {
     return features;
   }
 
-  /** Returns a row's class, or its value on a scale that is logarithmic far from the centre. */
-  double label(int row) {
-    double value = data.target(row);
+  /** Returns a target's class, or its value on a scale that is logarithmic far from the centre. */
+  double label(double target) {
+    double value = rescaled.containsKey(-1) ? rescaled.get(-1).apply(target) : target;
     return data.shape().isClassification() || Math.abs(value) <= 2
         ? value
         : Math.copySign(1 + StrictMath.log(Math.E * (Math.abs(value) - 1)), value);
   }
 
   /** Returns what to train on: a one-hot class, or a bounded value. */
-  double[] targets(int row) {
+  double[] targets(float target) {
     if (!data.shape().isClassification()) {
-      return new double[] {bounded(label(row), MAX_LABEL)};
+      return new double[] {bounded(label(target), MAX_LABEL)};
     }
     double[] targets = new double[data.shape().classes()];
-    targets[(int) data.target(row)] = 1;
+    targets[(int) target] = 1;
     return targets;
+  }
+
+  static double boundedInput(double value) {
+    return bounded(value, MAX_INPUT);
   }
 
   private static double bounded(double value, double limit) {

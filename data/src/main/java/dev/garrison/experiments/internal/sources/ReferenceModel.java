@@ -2,15 +2,17 @@ package dev.garrison.experiments.internal.sources;
 
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
+import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.Draws;
+import dev.garrison.experiments.schema.Scaling;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -33,18 +35,26 @@ final class ReferenceModel {
   /** A source's mean counts as at most this many rows. */
   private static final double ROWS_PER_MEAN = 10;
 
+  private final Dataset data;
   private final ReferenceFeatures features;
   private final int[][] rows;
   private final int outputs;
 
-  ReferenceModel(Dataset data, int[][] rowsBySource) {
-    features = new ReferenceFeatures(data);
+  /** For each row, the latest fit that has not seen its source. */
+  private final double[][][] modelOfRow;
+
+  private final List<Integer> trustedRows = new ArrayList<>();
+
+  ReferenceModel(Dataset data, int[][] rowsBySource, Map<Integer, Scaling> rescaled) {
+    this.data = data;
+    modelOfRow = new double[data.size()][][];
+    features = new ReferenceFeatures(data, rescaled);
     rows = rowsBySource;
     outputs = Math.max(1, data.shape().classes());
   }
 
   /**
-   * Returns the statistics of every source.
+   * Fits the model anew, and returns the statistics of every source.
    *
    * @param trusted selects the sources to learn from
    * @param maxWeight the number of rows that a larger source counts as
@@ -61,18 +71,21 @@ final class ReferenceModel {
     List<Ridge> sums =
         Stream.generate(() -> new Ridge(features.count(), outputs)).limit(count).toList();
     long total = Math.max(1, LongStream.of(weights).sum());
+    trustedRows.clear();
     for (int source = 0; source < rows.length; source++) {
       int[] sample = sample(rows[source], (weights[source] * MAX_ROWS + total - 1) / total);
       if (sample.length > 0) {
+        trustedRows.addAll(Ints.asList(sample));
         add(sums.get(folds[source]), sample, (double) weights[source]);
       }
     }
     List<double[][]> models = fit(sums);
-    return IntStream.range(0, rows.length)
-        .mapToObj(
-            source ->
-                statistics(rows[source], models.get(folds[source] < 0 ? count : folds[source])))
-        .toList();
+    for (int source = 0; source < rows.length; source++) {
+      for (int row : rows[source]) {
+        modelOfRow[row] = models.get(folds[source] < 0 ? count : folds[source]);
+      }
+    }
+    return Stream.of(rows).map(this::statistics).toList();
   }
 
   /**
@@ -82,8 +95,8 @@ final class ReferenceModel {
     double[] meanFeatures = new double[features.count()];
     double[] meanTargets = new double[outputs];
     for (int row : sample) {
-      double[] values = features.of(row);
-      double[] targets = features.targets(row);
+      double[] values = features.of(read(row));
+      double[] targets = targets(row);
       sum.add(values, targets, weight / sample.length);
       Ridge.addScaled(meanFeatures, values, 1.0 / sample.length);
       Ridge.addScaled(meanTargets, targets, 1.0 / sample.length);
@@ -134,16 +147,56 @@ final class ReferenceModel {
     return error;
   }
 
-  private LabelStatistics statistics(int[] own, double[][] model) {
-    LabelStatistics.Builder statistics = new LabelStatistics.Builder(outputs);
+  /** Returns the rows of the latest fit, among which no source has a large share. */
+  int[] trustedRows() {
+    return Ints.toArray(trustedRows);
+  }
+
+  /** Returns a row, which is valid until the next call. */
+  Batch read(int row) {
+    return features.read(row);
+  }
+
+  double[] targets(int row) {
+    return features.targets(data.target(row));
+  }
+
+  /** Returns the unbounded predictions for a row, or for an edited copy of it. */
+  double[] outputs(int row, Batch example) {
+    double[] values = features.of(example);
     double[] predicted = new double[outputs];
+    Arrays.setAll(predicted, k -> Ridge.dot(modelOfRow[row][k], values));
+    return predicted;
+  }
+
+  /** Makes classes' outputs probabilities, in place. */
+  private double[] bounded(double[] predicted) {
+    if (outputs > 1) {
+      Arrays.setAll(predicted, k -> Doubles.constrainToRange(predicted[k], 0, 1));
+    }
+    return predicted;
+  }
+
+  double[] residuals(Batch example, double[] predicted) {
+    double[] residuals = features.targets(example.targets()[0]);
+    Ridge.addScaled(residuals, bounded(predicted), -1);
+    return residuals;
+  }
+
+  /** Returns the absolute error of a value, or the Brier score of a class. */
+  static double loss(double[] residuals) {
+    return residuals.length == 1 ? Math.abs(residuals[0]) : Ridge.dot(residuals, residuals);
+  }
+
+  double lossOf(int row) {
+    Batch example = read(row);
+    return loss(residuals(example, outputs(row, example)));
+  }
+
+  LabelStatistics statistics(int[] own) {
+    LabelStatistics.Builder statistics = new LabelStatistics.Builder(outputs);
     for (int row : own) {
-      double[] values = features.of(row);
-      for (int k = 0; k < outputs; k++) {
-        double output = Ridge.dot(model[k], values);
-        predicted[k] = outputs > 1 ? Doubles.constrainToRange(output, 0, 1) : output;
-      }
-      statistics.add(features.label(row), predicted);
+      statistics.add(features.label(data.target(row)), bounded(outputs(row, read(row))));
     }
     return statistics.build();
   }

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.sources;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -93,6 +94,12 @@ final class Ridge {
       sum += a[k] * b[k];
     }
     return sum;
+  }
+
+  static double[] mean(List<double[]> vectors) {
+    double[] mean = new double[vectors.get(0).length];
+    vectors.forEach(vector -> addScaled(mean, vector, 1.0 / vectors.size()));
+    return mean;
   }
 
   static void addScaled(double[] sum, double[] values, double factor) {

@@ -6,10 +6,10 @@ import com.google.common.cache.LoadingCache;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
-import dev.garrison.experiments.schema.Label;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
@@ -19,7 +19,8 @@ import java.util.stream.Stream;
 
 /**
  * Judges the sources of training rows in memory. It alternates between predicting each source's
- * labels from the trusted others, and choosing whom to trust. Immutable.
+ * labels from the trusted others, and choosing whom to trust, and then checks each suspicion.
+ * Immutable.
  */
 @Internal
 public final class SourceAudit {
@@ -40,39 +41,23 @@ public final class SourceAudit {
 
   private static SourceAudit compute(Dataset train) {
     return new SourceAudit(
-        PackedSources.of(train)
-            .map(PackedSources::findings)
-            .orElseGet(() -> measure(train).findings()));
+        PackedSources.of(train).map(PackedSources::findings).orElseGet(() -> measure(train)));
   }
 
-  /** Returns the statistics of the sources of some rows, once it is settled whom to trust. */
-  public static SourcePanel measure(Dataset data) {
-    RowSources sources = data.rowSources().orElseThrow();
-    int[][] rows = sources.rows();
+  private static List<SourceFinding> measure(Dataset data) {
+    int[][] rows = data.rowSources().orElseThrow().rows();
     NumericColumns numbers = new NumericColumns(data, rows);
-    List<String> classes =
-        data.schema().label() instanceof Label.Classes label ? label.names() : List.of();
-    ReferenceModel model = new ReferenceModel(data, rows);
+    ReferenceModel model = new ReferenceModel(data, rows, Map.of());
     BitSet distrusted = numbers.inOtherUnits();
     distrusted.or(
         contrary(model.predict(source -> !distrusted.get(source), EQUAL_WEIGHT), distrusted));
     double maxWeight = Math.max(EQUAL_WEIGHT, 2 * typicalSize(rows));
     for (int round = 1; ; round++) {
-      IntPredicate trusted = source -> !distrusted.get(source);
-      List<LabelStatistics> labels = model.predict(trusted, maxWeight);
-      List<SourceStatistics> statistics =
-          IntStream.range(0, rows.length)
-              .mapToObj(
-                  source ->
-                      new SourceStatistics(
-                          sources.names().get(source),
-                          sources.rejectedRows(source),
-                          labels.get(source),
-                          numbers.of(source)))
-              .toList();
-      SourcePanel panel =
-          new SourcePanel(statistics, (BitSet) distrusted.clone(), numbers.names(), classes);
-      List<SourceFinding> latest = panel.findings();
+      BitSet leftOut = (BitSet) distrusted.clone();
+      IntPredicate trusted = source -> !leftOut.get(source);
+      SourceJudge judge =
+          new SourceJudge(data, model.predict(trusted, maxWeight), numbers, trusted);
+      List<SourceFinding> latest = judge.findings(judge::screen, source -> false);
       double typical = Spread.median(latest.stream().mapToDouble(SourceFinding::agreement));
       boolean changed = false;
       for (int source = 0; source < rows.length; source++) {
@@ -86,7 +71,8 @@ public final class SourceAudit {
         distrusted.set(source, misleads);
       }
       if (!changed || round == MAX_ROUNDS) {
-        return panel;
+        SourceChecks checks = new SourceChecks(data, rows, numbers, model, judge, trusted);
+        return judge.findings(checks::about, source -> latest.get(source).isFaulty());
       }
     }
   }
@@ -137,6 +123,13 @@ public final class SourceAudit {
   /** Returns whether the source with this number looks faulty. */
   public boolean isSuspect(int source) {
     return findings.get(source).isFaulty();
+  }
+
+  /**
+   * Returns whether the source with this number goes into the worker of the screening's suspects.
+   */
+  public boolean isSetApart(int source) {
+    return findings.get(source).setApart();
   }
 
   /** Returns a finding for each source, by its number. */

@@ -10,6 +10,8 @@ import java.util.Comparator;
  * @param strength of the evidence against it, in standard errors
  * @param agreement the correlation of its labels with predictions from other sources
  * @param evidence a clause with the figures
+ * @param setApart whether the screening suspects it, whatever the checks say. Such sources share a
+ *     worker, and stored runs depend on which they are.
  */
 @Internal
 public record SourceFinding(
@@ -18,7 +20,8 @@ public record SourceFinding(
     Diagnosis diagnosis,
     double strength,
     double agreement,
-    String evidence) {
+    String evidence,
+    boolean setApart) {
   /** Puts the faulty sources first, then those that differ, and each group by its evidence. */
   public static final Comparator<SourceFinding> RANKING =
       Comparator.<SourceFinding, Boolean>comparing(source -> !source.isFaulty())

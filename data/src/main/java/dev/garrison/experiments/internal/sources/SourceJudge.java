@@ -2,55 +2,40 @@ package dev.garrison.experiments.internal.sources;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import com.google.common.primitives.Doubles;
-import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
-import java.math.BigDecimal;
-import java.math.MathContext;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.schema.Label;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-/** Turns the statistics of all sources into findings. It reads no rows. Immutable. */
-@Internal
-public final class SourceJudge {
-
-  private final List<SourceStatistics> sources;
-  private final List<String> columns;
+/** Compares the statistics of all sources. It reads no rows. Not thread-safe. */
+final class SourceJudge {
+  private final RowSources sources;
+  private final List<LabelStatistics> all;
+  private final NumericColumns numbers;
   private final boolean regression;
-  private final List<UnitCheck> units;
   private final AgreementCheck agreement;
   private final ConstantCheck constants;
   private final ClassCheck classes;
   private final Spread offsets;
   private final double noise;
 
-  /**
-   * Learns what is typical.
-   *
-   * @param trusted selects the sources from which the predictions were learnt
-   * @param columns the names that belong to {@link SourceStatistics#magnitudes}
-   * @param classNames empty for a regression
-   */
-  public SourceJudge(
-      List<SourceStatistics> sources,
-      IntPredicate trusted,
-      List<String> columns,
-      List<String> classNames) {
-    this.sources = sources;
-    this.columns = columns;
+  /** Learns what is typical, given the sources from which the predictions were learnt. */
+  SourceJudge(
+      Dataset data, List<LabelStatistics> all, NumericColumns numbers, IntPredicate trusted) {
+    sources = data.rowSources().orElseThrow();
+    this.all = all;
+    this.numbers = numbers;
+    List<String> classNames =
+        data.schema().label() instanceof Label.Classes label ? label.names() : List.of();
     regression = classNames.isEmpty();
-    units =
-        IntStream.range(0, columns.size())
-            .mapToObj(
-                k ->
-                    new UnitCheck(
-                        sources.stream().map(source -> source.magnitudes().get(k)).toList()))
-            .toList();
-    List<LabelStatistics> all = sources.stream().map(SourceStatistics::labels).toList();
     List<LabelStatistics> sound =
         IntStream.range(0, all.size()).filter(trusted).mapToObj(all::get).toList();
     Multiset<LabelStatistics.Pair> confusion = HashMultiset.create();
@@ -88,67 +73,111 @@ public final class SourceJudge {
   }
 
   /** Returns a finding for each source, in their order. Fewer than half of them are faults. */
-  public List<SourceFinding> findings() {
-    List<Evidence> all = IntStream.range(0, sources.size()).mapToObj(this::gravest).toList();
+  List<SourceFinding> findings(IntFunction<Evidence> about, IntPredicate setApart) {
+    List<Evidence> found = IntStream.range(0, all.size()).mapToObj(about).toList();
     boolean minority =
-        2 * all.stream().filter(evidence -> evidence.diagnosis().isFault()).count() < all.size();
+        2 * found.stream().filter(evidence -> evidence.diagnosis().isFault()).count() < all.size();
     List<SourceFinding> findings = new ArrayList<>();
-    for (SourceStatistics source : sources) {
-      Evidence evidence = all.get(findings.size());
+    for (Evidence evidence : found) {
+      int source = findings.size();
       findings.add(
           new SourceFinding(
-              source.name(),
-              source.labels().rows(),
+              sources.names().get(source),
+              labels(source).rows(),
               minority ? evidence.diagnosis() : Diagnosis.NOT_JUDGED,
               evidence.strength(),
-              source.labels().agreement(),
-              minority
-                  ? evidence.text()
-                  : "no majority of the sources agrees; " + evidence.text()));
+              labels(source).agreement(),
+              (minority ? "" : "no majority of the sources agrees; ") + evidence.text(),
+              setApart.test(source)));
     }
     return findings;
   }
 
-  private Evidence gravest(int source) {
-    LabelStatistics own = sources.get(source).labels();
-    List<Evidence> all = new ArrayList<>();
-    long rejected = sources.get(source).rejectedRows();
+  LabelStatistics labels(int source) {
+    return all.get(source);
+  }
+
+  /** Returns whether labels clearly follow their predictions. */
+  boolean follows(LabelStatistics own) {
+    return agreement.about(own).diagnosis() == Diagnosis.CONSISTENT;
+  }
+
+  /**
+   * Returns the gravest suspicion, which decides whether the reference model learns from a source.
+   */
+  Evidence screen(int source) {
+    List<Evidence> found = new ArrayList<>(aboutMagnitudes(source).values());
+    for (int column = 0; column < numbers.quantities().size(); column++) {
+      UnitCheck check = numbers.check(column);
+      Magnitude own = numbers.of(source).get(column);
+      if (check.isGross(own)
+          || (check.isLikely(own) && (check.isConversion(own) || isOffset(labels(source))))) {
+        found.add(
+            new Evidence(
+                Diagnosis.OTHER_UNIT, check.evidence(own), "a column may have another unit"));
+      }
+    }
+    found.add(aboutLabels(source, labels(source), UnaryOperator.identity()));
+    return Collections.min(found, Evidence.GRAVEST_FIRST);
+  }
+
+  /** Returns the columns in which a source's values are clearly larger or smaller. */
+  Map<String, Evidence> aboutMagnitudes(int source) {
+    Map<String, Evidence> found = new LinkedHashMap<>();
+    for (int column = 0; column < numbers.quantities().size(); column++) {
+      UnitCheck check = numbers.check(column);
+      Magnitude own = numbers.of(source).get(column);
+      String name = numbers.quantities().get(column).name();
+      if (check.differs(own)) {
+        found.put(
+            name,
+            Evidence.of(
+                Diagnosis.DIFFERS,
+                check.evidence(own),
+                "its column %s has other cases, or another unit: the values are about %s times the median source's",
+                Evidence.quoted(name),
+                Evidence.rounded(check.factor(own))));
+      }
+    }
+    return found;
+  }
+
+  /**
+   * Returns the gravest finding about the labels of some of a source's rows.
+   *
+   * @param confirm revises the finding about their agreement
+   */
+  Evidence aboutLabels(int source, LabelStatistics own, UnaryOperator<Evidence> confirm) {
+    List<Evidence> found = new ArrayList<>();
+    long rejected = sources.rejectedRows(source);
     if (rejected > 0) {
-      all.add(
+      found.add(
           Evidence.of(
-              rejected >= Math.max(AgreementCheck.MIN_ROWS, own.rows() / 4)
+              rejected >= Math.max(AgreementCheck.MIN_ROWS, labels(source).rows() / 4)
                   ? Diagnosis.OTHER_LABELS
                   : Diagnosis.DIFFERS,
               Math.sqrt((double) rejected),
               "%d of its labels are none of the other sources' classes, and are left out",
               rejected));
     }
-    for (int column = 0; column < units.size(); column++) {
-      if (units.get(column).differs(source)) {
-        all.add(unit(source, column));
-      }
-    }
     classes
         .ownClasses(own)
         .ifPresentOrElse(
-            all::add,
+            found::add,
             () -> {
-              constants.about(own).ifPresent(all::add);
-              classes.swap(own).ifPresent(all::add);
-              all.add(classes.refine(own, agreement.about(own)));
+              constants.about(own).ifPresent(found::add);
+              classes.swap(own).ifPresent(found::add);
+              found.add(confirm.apply(classes.refine(own, agreement.about(own))));
             });
     if (regression && isOffset(own) && Math.abs(own.offset()) > noise) {
-      all.add(
+      found.add(
           Evidence.of(
               Diagnosis.DIFFERS,
               offsetErrors(own),
               "its labels are %s than other sources give to such rows",
               own.offset() > 0 ? "higher" : "lower"));
     }
-    return Collections.min(
-        all,
-        Comparator.comparing(Evidence::diagnosis)
-            .thenComparingDouble(evidence -> -evidence.strength()));
+    return Collections.min(found, Evidence.GRAVEST_FIRST);
   }
 
   private double offsetErrors(LabelStatistics own) {
@@ -159,27 +188,6 @@ public final class SourceJudge {
 
   private boolean isOffset(LabelStatistics own) {
     return own.rows() >= AgreementCheck.MIN_ROWS
-        && offsetErrors(own) > Spread.threshold(sources.size());
-  }
-
-  /**
-   * A small factor is a fault only if it is a known one, or the labels no longer fit the inputs.
-   */
-  private Evidence unit(int source, int column) {
-    UnitCheck check = units.get(column);
-    boolean fault =
-        check.isGross(source)
-            || (check.isLikely(source)
-                && (check.isConversion(source) || isOffset(sources.get(source).labels())));
-    double factor =
-        Doubles.constrainToRange(check.factor(source), Double.MIN_NORMAL, Double.MAX_VALUE);
-    return Evidence.of(
-        fault ? Diagnosis.OTHER_UNIT : Diagnosis.DIFFERS,
-        check.evidence(source),
-        "its column %s %s: the values are about %s times the median source's",
-        Evidence.quoted(columns.get(column)),
-        fault ? "looks like another unit" : "has other cases, or another unit",
-        Escape.excerpt(
-            new BigDecimal(factor, new MathContext(2)).stripTrailingZeros().toPlainString()));
+        && offsetErrors(own) > Spread.threshold(all.size());
   }
 }

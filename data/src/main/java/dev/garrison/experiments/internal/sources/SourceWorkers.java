@@ -26,7 +26,7 @@ public record SourceWorkers(int workers, int f) {
   /** Chooses the numbers that the user has not given. */
   public static SourceWorkers of(Dataset train, Optional<Integer> workers, Optional<Integer> f) {
     return bySize(
-        train.rowSources().orElseThrow().sizes(), SourceAudit.of(train)::isSuspect, workers, f);
+        train.rowSources().orElseThrow().sizes(), SourceAudit.of(train)::isSetApart, workers, f);
   }
 
   /** Chooses for {@link SourcePacking#bySize}. */

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.sources;
 
+import com.google.common.math.Stats;
 import dev.garrison.experiments.internal.Medians;
 import java.util.List;
 import java.util.stream.DoubleStream;
@@ -32,6 +33,13 @@ record Spread(double centre, double deviation) {
   /** Returns 0 if there is no value. */
   static double median(DoubleStream values) {
     return Medians.of(values);
+  }
+
+  /** Returns the mean of two or more standardized values, in its standard errors. */
+  static double errorsFromZero(Stats values) {
+    return values.mean()
+        * Math.sqrt((double) values.count())
+        / Math.max(1e-3, values.sampleStandardDeviation());
   }
 
   static double square(double value) {

@@ -24,7 +24,6 @@ public final class UnitCheck {
   /** Pounds per kilogram, centimetres per inch, feet per metre, and joules per calorie. */
   private static final double[] CONVERSIONS = {2.205, 2.54, 3.281, 4.184};
 
-  private final List<Magnitude> sources;
   private final double within;
   private final Spread between;
   private final double threshold;
@@ -32,7 +31,6 @@ public final class UnitCheck {
 
   /** Takes each source's magnitude in the column. */
   public UnitCheck(List<Magnitude> sources) {
-    this.sources = sources;
     List<Magnitude> voters = sources.stream().filter(own -> own.count() >= MIN_CELLS).toList();
     within = Spread.median(voters.stream().mapToDouble(Magnitude::deviation));
     between =
@@ -42,58 +40,70 @@ public final class UnitCheck {
     comparable = voters.size() >= 3 && within > 0;
   }
 
+  /** Returns whether the column varies within most sources. */
+  boolean isComparable() {
+    return comparable;
+  }
+
   private double error(Magnitude own) {
     return Math.max(within, own.deviation()) / Math.sqrt((double) own.count());
   }
 
-  private double shift(int source) {
-    return Math.abs(sources.get(source).mean() - between.centre());
+  private double shift(Magnitude own) {
+    return Math.abs(own.mean() - between.centre());
   }
 
   /** Returns the ratio of a source's typical value to the median source's. */
-  double factor(int source) {
-    return StrictMath.exp(sources.get(source).mean() - between.centre());
+  double factor(Magnitude own) {
+    return StrictMath.exp(own.mean() - between.centre());
   }
 
   /** Returns the standard errors between a source and the median one. */
-  double evidence(int source) {
-    return shift(source)
-        / StrictMath.hypot(error(sources.get(source)), Math.max(0.05, between.deviation()));
+  double evidence(Magnitude own) {
+    return shift(own) / uncertainty(own);
+  }
+
+  /** Returns the standard error of the factor's logarithm. */
+  double uncertainty(Magnitude own) {
+    return StrictMath.hypot(error(own), Math.max(0.05, between.deviation()));
   }
 
   /** Returns whether a source's values are clearly larger or smaller than the others'. */
-  boolean differs(int source) {
+  boolean differs(Magnitude own) {
     return comparable
-        && sources.get(source).count() >= MIN_CELLS
-        && shift(source) > MIN_SHIFT
-        && evidence(source) > threshold + (shift(source) > LIKELY_SHIFT ? 0 : 1.25 * EXTRA_ERRORS);
+        && own.count() >= MIN_CELLS
+        && shift(own) > MIN_SHIFT
+        && evidence(own) > threshold + (shift(own) > LIKELY_SHIFT ? 0 : 1.25 * EXTRA_ERRORS);
   }
 
   /** Returns whether the values look multiplied, and hardly overlap with the others'. */
-  boolean isLikely(int source) {
-    return isMultiplied(source) && shift(source) > Math.max(LIKELY_SHIFT, 2 * within);
+  boolean isLikely(Magnitude own) {
+    return isMultiplied(own) && shift(own) > Math.max(LIKELY_SHIFT, 2 * within);
   }
 
   /** Returns whether the factor is within 5% of one between two common units. */
-  boolean isConversion(int source) {
+  boolean isConversion(Magnitude own) {
     return DoubleStream.of(CONVERSIONS)
-        .anyMatch(factor -> Math.abs(shift(source) - StrictMath.log(factor)) < 0.05);
+        .anyMatch(factor -> Math.abs(shift(own) - StrictMath.log(factor)) < 0.05);
   }
 
-  /** Returns whether the values look multiplied by so much that no further evidence is needed. */
-  public boolean isGross(int source) {
-    return isMultiplied(source) && shift(source) > Math.max(GROSS_SHIFT, within);
+  /** Returns whether the values look multiplied by so much that they would spoil a fit. */
+  public boolean isGross(Magnitude own) {
+    return isMultiplied(own) && shift(own) > Math.max(GROSS_SHIFT, within);
+  }
+
+  /** Returns whether it is worth trying to undo a factor. */
+  boolean mayBeUnit(Magnitude own) {
+    return isGross(own) || isLikely(own);
   }
 
   /** Other cases, such as a children's clinic has, also change the values' relative spread. */
-  private boolean isMultiplied(int source) {
-    Magnitude own = sources.get(source);
-    return differs(source)
-        && evidence(source)
-            > threshold + (shift(source) > HUGE_SHIFT ? EXTRA_ERRORS / 4 : EXTRA_ERRORS)
+  private boolean isMultiplied(Magnitude own) {
+    return differs(own)
+        && evidence(own) > threshold + (shift(own) > HUGE_SHIFT ? EXTRA_ERRORS / 4 : EXTRA_ERRORS)
         && own.deviation() > 0
         && (Math.abs(StrictMath.log(own.deviation() / within))
-                < shift(source) / 4 + 2 / Math.sqrt((double) own.count())
-            || shift(source) > 10 * Math.max(within, own.deviation()));
+                < shift(own) / 4 + 2 / Math.sqrt((double) own.count())
+            || shift(own) > 10 * Math.max(within, own.deviation()));
   }
 }

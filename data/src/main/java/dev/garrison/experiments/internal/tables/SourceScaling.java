@@ -43,11 +43,13 @@ public final class SourceScaling {
    * @param cells the value of each training row, or NaN
    */
   public Column.Numeric confirm(IntToDoubleFunction cells, Function<double[], Column.Numeric> fit) {
-    UnitCheck units =
-        new UnitCheck(Stream.of(rows).map(own -> Magnitude.of(present(own, cells))).toList());
+    List<Magnitude> magnitudes =
+        Stream.of(rows).map(own -> Magnitude.of(present(own, cells))).toList();
+    UnitCheck units = new UnitCheck(magnitudes);
     long[] sizes = new long[rows.length];
     Arrays.setAll(
-        sizes, source -> units.isGross(source) ? 0 : present(rows[source], cells).count());
+        sizes,
+        source -> units.isGross(magnitudes.get(source)) ? 0 : present(rows[source], cells).count());
     int count =
         Ints.constrainToRange(
             (int) LongStream.of(sizes).filter(size -> size > 0).count(), 1, MAX_VOTERS);

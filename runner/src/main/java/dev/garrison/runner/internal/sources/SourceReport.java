@@ -72,7 +72,7 @@ public record SourceReport(
 
   /**
    * A {@link SourceFinding} as it is stored. The worker is null unless exactly one has its rows,
-   * and the error is null without held-out rows.
+   * and the error is null without held-out rows. Their number is null in an outcome of format 2.
    */
   @Internal
   public record Entry(
@@ -84,7 +84,7 @@ public record SourceReport(
       double strength,
       double agreement,
       String evidence,
-      @SerializedName("held-out-rows") long heldOutRows,
+      @SerializedName("held-out-rows") Long heldOutRows,
       Double error) {
     /** Refuses an entry of a damaged file. */
     public Entry {

@@ -9,6 +9,7 @@ import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.sources.SourceAudit;
+import dev.garrison.experiments.internal.sources.SourceFinding;
 import dev.garrison.experiments.internal.sources.SourcePacking;
 import dev.garrison.experiments.internal.validation.ServerValidation;
 import dev.garrison.experiments.internal.validation.ValidationSet;
@@ -21,6 +22,7 @@ import dev.garrison.runner.transport.internal.SiteTransport;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds where a run validates. */
@@ -66,7 +68,11 @@ public final class Validations {
     int groups =
         Math.min(parts.config().population().workers(), held.rowSources().orElseThrow().count());
     RowSources sources = held.rowSources().orElseThrow();
-    Set<String> suspects = Set.copyOf(SourceAudit.of(parts.experiment().train()).suspects());
+    Set<String> suspects =
+        SourceAudit.of(parts.experiment().train()).findings().stream()
+            .filter(SourceFinding::setApart)
+            .map(SourceFinding::name)
+            .collect(Collectors.toSet());
     int[] packing =
         SourcePacking.bySize(
             sources.sizes(), source -> suspects.contains(sources.names().get(source)), groups);
