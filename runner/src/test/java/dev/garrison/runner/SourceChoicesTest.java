@@ -237,6 +237,30 @@ class SourceChoicesTest {
   }
 
   @Test
+  void honestSourcesThatOnlyTheScreeningSuspectsGetWorkersOfTheirOwn() throws IOException {
+    // Three of nine stations lie a hundred times as high, under the same formula
+    Random random = new Random(1);
+    write(
+        "t.csv",
+        "source,altitude,a,y",
+        900,
+        row -> {
+          double altitude = (row % 9 < 3 ? 600 : 6) * (1 + 0.1 * random.nextGaussian());
+          double a = random.nextGaussian();
+          double y = 10 * a + 0.01 * altitude + random.nextGaussian();
+          return String.format(Locale.ROOT, "s%d,%.2f,%.3f,%.3f", row % 9, altitude, a, y);
+        });
+    String options =
+        "--source source --model linear-regression --f 2 --max-step 2 --checkpoint-dir "
+            + folder.resolve("run");
+    for (int run = 0; run < 2; run++) {
+      String output = train(options).out();
+      assertHas(output, "--partition by-source,checked:true");
+      assertHas(output, "with whole sources in 9 workers");
+    }
+  }
+
+  @Test
   void aTrialAndNotTheNumberOfClassesDecidesAboutBalancing() throws IOException {
     SourceTables.write(folder.resolve("t.csv"), 7, 6, List.of());
     String alike = choices(CLASSES + " --f 1");

@@ -22,7 +22,11 @@ public final class BySource implements Partition {
   /** The plugin's name. */
   public static final String NAME = "by-source";
 
+  /** The partition in which the checked findings decide who is suspected. */
+  public static final String CHECKED = NAME + ",checked:true";
+
   private final boolean hashed;
+  private final boolean checked;
 
   /** Packs by the sources' names if {@code hashed}, and otherwise by their sizes. */
   public BySource(
@@ -30,8 +34,24 @@ public final class BySource implements Partition {
               name = "hashed",
               value = "false",
               help = "whether only the sources' names decide their workers, as an ensemble needs")
-          boolean hashed) {
+          boolean hashed,
+      @Arg(
+              name = "checked",
+              value = "false",
+              help =
+                  "whether the sources that look faulty share a worker, instead of those that the screening suspects")
+          boolean checked) {
+    if (hashed && checked) {
+      throw new IllegalArgumentException(
+          "by-source: hashed follows no findings; leave checked out");
+    }
     this.hashed = hashed;
+    this.checked = checked;
+  }
+
+  /** Returns whether a partition's text, with any partitions around it, has that argument. */
+  public static boolean isChecked(String partition) {
+    return partition.contains(NAME) && partition.contains("checked:true");
   }
 
   @Override
@@ -50,7 +70,8 @@ public final class BySource implements Partition {
     int[] packing =
         hashed
             ? SourcePacking.byName(sources.names(), workers)
-            : SourcePacking.bySize(sources.sizes(), SourceAudit.of(data)::isSetApart, workers);
+            : SourcePacking.bySize(
+                sources.sizes(), SourceAudit.of(data).sharingAWorker(checked), workers);
     int[][] shards = sources.rowsByGroup(packing, workers);
     for (int worker = 0; worker < workers; worker++) {
       if (shards[worker].length == 0) {

@@ -49,7 +49,7 @@ class BySourceTest {
     String message =
         assertThrows(
                 IllegalArgumentException.class,
-                () -> new BySource(false).assign(data, 2, new Seed(0)))
+                () -> new BySource(false, false).assign(data, 2, new Seed(0)))
             .getMessage();
     assertTrue(message.contains("--source"), message);
   }

@@ -36,9 +36,8 @@ import java.util.stream.LongStream;
  * which differ in their seeds or attackers get the same choices.
  *
  * @param options of the short run
- * @param pooled whether the workers draw from all unsuspected rows, and not from their own sources
  */
-record TrialRun(OptionValues options, boolean pooled, int batchSize) {
+record TrialRun(OptionValues options, int batchSize) {
   private static final int MAX_STEPS = 300;
 
   /** A long run's rate falls almost to zero, which would waste most of the few steps. */
@@ -48,6 +47,8 @@ record TrialRun(OptionValues options, boolean pooled, int batchSize) {
       Flags.names(
           Flags.EXPERIMENT,
           Flags.MODEL,
+          Flags.SOURCE,
+          Flags.PARTITION,
           Flags.NB_WORKERS,
           Flags.NB_DECL_BYZ_WORKERS,
           Flags.PRE_AGGREGATORS,
@@ -82,7 +83,7 @@ record TrialRun(OptionValues options, boolean pooled, int batchSize) {
               .without(Flags.names(Flags.LEARNING_RATE))
               .with(Flags.LEARNING_RATE.name(), schedule);
     }
-    return new TrialRun(options, PooledTraining.isUsedBy(run.experiment()), batchSize);
+    return new TrialRun(options, batchSize);
   }
 
   private static PluginSpec compressed(PluginRegistry registry, PluginSpec spec, long length) {
@@ -103,7 +104,8 @@ record TrialRun(OptionValues options, boolean pooled, int batchSize) {
    */
   Answers answers(PluginRegistry registry, Experiment whole, Dataset train, Dataset held) {
     RunConfig config = RunConfig.of(options);
-    Experiment experiment = Experiment.of(train, train, whole.model(), batchSize, partition());
+    Experiment experiment =
+        Experiment.of(train, train, whole.model(), batchSize, partition(config.experiment()));
     try (TrainerParts parts =
             new TrainerParts(
                 registry, config, new InProcess(config), new StopSignal(), experiment);
@@ -131,8 +133,11 @@ record TrialRun(OptionValues options, boolean pooled, int batchSize) {
     }
   }
 
-  private Partition partition() {
-    Partition rows = pooled ? new Unsuspected() : new BySource(false);
+  /** Leaves out any partition for validation, since the trial holds its own rows out. */
+  private Partition partition(PluginSpec table) {
+    boolean checked = BySource.isChecked(table.args().getOrDefault(Flags.PARTITION.name(), ""));
+    Partition rows =
+        PooledTraining.isUsedBy(table) ? new Unsuspected() : new BySource(false, checked);
     return Flags.CLASS_WEIGHTS.unusual(options).isPresent() ? ClassBalanced.around(rows) : rows;
   }
 

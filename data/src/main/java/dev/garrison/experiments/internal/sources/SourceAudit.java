@@ -132,6 +132,11 @@ public final class SourceAudit {
     return findings.get(source).setApart();
   }
 
+  /** Selects the sources of the suspects' worker, by the checked findings or by the screening. */
+  public IntPredicate sharingAWorker(boolean checked) {
+    return checked ? this::isSuspect : this::isSetApart;
+  }
+
   /** Returns a finding for each source, by its number. */
   public List<SourceFinding> findings() {
     return findings;

@@ -20,13 +20,17 @@ public record SourceWorkers(int workers, int f) {
 
   /** Chooses both numbers for training rows that have sources. */
   public static SourceWorkers of(Dataset train) {
-    return of(train, Optional.empty(), Optional.empty());
+    return of(train, false, Optional.empty(), Optional.empty());
   }
 
   /** Chooses the numbers that the user has not given. */
-  public static SourceWorkers of(Dataset train, Optional<Integer> workers, Optional<Integer> f) {
+  public static SourceWorkers of(
+      Dataset train, boolean checked, Optional<Integer> workers, Optional<Integer> f) {
     return bySize(
-        train.rowSources().orElseThrow().sizes(), SourceAudit.of(train)::isSetApart, workers, f);
+        train.rowSources().orElseThrow().sizes(),
+        SourceAudit.of(train).sharingAWorker(checked),
+        workers,
+        f);
   }
 
   /** Chooses for {@link SourcePacking#bySize}. */

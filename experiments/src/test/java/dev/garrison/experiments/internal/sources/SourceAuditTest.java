@@ -107,7 +107,7 @@ class SourceAuditTest {
     int workers = SourceWorkers.of(train).workers();
     assertArrayEquals(
         IntStream.range(0, 240 * bad).toArray(),
-        new BySource(false).assign(train, workers, new Seed(0))[workers - 1]);
+        new BySource(false, false).assign(train, workers, new Seed(0))[workers - 1]);
   }
 
   @ParameterizedTest

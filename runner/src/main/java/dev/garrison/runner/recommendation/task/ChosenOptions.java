@@ -184,7 +184,8 @@ final class ChosenOptions {
             Abilities.ofTrainer(given).declares(Feature.ENSEMBLE)
                 ? SourceWorkers.byName(
                     data.train().rowSources().orElseThrow().names().size(), workers, f)
-                : SourceWorkers.of(data.allRows(), workers, f);
+                : SourceWorkers.of(
+                    data.allRows(), PackingChoice.isChecked(given, data), workers, f);
     SourceWorkers usual = choice.apply(Flags.NB_DECL_BYZ_WORKERS.find(given));
     int attackers = Flags.NB_REAL_BYZ_WORKERS.get(given) + Flags.NB_LOCAL_BYZ_WORKERS.get(given);
     return attackers > usual.f() && !Flags.NB_DECL_BYZ_WORKERS.isGiven(given)

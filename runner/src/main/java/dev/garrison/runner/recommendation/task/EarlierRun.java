@@ -9,6 +9,7 @@ import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.trials.PooledTraining;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Objects;
@@ -65,7 +66,15 @@ record EarlierRun(OptionValues options, boolean resumed, boolean sourcesTogether
 
   /** The options that it has settled, by having them or by lacking them. */
   List<RunOption<?>> settled() {
-    return resumed ? OF_THE_METHOD : ImmutableList.of();
+    if (!resumed) {
+      return ImmutableList.of();
+    }
+    // A batch size by source follows the findings, which another release may have made otherwise
+    boolean bySource =
+        data().args().containsKey(Flags.SOURCE.name()) && !PooledTraining.isUsedBy(data());
+    return bySource
+        ? ImmutableList.<RunOption<?>>builder().addAll(OF_THE_METHOD).add(Flags.BATCH_SIZE).build()
+        : OF_THE_METHOD;
   }
 
   /** Whether it is resumed, and held no examples out. */

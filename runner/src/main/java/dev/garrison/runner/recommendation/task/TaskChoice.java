@@ -53,14 +53,15 @@ public record TaskChoice(
       return search(registry, data, given);
     }
     List<String> reasons = new ArrayList<>(List.of("the reading and the model of the earlier run"));
+    OptionValues packed = PackingChoice.addTo(given, data, earlier);
     DataSummary labelled =
         earlier.get().resumed()
             ? data.named(earlier.get().withMajority(data.experiment()))
-            : new MajorityChoice(registry, given, reasons::add).apply(data, Optional.empty());
+            : new MajorityChoice(registry, packed, reasons::add).apply(data, Optional.empty());
     return new TaskChoice(
         new ChosenOptions(
                 registry,
-                GivenRate.after(given, earlier.get()),
+                GivenRate.after(packed, earlier.get()),
                 labelled,
                 Optional.empty(),
                 earlier)
@@ -125,7 +126,8 @@ public record TaskChoice(
                       + score.clause()));
     }
     Optional<Recipe> recipe = best.map(ModelSearch.Choice::recipe);
-    data = new MajorityChoice(registry, given, reasons::add).apply(data, recipe);
+    adapted = PackingChoice.addTo(adapted, data, Optional.empty());
+    data = new MajorityChoice(registry, adapted, reasons::add).apply(data, recipe);
     return new TaskChoice(
         new ChosenOptions(registry, adapted, data, recipe, Optional.empty()).all(),
         List.copyOf(reasons),
