@@ -1,5 +1,6 @@
 package dev.garrison.runner.diagnostics;
 
+import com.google.common.math.PairedStatsAccumulator;
 import dev.garrison.runner.internal.ClassScores;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.Scores;
@@ -11,13 +12,19 @@ enum FitDiagnosis {
   DEAD,
   /** The model has memorized its training examples. */
   OVERFIT,
-  /** The model is less confident than its accuracy allows, since its weights stayed too small. */
+  /** The model is less confident than its answers allow, since its weights stayed too small. */
   UNDERFIT;
 
   private static final int MIN_TEST_EXAMPLES = 100;
 
   /** A gap between the losses counts beyond this share of the constant answer's loss. */
   private static final double MAX_GAP = 0.25;
+
+  /** A model with a smaller share of errors, or of unexplained variance, fits well enough. */
+  private static final double MIN_ERROR = 0.03;
+
+  /** Beyond this correlation with the residuals, a stretch removes a quarter of their variance. */
+  private static final double MAX_CORRELATION = 0.5;
 
   /** Compares the final training loss with the test scores. */
   static Optional<FitDiagnosis> of(double trainingLoss, Scores test) {
@@ -28,7 +35,9 @@ enum FitDiagnosis {
       double constant = loss / (1 - test.value(Metric.R2).orElse(Double.NaN));
       // Heavy tails lower the workers' trimmed loss too, but not this far
       boolean memorized = trainingLoss < 0.2 * loss && loss - trainingLoss > MAX_GAP * constant;
-      return memorized ? Optional.of(OVERFIT) : Optional.empty();
+      return memorized
+          ? Optional.of(OVERFIT)
+          : Optional.of(UNDERFIT).filter(underfit -> predictsTooLittle(test));
     }
     double total = (double) test.classes().stream().mapToLong(ClassScores.Score::examples).sum();
     double constant =
@@ -46,9 +55,24 @@ enum FitDiagnosis {
     boolean learned =
         1 - error > test.baseline(Metric.ACCURACY).orElse(1) + 0.05
             || test.value(Metric.AUC).orElse(0) > 0.8;
-    return learned && error > 0.03 && Math.min(loss, trainingLoss) > limit && loss < 1.05 * constant
+    return learned
+            && error > MIN_ERROR
+            && Math.min(loss, trainingLoss) > limit
+            && loss < 1.05 * constant
         ? Optional.of(UNDERFIT)
         : Optional.empty();
+  }
+
+  /** Returns whether stretching a regression's predictions would remove much of its error. */
+  private static boolean predictsTooLittle(Scores test) {
+    PairedStatsAccumulator pairs = new PairedStatsAccumulator();
+    test.diagnostics().residuals().forEach(row -> pairs.add(row.predicted(), row.residual()));
+    if (pairs.count() < MIN_TEST_EXAMPLES || test.value(Metric.R2).orElse(1) > 1 - MIN_ERROR) {
+      return false;
+    }
+    double deviations =
+        pairs.xStats().populationStandardDeviation() * pairs.yStats().populationStandardDeviation();
+    return pairs.populationCovariance() > MAX_CORRELATION * deviations;
   }
 
   /** Returns the greatest loss that a calibrated model with an error rate can have. */

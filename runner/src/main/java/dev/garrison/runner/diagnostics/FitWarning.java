@@ -33,6 +33,9 @@ final class FitWarning {
   /** Larger nets are not checked, since the server may lack the memory for their gradients. */
   private static final int MAX_PARAMETERS = 5_000_000;
 
+  /** A shorter run is only a check that training starts. */
+  private static final int MIN_STEPS = 40;
+
   private static final String DECAY = "weight-decay";
 
   private final TrainerParts parts;
@@ -51,43 +54,70 @@ final class FitWarning {
 
   /** Returns the warning for a final model. A simulated attack may be the cause, so it has none. */
   Optional<String> find(Parameters model, Scores test, OptionalDouble trainingLoss) {
-    if (!config.isServed()
-        || !config.population().faulty().isEmpty()
-        || parts.experiment() instanceof Tensors) {
-      return Optional.empty();
-    } else if (!test.useless().isEmpty() && isDead(model)) {
-      return text(FitDiagnosis.DEAD);
-    } else if (trainingLoss.isEmpty()
-        || RunRules.sendsDeltas(config)
-        || Flags.PRIVACY.isGiven(config.options())) {
-      // Local steps lower a worker's loss below the joint model's, and private losses are withheld
+    if (!config.population().faulty().isEmpty()) {
       return Optional.empty();
     }
-    return FitDiagnosis.of(trainingLoss.getAsDouble(), test).flatMap(this::text);
+    boolean hasServerModel = config.isServed() && !(parts.experiment() instanceof Tensors);
+    if (hasServerModel && !test.useless().isEmpty() && isDead(model)) {
+      return Optional.of(text(FitDiagnosis.DEAD));
+    } else if (trainingLoss.isEmpty() || Flags.PRIVACY.isGiven(config.options())) {
+      // Private losses are withheld, and a few rounds give too few of them
+      return underfitsByTestAlone(model, test)
+          ? Optional.of(text(FitDiagnosis.UNDERFIT))
+          : Optional.empty();
+    }
+    // A worker's own model has a lower loss than the joint one, which would look like overfitting
+    boolean lossesCompare = hasServerModel && !RunRules.sendsDeltas(config);
+    return FitDiagnosis.of(trainingLoss.getAsDouble(), test)
+        .filter(diagnosis -> lossesCompare || diagnosis == FitDiagnosis.UNDERFIT)
+        .map(this::text);
   }
 
-  private Optional<String> text(FitDiagnosis diagnosis) {
+  /** An overconfident classifier has a high test loss too, so its answers are looked at. */
+  private boolean underfitsByTestAlone(Parameters model, Scores test) {
+    long gradients = trainer.step() * Math.max(1, config.rounds().localSteps());
+    return gradients >= MIN_STEPS
+        && FitDiagnosis.of(test.evaluation().loss(), test)
+            .equals(Optional.of(FitDiagnosis.UNDERFIT))
+        && (test.classes().isEmpty()
+            || Confidence.of(parts, model).orElse(1) < test.evaluation().accuracy().orElse(0));
+  }
+
+  private String text(FitDiagnosis diagnosis) {
     return switch (diagnosis) {
       case DEAD ->
-          Optional.of(
-              "the net has died: most of its units no longer respond to any example; standardize its inputs if they are not, or train anew with the rate that --f alone chooses, or with "
-                  + rate.map(falling -> "--lr " + FallingRate.roundedText(falling.peak() / 30))
-                      .orElse("a far lower --lr"));
+          "the net has died: most of its units no longer respond to any example; standardize its inputs if they are not, or train anew with the rate that --f alone chooses, or with "
+              + rate.map(falling -> "--lr " + FallingRate.roundedText(falling.peak() / 30))
+                  .orElse("a far lower --lr");
       case OVERFIT ->
-          Optional.of(
-              "the model overfits, or the test examples are of another kind: its test loss is far above its training loss; train anew with "
-                  + (isSgd()
-                      ? withDecay(decay() > 0 ? 4 * decay() : 0.02)
-                      : "--validation-share 0.1 --keep-best"));
-      // Only clipping makes a higher rate safe, and nets leave less room than linear models
+          "the model overfits, or the test examples are of another kind: its test loss is far above its training loss; train anew with "
+              + (isSgd()
+                  ? withDecay(decay() > 0 ? 4 * decay() : 0.02)
+                  : "--validation-share 0.1 --keep-best");
       case UNDERFIT ->
-          rate.filter(falling -> isSgd() && ServerClipping.firstStage(config.options()).isPresent())
-              .map(
-                  falling ->
-                      "the model underfits: it is less confident than its accuracy allows; standardize its inputs if they are tiny, or try a new run with --lr "
-                          + FallingRate.roundedText((linear ? 4 : 3) * falling.peak())
-                          + " and the defence that --f alone chooses");
+          "the model underfits: "
+              + (parts.experiment().train().shape().isClassification()
+                  ? "it is less confident than its accuracy allows"
+                  : "its predictions vary less than they should")
+              + "; standardize its inputs if they are tiny, or try a new run with "
+              + longerSteps();
     };
+  }
+
+  private String longerSteps() {
+    if (RunRules.sendsDeltas(config)) {
+      return parts.experiment() instanceof Tensors
+          ? "more steps or a higher learning rate at the sites"
+          : "more steps or a larger --local-learning-rate";
+    }
+    // Only clipping makes a higher rate safe, and nets leave less room than linear models
+    return rate.filter(
+            falling -> isSgd() && ServerClipping.firstStage(config.options()).isPresent())
+        .map(
+            falling ->
+                "--lr %s and the defence that --f alone chooses"
+                    .formatted(FallingRate.roundedText((linear ? 4 : 3) * falling.peak())))
+        .orElse("more steps or a larger --lr");
   }
 
   private boolean isSgd() {
