@@ -83,8 +83,6 @@ def test_a_hidden_bias_is_not_taken_for_the_output_bias(capfd, caplog):
 def defence(printed):
     """The chosen options and their notes, without the numbers that are measured on the model."""
     lines = re.search(r"chosen: .*\n(note: .*\n)*", printed).group()
-    # Only a model that brings its own weights may be pretrained.
-    lines = re.sub(r"note: .*for pretrained weights.*\n", "", lines)
     return re.sub(r"\d[\d.Ee-]*", "N", lines)
 
 

@@ -23,9 +23,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The recommended rate, clipping and weight decay follow the scale of the gradients. */
+/** The recommended rate, clipping and weight decay follow a measurement of the model. */
 @Tag("gate")
 class FittedStepsTest {
   private static final String NET = " --model mlp,hidden:16 --max-step 100";
@@ -33,12 +34,17 @@ class FittedStepsTest {
   @TempDir private Path folder;
 
   private static Outcome train(String options) {
+    return train(options, "-");
+  }
+
+  private static Outcome train(String options, Object dir) {
     Outcome outcome =
         Runs.run(
             Splitter.on(' ')
                 .splitToList(
                     options
-                        + " --nb-workers 5 --f 1 --evaluation-delta -1 --no-progress --checkpoint-dir -"));
+                        + " --nb-workers 5 --f 1 --evaluation-delta -1 --no-progress --checkpoint-dir "
+                        + dir));
     assertEquals(0, outcome.status(), outcome.err());
     return outcome;
   }
@@ -77,30 +83,110 @@ class FittedStepsTest {
         + ",scale:false";
   }
 
-  @Test
-  void smallInputsGetAHigherRateAndTheAdvisedOneIsBetterStill() throws IOException {
-    String command = patterns(0.15) + " --model jvm-logistic --max-step 100";
-    Outcome first = train(command);
-
-    Outcome advised = train(command + find("underfits.*( --lr \\S+)", first));
-
-    assertTrue(Double.parseDouble(find("initial-rate:([\\d.]+)", first)) > 10, first.out());
-    assertTrue(advised.result("loss") < 0.8 * first.result("loss"), advised.out());
+  private static double peak(Outcome outcome) {
+    return Double.parseDouble(find("initial-rate:([\\d.]+)", outcome));
   }
 
   @Test
-  void aModelThatOnlyRanksWellIsSaidToUnderfit() throws IOException {
-    Outcome outcome = train(patterns(0.03) + " --model jvm-logistic --max-step 100");
+  void smallInputsGetAFarHigherRate() throws IOException {
+    Outcome outcome = train(patterns(0.15) + " --model jvm-logistic --max-step 100");
 
-    assertTrue(outcome.out().contains("standardize its inputs if they are tiny"), outcome.out());
+    // The first guess is at most 30
+    assertTrue(peak(outcome) > 30, outcome.out());
+  }
+
+  @Test
+  void theRateThatAnUnderfittingRunAdvisesIsBetter() throws IOException {
+    String command = patterns(0.15) + " --model jvm-logistic --max-step 100";
+    Outcome first = train(command + " --lr 20");
+
+    Outcome advised = train(command + find("underfits.*( --lr \\S+)", first));
+
+    assertTrue(advised.result("loss") < 0.8 * first.result("loss"), advised.out());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      --aggregator average --lr 0.3 --max-step 100 | a larger --lr
+      --local-steps 3 --local-learning-rate 0.1 --max-step 100 | a larger --local-learning-rate
+      --local-steps 30 --local-learning-rate 0.1 --max-step 10 | a larger --local-learning-rate
+      --privacy rate:0.2,noise:0.3 --lr 0.3 --max-step 100 | a larger --lr
+      """)
+  void everyKindOfRunSaysThatItUnderfits(String options, String remedy) throws IOException {
+    Outcome outcome = train(patterns(1) + " --model jvm-logistic " + options);
+
+    assertTrue(find("underfits(.*)", outcome).endsWith(remedy), outcome.out());
+  }
+
+  @Test
+  void aRegressionSaysThatItUnderfits() throws IOException {
+    String command =
+        table(
+                "x,y",
+                1000,
+                random -> {
+                  double x = random.nextDouble();
+                  return x + "," + (x + 0.3 * random.nextDouble());
+                })
+            + " --model linregnet --max-step 60";
+
+    assertTrue(train(command + " --lr 0.003").out().contains("predictions vary less"));
+    assertFalse(train(command).out().contains("underfits"));
+  }
+
+  /** Writes rows whose label tells, with some noise, which of two inputs is greater. */
+  private String comparisons(String greater, String less, boolean withUnknownColumn)
+      throws IOException {
+    return table(
+        withUnknownColumn ? "a,b,y,c" : "a,b,y",
+        1000,
+        random -> {
+          double[] draws = random.doubles(4).toArray();
+          String label = draws[0] - draws[1] > 0.5 * (draws[2] - 0.5) ? greater : less;
+          return "%s,%s,%s".formatted(draws[0], draws[1], label)
+              + (withUnknownColumn ? "," + draws[3] : "");
+        });
+  }
+
+  @Test
+  void givenWeightsGetALowRateOnlyIfTheyFitTheData() throws IOException {
+    Path first = folder.resolve("first");
+    String rest = " --model jvm-logistic --max-step 100";
+    train(comparisons("yes", "no", false) + rest, first);
+    rest += " --init-from " + first;
+
+    // The new column shows that the trials read the table by the model's schema
+    Outcome fitting = train(comparisons("yes", "no", true) + rest);
+    Outcome misfitting = train(comparisons("no", "yes", false) + rest);
+    Outcome withGivenRate = train(comparisons("no", "yes", false) + rest + " --lr 0.3");
+
+    assertEquals(0.1, peak(fitting), fitting.out());
+    assertTrue(fitting.out().contains("in a short trial"), fitting.out());
+    assertFalse(find("chosen:(.*)", fitting).contains("weight-decay"), fitting.out());
+    assertTrue(peak(misfitting) >= 1, misfitting.out());
+    assertTrue(misfitting.result("top1-X-acc") > 0.8, misfitting.out());
+    assertFalse(find("chosen:(.*)", withGivenRate).contains("weight-decay"), withGivenRate.out());
+  }
+
+  @Test
+  void theLocalRateFollowsTheScaleOfTheInputs() throws IOException {
+    String options = " --model jvm-logistic --local-steps 4 --max-step 50";
+    String rate = "--local-learning-rate (\\S+)";
+
+    assertTrue(Double.parseDouble(find(rate, train(patterns(1) + options))) > 0.1);
+    assertTrue(
+        Double.parseDouble(find(rate, train(patterns(500) + NET + " --local-steps 4"))) < 0.01);
   }
 
   @Test
   void unscaledInputsGetARateThatTheNetSurvives() throws IOException {
     Outcome outcome = train(patterns(500) + NET);
 
-    assertTrue(Double.parseDouble(find("initial-rate:([\\d.]+)", outcome)) < 1, outcome.out());
-    assertTrue(outcome.out().contains("deactivated most of the net's units"), outcome.out());
+    assertTrue(peak(outcome) < 1, outcome.out());
+    assertTrue(outcome.out().contains("a higher one harmed the model"), outcome.out());
   }
 
   @Test
@@ -155,7 +241,12 @@ class FittedStepsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--trainer ensemble", "--privacy rate:0.05,noise:1"})
+  @ValueSource(
+      strings = {
+        "--trainer ensemble",
+        "--privacy rate:0.05,noise:1",
+        "--privacy rate:0.05,noise:1 --local-steps 40"
+      })
   void ensemblesAndPrivateRunsMeasureNothing(String mode) throws IOException {
     String rest = " --model jvm-logistic --max-step 2 " + mode;
 

@@ -79,7 +79,7 @@ class RecommendedRunsTest {
       delimiter = '|',
       textBlock =
           """
-      --seed 1 | --pre-aggregators clipping,threshold:0.2 winsorize --aggregator caf --worker-momentum 0.9 --optimizer sgdw,weight-decay:0.0032,undecayed:10 --learning-rate polynomial,initial-rate:3,end-rate:0,decay-step:60 | class-weights
+      --seed 1 | --pre-aggregators clipping,threshold:0.23 winsorize --aggregator caf --worker-momentum 0.9 --optimizer sgdw,weight-decay:0.0012,undecayed:10 --learning-rate polynomial,initial-rate:7.7,end-rate:0,decay-step:60 | class-weights
       --partition dirichlet,alpha:5 | --class-weights balanced-training | offset
       --partition dirichlet,alpha:0.2 | --logit-offset | warn
       --partition dirichlet,alpha:5 --class-weights none | caf | balanced
@@ -147,6 +147,13 @@ class RecommendedRunsTest {
     assertEquals(
         checksum(BLOBS + earlier + "--max-step 9", "whole"),
         checksum(BLOBS + "--until-step 9", "run"));
+  }
+
+  @Test
+  void onlyStrongSkewGetsANoteOnThePriceOfBalancing() {
+    String command = DIGITS + "--max-step 1 --partition dirichlet,alpha:";
+    assertTrue(train(command + "0.1", "-").out().contains("balancing can cost"));
+    assertFalse(train(command + "5", "-").out().contains("balancing can cost"));
   }
 
   @Test

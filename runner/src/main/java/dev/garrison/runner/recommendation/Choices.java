@@ -7,6 +7,9 @@ import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Weight;
@@ -29,6 +32,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
 
 /** A run whose defence is being chosen, and the choices so far. One thread. */
 final class Choices {
@@ -162,6 +166,14 @@ final class Choices {
     return config.isServed() && !workersOwnData();
   }
 
+  /**
+   * Returns whether measurements may affect a choice. A private run may measure nothing outside its
+   * budget, and no member of an ensemble may affect another.
+   */
+  boolean mayMeasure() {
+    return config.isServed() && !isPrivate();
+  }
+
   /** The step at which the run will end; 0 if it has no end. */
   long lastStep(long firstStep) {
     RunConfig counted = config.inStepsBy(this::stepsFor);
@@ -169,6 +181,23 @@ final class Choices {
       return counted.resuming().untilStep();
     }
     return counted.maxSteps() > 0 ? LongMath.saturatedAdd(firstStep, counted.maxSteps()) : 0;
+  }
+
+  /**
+   * Deals examples to the workers by a fixed seed, so that runs which differ in their seeds or
+   * attackers get the same defence. Returns empty if the server may not, or the partition fails.
+   */
+  Optional<List<int[]>> shares(Dataset data) {
+    try {
+      int workers = config.population().workers();
+      return mayReadData()
+          ? Optional.of(List.of(experiment().partition().assign(data, workers, new Seed(0))))
+          : Optional.empty();
+    } catch (IllegalArgumentException | UserException e) {
+      // A partition may suit only the workers that compute. If it suits none, the run reports it.
+      LogManager.getLogger().debug("the workers' shares are unknown: {}", e.getMessage());
+      return Optional.empty();
+    }
   }
 
   /** Returns parts without workers, which the caller closes. */

@@ -5,8 +5,6 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.Seed;
-import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
@@ -22,7 +20,6 @@ import dev.garrison.runner.options.internal.Flags;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Evens out the workers' mixes of classes, whose differences leave an attacker room to hide. */
 final class ClassChoice {
@@ -116,25 +113,18 @@ final class ClassChoice {
 
   /** The offset makes a worker tell only its own classes apart, which harms if it has very few. */
   private static void allowForMissingClasses(Choices run) {
-    if (!run.mayReadData()) {
-      return;
-    }
     Dataset data = run.experiment().train();
     WorkerRoles roles = run.config.population();
-    int[][] shards;
-    try {
-      // A fixed seed, so that runs which differ in their seeds or attackers have the same defence
-      shards = run.experiment().partition().assign(data, roles.workers(), new Seed(0));
-    } catch (IllegalArgumentException | UserException e) {
-      // The partition may suit only the workers that compute; if it suits none, the run reports
-      // that
-      return;
-    }
     List<Long> classes =
-        Stream.of(shards)
+        run.shares(data).orElse(List.of()).stream()
             .map(shard -> IntStream.of(shard).mapToDouble(data::target).distinct().count())
             .toList();
     long lacking = classes.stream().filter(count -> count < data.shape().classes()).count();
+    if (lacking > roles.workers() / 2) {
+      run.notes.add(
+          "%d of the %d workers lack a class; under such skew, balancing can cost several points of accuracy even without an attack, but the rule loses far more without it; a run with --aggregator average and a tuned --lr shows the price"
+              .formatted(lacking, roles.workers()));
+    }
     if (lacking <= roles.declared()) {
       return;
     }

@@ -1,14 +1,11 @@
 package dev.garrison.runner.recommendation;
 
-import dev.garrison.aggregators.Aggregator;
-import dev.garrison.aggregators.Pipeline;
-import dev.garrison.aggregators.Proposals;
-import dev.garrison.aggregators.RuleContext;
+import com.google.common.collect.Iterables;
+import com.google.common.math.IntMath;
+import com.google.common.primitives.Floats;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Batch;
-import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
-import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.Dataset;
@@ -16,167 +13,199 @@ import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.Weight;
-import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.state.internal.StartingPoint;
+import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.apache.logging.log4j.LogManager;
 
 /**
- * Computes a few gradients at the server before a run starts, to fit the steps to the model.
+ * Computes gradients at the server before a run starts, from the weights that the run starts with.
  *
  * <p>It reads the server's own examples, and never a worker's message. Each result is a median over
- * at least 2f + 1 batches, one from each of as many workers' shares, so that f bad shares cannot
- * move the first norm outside the range of the others. Not thread-safe.
+ * at least 2f + 1 workers' shares, so that f bad shares cannot move it outside the range of the
+ * others. Not thread-safe.
  */
 final class GradientProbe implements AutoCloseable {
   /** Larger models are not measured, since a server would take too long on its own. */
-  private static final long MAX_PARAMETERS = 5_000_000;
+  private static final long MAX_VALUES = 100_000_000;
 
-  /** The limit on the values in the gradients of one trial step. */
-  private static final long MAX_VALUES = 50_000_000;
+  /** A trial holds out one row in so many. */
+  private static final int HOLD_OUT_EVERY = 5;
+
+  /** A trial is scored on about so many examples. */
+  private static final int SCORED_EXAMPLES = 400;
 
   /** The seed is fixed, so that runs on the same examples get the same options. */
   private static final Seed SEED = new Seed(0);
 
   /**
-   * The medians over the batches of one step.
+   * The medians over the shares.
    *
    * @param active the number of nonzero values in a gradient
    */
   record Measurement(double norm, double loss, double active) {}
 
-  private final Replica replica;
+  private final StartingPoint start;
   private final GradientComputer computer;
-  private final List<BatchSampler> samplers;
+  private final List<int[]> shares;
+  private final List<BatchSampler> whole;
+  private final List<BatchSampler> training;
+  private final List<BatchSampler> heldOut;
   private final Batch batch;
   private final float[] gradient;
+  private final float[] origin;
 
-  private GradientProbe(Replica replica, Batch batch, List<BatchSampler> samplers) {
-    this.replica = replica;
-    this.batch = batch;
-    this.samplers = samplers;
-    computer = replica.lane(batch.size());
-    gradient = new float[replica.dimension()];
+  private GradientProbe(Choices run, StartingPoint start, int count) {
+    this.start = start;
+    Dataset data = examples(run, start.experiment());
+    shares = shares(run, data).stream().limit(count).toList();
+    BatchOrder order = run.balancesClasses() ? BatchOrder.BALANCED : BatchOrder.SHUFFLED;
+    whole = samplers(data, order, count, row -> true);
+    training = samplers(data, order, count, row -> row % HOLD_OUT_EVERY != 1);
+    heldOut = samplers(data, order, count, row -> row % HOLD_OUT_EVERY == 1);
+    batch = new Batch(data.shape(), start.experiment().batchSize());
+    computer = start.replica().lane(batch.size());
+    gradient = new float[start.replica().dimension()];
+    origin = new float[gradient.length];
   }
 
   /** Applies a function to the run's probe. Returns empty if the server cannot measure. */
   static <T> Optional<T> with(Choices run, Function<GradientProbe, T> function) {
-    Experiment experiment = run.experiment();
-    Dataset data = run.mayReadData() ? experiment.train() : experiment.test();
+    Dataset data = examples(run, run.experiment());
     int count = Math.max(3, 2 * run.config.rounds().declared() + 1);
     long dimension = run.weights().stream().mapToLong(Weight::size).sum();
-    if (data.access() == ExampleAccess.ABSENT
+    if (!run.mayMeasure()
+        || data.access() == ExampleAccess.ABSENT
         || run.lacksServerData()
         || data.size() == 0
-        || dimension > MAX_PARAMETERS
         || dimension * count > MAX_VALUES) {
       return Optional.empty();
     }
-    try (TrainerParts parts = run.parts();
-        GradientProbe probe =
-            new GradientProbe(
-                parts.replica(),
-                new Batch(data.shape(), experiment.batchSize()),
-                samplers(run, data, count))) {
-      return Optional.of(function.apply(probe));
-    }
+    return StartingPoint.with(
+        run.parts(),
+        SEED,
+        start -> {
+          try (GradientProbe probe = new GradientProbe(run, start, count)) {
+            return function.apply(probe);
+          }
+        });
   }
 
-  private static List<BatchSampler> samplers(Choices run, Dataset data, int count) {
-    List<int[]> shares = shares(run, data);
-    BatchOrder order = run.balancesClasses() ? BatchOrder.BALANCED : BatchOrder.SHUFFLED;
-    return IntStream.range(0, count)
-        .mapToObj(
-            k ->
-                new BatchSampler(
-                    data, shares.get(k % shares.size()), SEED.derive("batches", k), order))
-        .toList();
+  private static Dataset examples(Choices run, Experiment experiment) {
+    return run.mayReadData() ? experiment.train() : experiment.test();
   }
 
   private static List<int[]> shares(Choices run, Dataset data) {
-    if (run.mayReadData()) {
-      try {
-        return List.of(
-            run.experiment().partition().assign(data, run.config.population().workers(), SEED));
-      } catch (IllegalArgumentException | UserException e) {
-        // A partition may suit only the workers that compute. If it suits none, the run reports it.
-        LogManager.getLogger().debug("measuring gradients on all examples: {}", e.getMessage());
-      }
-    }
-    return List.of(IntStream.range(0, data.size()).toArray());
+    return run.shares(data).orElseGet(() -> List.of(IntStream.range(0, data.size()).toArray()));
   }
 
-  /** Measures the gradients of the initial model. */
+  /** Each sampler draws from the selected positions of a share, or else from its first row. */
+  private List<BatchSampler> samplers(
+      Dataset data, BatchOrder order, int count, IntPredicate selected) {
+    return IntStream.range(0, count)
+        .mapToObj(
+            k -> {
+              int[] share = shares.get(k % shares.size());
+              int[] rows =
+                  IntStream.range(0, Math.max(2, share.length))
+                      .filter(selected)
+                      .map(position -> share[position % share.length])
+                      .toArray();
+              return new BatchSampler(data, rows, SEED.derive("batches", k), order);
+            })
+        .toList();
+  }
+
+  /** Returns the number of workers that it simulates. */
+  int workers() {
+    return whole.size();
+  }
+
+  /** Returns a copy of the weights that the run starts with. */
+  float[] initialWeights() {
+    return start.weights();
+  }
+
+  /** Measures the initial model on one batch of each share. */
   Measurement initial() {
-    return measure(replica.initialParameters(SEED), 0, worker -> {});
+    return measure(start.weights(), whole, 1, 0);
   }
 
-  /** Trains the initial model for some steps of a size, and measures its gradients then. */
-  Measurement after(StepSize size, int steps) {
-    float[] weights = replica.initialParameters(SEED);
-    float[][] momenta = new float[samplers.size()][weights.length];
-    int[] workers = IntStream.range(0, momenta.length).toArray();
-    RuleContext context = RuleContext.of(workers.length, workers.length / 2);
-    Aggregator rule =
-        new Pipeline(
-            context.preAggregators(
-                List.of(PluginSpec.parse(ServerClipping.stage(size.threshold())))),
-            context.rule(PluginSpec.of("median")));
-    for (int step = 0; step < steps; step++) {
-      measure(weights, step, worker -> addToMomentum(momenta[worker]));
-      rule.aggregate(new Proposals(step, workers, momenta), gradient);
-      Vectors.axpy((float) -size.rate(), gradient, weights);
+  /** Measures a model on the held-out rows, with at most some batches of each share. */
+  Measurement score(float[] weights, int maxBatches) {
+    return measure(weights, heldOut, batches(maxBatches), 0);
+  }
+
+  /** Returns the initial model's held-out loss if each example has the label of another. */
+  double lossWithWrongLabels(int maxBatches) {
+    return measure(start.weights(), heldOut, batches(maxBatches), 1).loss();
+  }
+
+  /** Returns how many different examples {@link #score} reads. */
+  long scoredExamples(int maxBatches) {
+    long rows = shares.stream().mapToLong(share -> share.length).sum() / HOLD_OUT_EVERY;
+    return Math.min(rows, (long) batches(maxBatches) * workers() * batch.size());
+  }
+
+  private int batches(int maxBatches) {
+    int needed = IntMath.divide(SCORED_EXAMPLES, workers() * batch.size(), RoundingMode.CEILING);
+    return Math.max(1, Math.min(needed, maxBatches));
+  }
+
+  /** Returns a worker's gradient on rows that are not held out. The next call overwrites it. */
+  float[] gradient(float[] weights, int worker, int step) {
+    try (Parameters model = start.model(weights)) {
+      compute(model, training, worker, step, 0);
     }
-    return measure(weights, steps, worker -> {});
+    return gradient;
   }
 
-  private void addToMomentum(float[] momentum) {
-    if (Vectors.allFinite(gradient)) {
-      Vectors.scale((float) RateChoice.MOMENTUM, momentum, momentum, 0, momentum.length);
-      Vectors.axpy((float) (1 - RateChoice.MOMENTUM), gradient, momentum);
-    }
+  /** Computes a gradient, after moving the batch's labels on by some examples. */
+  private double compute(
+      Parameters model, List<BatchSampler> samplers, int worker, int step, int labelShift) {
+    samplers.get(worker).fill(step, batch);
+    Floats.rotate(batch.targets(), labelShift * batch.targets().length / batch.size());
+    Seed seed = SEED.derive("step", step).derive("worker", worker);
+    return computer.gradient(model, batch, seed, gradient);
   }
 
-  /** Computes each worker's gradient in turn, and calls the listener while it is in the field. */
-  private Measurement measure(float[] weights, int step, IntConsumer listener) {
-    double[] norms = new double[samplers.size()];
+  private Measurement measure(
+      float[] weights, List<BatchSampler> samplers, int batches, int labelShift) {
+    double[] norms = new double[workers()];
     double[] losses = new double[norms.length];
     double[] active = new double[norms.length];
-    try (Parameters parameters = replica.initialModel(weights)) {
+    try (Parameters model = start.model(weights)) {
       for (int k = 0; k < norms.length; k++) {
-        samplers.get(k).fill(step, batch);
-        losses[k] =
-            computer.gradient(
-                parameters, batch, SEED.derive("step", step).derive("worker", k), gradient);
-        double squares = 0;
-        int nonzero = 0;
-        for (float value : gradient) {
-          squares += (double) value * value;
-          nonzero += Math.abs(value) > 0 ? 1 : 0;
+        for (int step = 0; step < batches; step++) {
+          losses[k] += compute(model, samplers, k, step, labelShift) / batches;
         }
-        norms[k] = Math.sqrt(squares);
-        active[k] = nonzero;
-        listener.accept(k);
+        norms[k] = norm(gradient);
+        active[k] = IntStream.range(0, gradient.length).filter(j -> gradient[j] != 0).count();
       }
     }
     return new Measurement(median(norms), median(losses), median(active));
   }
 
-  /** Sorting puts NaN last, so it counts as one outlier and does not spoil the median. */
+  /** Returns the Euclidean norm of a gradient. */
+  double norm(float[] values) {
+    return Math.sqrt(Vectors.squaredDistance(values, origin));
+  }
+
+  /** NaN counts as infinite, so it is one outlier and does not spoil the median. */
   private static double median(double[] values) {
     Arrays.sort(values);
-    return values[values.length / 2];
+    double median = values[values.length / 2];
+    return Double.isNaN(median) ? Double.POSITIVE_INFINITY : median;
   }
 
   @Override
   public void close() {
-    samplers.forEach(BatchSampler::close);
+    Iterables.concat(whole, training, heldOut).forEach(BatchSampler::close);
     computer.close();
   }
 }

@@ -10,7 +10,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.internal.PluginTree;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.PrivacyRequest;
 import dev.garrison.runner.trainers.internal.RunRules;
 import java.math.BigDecimal;
@@ -18,6 +17,7 @@ import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Chooses the momentum, the learning rate and its schedule.
@@ -50,13 +50,7 @@ final class RateChoice {
 
   void make() {
     chooseMomentum();
-    if (run.config.rounds().localSteps() > 0 && run.isOpen(Flags.LOCAL_LEARNING_RATE)) {
-      run.choose(
-          Flags.LOCAL_LEARNING_RATE,
-          run.experiment().train().shape().isClassification() ? CAUTIOUS : 0.02);
-      run.notes.add(
-          "local steps are not clipped, so their rate suits only scaled data; give a lower --local-learning-rate if the loss rises");
-    }
+    LocalRateChoice.make(run);
     if (run.kind == RunKind.SHORT_FORM_OF_GIVEN_LENGTH && !run.sendsDeltas()) {
       TaskSchedule.endAtZero(run);
     }
@@ -66,14 +60,13 @@ final class RateChoice {
     }
     long steps = run.lastStep(0);
     double maxRate = maxRateUnderDecay();
-    double fittedRate = StepChoice.appliesTo(run) ? StepChoice.make(run, steps, maxRate) : 1;
+    StepSize size =
+        StepChoice.appliesTo(run) ? StepChoice.make(run, steps, maxRate) : StepSize.unfitted(run);
     boolean serverClips = ServerClipping.firstStage(run.chosen()).isPresent();
     double peak =
         run.givenPeak()
             .orElseGet(
-                () ->
-                    Math.min(
-                        maxRate, rounded(serverClips ? fittedRate : fittedRate * peak(steps))));
+                () -> Math.min(maxRate, rounded(serverClips ? size.rate() : peak(steps, size))));
     if (run.givenPeak().isPresent()
         && peak > 0
         && !serverClips
@@ -83,7 +76,7 @@ final class RateChoice {
       // A low rate may be meant for long gradients, so the bound is on the step
       run.choose(
           Flags.WORKER_CLIP,
-          FallingRate.text(rounded(clip() / Doubles.constrainToRange(peak, 1e-9, 1))));
+          FallingRate.text(rounded(clip(size) / Doubles.constrainToRange(peak, 1e-9, 1))));
     }
     if (appliesDeltasInFull(peak)) {
       run.choose(Flags.LEARNING_RATE, 1);
@@ -103,12 +96,10 @@ final class RateChoice {
    * rate × decay, which must not be negative.
    */
   private double maxRateUnderDecay() {
-    double decay = argument("weight-decay");
-    return decay > 0 && Double.isFinite(decay)
-        ? BigDecimal.ONE
-            .divide(BigDecimal.valueOf(decay), new MathContext(2, RoundingMode.DOWN))
-            .doubleValue()
-        : Double.POSITIVE_INFINITY;
+    double decay = Doubles.constrainToRange(argument("weight-decay"), 1e-9, 1e9);
+    return BigDecimal.ONE
+        .divide(BigDecimal.valueOf(decay), new MathContext(2, RoundingMode.DOWN))
+        .doubleValue();
   }
 
   private double power(boolean serverClips) {
@@ -144,16 +135,15 @@ final class RateChoice {
       return;
     }
     String weaker = "workers keep no momentum, which leaves attackers more noise to hide in; ";
+    Optional<String> ownMomentum =
+        Stream.of("momentum", "adam-beta1").filter(name -> argument(name) > 0).findFirst();
     if (Flags.AUDIT.get(run.given) > 0) {
       run.warnings.add("--audit: " + weaker + "leave it out if workers may collude");
-    } else if (argument("momentum") > 0 || argument("adam-beta1") > 0) {
+    } else if (ownMomentum.isPresent()) {
       // Two momenta in a row delay the updates so much that training oscillates
       run.warnings.add(
           "--optimizer %s has a momentum of its own, so %sset its %s to 0"
-              .formatted(
-                  run.config.optimizer().name(),
-                  weaker,
-                  argument("momentum") > 0 ? "momentum" : "adam-beta1"));
+              .formatted(run.config.optimizer().name(), weaker, ownMomentum.get()));
     } else {
       // A worker that is seldom sampled must forget as much per step of the server
       double interval =
@@ -165,12 +155,9 @@ final class RateChoice {
     }
   }
 
-  private double peak(long steps) {
-    double peak = optimizerRate();
+  private double peak(long steps, StepSize size) {
+    double peak = size.rate() * optimizerRate();
     Codec codec = run.codec();
-    if (HostFlags.INIT_FROM.isGiven(run.given) && !run.sendsDeltas()) {
-      peak *= CAUTIOUS;
-    }
     if (codec.packsSigns()) {
       return Math.min(peak, PER_WEIGHT);
     } else if (codec instanceof SparseCodec sparse) {
@@ -183,12 +170,9 @@ final class RateChoice {
       return peak < 1 ? Math.min(peak, privateRate(steps)) : privateRate(steps);
     }
 
-    if (run.isOpen(Flags.WORKER_CLIP)) {
-      run.choose(Flags.WORKER_CLIP, FallingRate.text(clip()));
-      return peak;
-    }
-    double own = run.config.numerics().workerClip();
-    return peak * (own > 0 ? Doubles.constrainToRange(clip() / own, CAUTIOUS, 1) : CAUTIOUS);
+    run.choose(Flags.WORKER_CLIP, FallingRate.text(clip(size)));
+    double own = Flags.WORKER_CLIP.get(run.given.with(run.chosen()));
+    return peak * (own > 0 ? Doubles.constrainToRange(clip(size) / own, CAUTIOUS, 1) : CAUTIOUS);
   }
 
   /** The rate at which the optimizer's steps are about as long as plain SGD's at rate 1. */
@@ -240,7 +224,7 @@ final class RateChoice {
     return Math.min(maxRate, MOST_NOISE / noise) / privacy.clip();
   }
 
-  private double clip() {
-    return rounded(LabelScale.gradientUnit(run));
+  private double clip(StepSize size) {
+    return rounded(LabelScale.gradientUnit(run) * size.widening());
   }
 }

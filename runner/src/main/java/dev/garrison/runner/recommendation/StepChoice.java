@@ -10,17 +10,12 @@ import dev.garrison.runner.options.internal.HostFlags;
 final class StepChoice {
   private StepChoice() {}
 
-  /**
-   * Returns whether a run's steps are fitted. A private run may measure nothing outside its budget,
-   * no member of an ensemble may affect another, and decay would erase initial weights.
-   */
+  /** Returns whether a run's steps are fitted. */
   static boolean appliesTo(Choices run) {
-    return run.config.isServed()
+    return run.mayMeasure()
         && run.config.optimizer().name().matches("sgdw?")
-        && !run.isPrivate()
         && !run.sendsDeltas()
-        && !run.codec().packsSigns()
-        && !HostFlags.INIT_FROM.isGiven(run.given);
+        && !run.codec().packsSigns();
   }
 
   /** Returns whether the server clips, which suits only the recommended momentum and chain. */
@@ -42,11 +37,10 @@ final class StepChoice {
     }
   }
 
-  /** Chooses the decay and any clipping at the server, and returns the peak rate. */
-  static double make(Choices run, long steps, double maxRate) {
-    StepSize fitted = StepSize.of(run, steps);
-    StepSize size = run.givenPeak().map(fitted::withRate).orElse(fitted);
-    if (size.decay() > 0 && run.isOpen(Flags.OPTIMIZER)) {
+  /** Chooses the decay and any clipping at the server, and returns the size of the steps. */
+  static StepSize make(Choices run, long steps, double maxRate) {
+    StepSize size = StepSize.of(run, steps);
+    if (size.decay() > 0) {
       // Decay of the output biases would inflate the probability of a rare class
       Weight last = Iterables.getLast(run.weights());
       boolean isBias =
@@ -56,20 +50,14 @@ final class StepChoice {
           Flags.OPTIMIZER,
           "sgdw,weight-decay:%s,undecayed:%s"
               .formatted(FallingRate.roundedText(size.decay()), isBias ? last.size() : 0));
-      if (run.bringsOwnWeights() && run.givenPeak().isEmpty()) {
-        run.notes.add(
-            "this rate and weight decay suit a new model; for pretrained weights, give --optimizer sgd and a low --lr");
-      }
     }
     if (size.threshold() > 0 && clipsAtServer(run)) {
-      if (run.givenPeak().isEmpty() && size.rate() > maxRate) {
-        size = size.withRate(maxRate);
-      }
+      size = size.withRate(run.givenPeak().orElse(Math.min(size.rate(), maxRate)));
       run.prependStage(ServerClipping.stage(size.threshold()));
       SpeedChoice.make(run, steps);
-      return size.rate();
+      return size;
     }
-    // Other updates have more delay or noise than the trial's
-    return size.rate() > 1 ? size.rate() / StepSize.UNIT_RATE : size.rate();
+    // Other updates have more delay or noise than the trial's, so a high rate is cut to a third
+    return size.withRate(Math.max(Math.min(1, size.rate()), size.rate() / StepSize.UNIT_RATE));
   }
 }

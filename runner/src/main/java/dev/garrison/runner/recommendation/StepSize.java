@@ -1,100 +1,101 @@
 package dev.garrison.runner.recommendation;
 
-import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Doubles;
 import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.runner.options.internal.HostFlags;
+import java.util.function.IntFunction;
 
 /**
- * The size of SGD's steps, fitted to the scale of a model's gradients. After a change here, run
- * examples/recommendation/default.json. Immutable.
+ * The size of SGD's steps. The norm of the model's gradients gives a first guess, and trials
+ * correct it. After a change here, run examples/recommendation/default.json. Immutable.
  *
  * @param rate the peak learning rate
  * @param threshold the norm to which the server clips each worker's momentum; 0 if workers must
  *     clip
  * @param decay the weight decay, which pulls back what an attacker adds up over a long run
+ * @param widening the factor by which the trials raised the threshold
  */
-record StepSize(double rate, double threshold, double decay) {
+record StepSize(double rate, double threshold, double decay, double widening) {
   /** The peak rate for gradients of norm 1. */
   static final double UNIT_RATE = 3;
 
   /** A momentum of pure noise has about this share of the gradients' norm. */
   static final double MOMENTUM_SHARE = 0.2;
 
-  /** The lower bound on the measured norm, which bounds the rate. */
+  /** The lower bound on the measured norm, which bounds the first guess. */
   private static final double MIN_NORM = 0.1;
-
-  /** The rates that are tried in turn if the formula's rate kills a net's units. */
-  private static final ImmutableList<Double> LOWER_RATES = ImmutableList.of(1.0, 0.3, 0.1);
 
   private static final int TRIAL_STEPS = 20;
 
-  /** A net that keeps a smaller share of its nonzero gradient values in a trial is dying. */
-  private static final double MIN_ACTIVE_SHARE = 0.45;
-
   /** The threshold at a rate of 1 or less, which leaves room for gradients that grow. */
   private static final double CAUTIOUS_THRESHOLD = 0.3;
+
+  /** The rung with the rate 0.1, where the search starts for weights that fit already. */
+  private static final int CAUTIOUS_RUNG = -3;
 
   /** Sites have not joined yet, and the sizes of shards are claims, so this size is assumed. */
   private static final long ASSUMED_ROWS_PER_WORKER = 1000;
 
   /** Fits the steps to a run of a length, which is 0 if the run has no end. */
   static StepSize of(Choices run, long steps) {
-    return GradientProbe.with(run, probe -> measured(run, probe, steps))
-        .orElseGet(() -> assumed(run));
+    StepSize size =
+        GradientProbe.with(run, probe -> measured(run, probe, steps)).orElseGet(() -> assumed(run));
+    return run.givenPeak().map(peak -> size.withRate(peak).sparingOwnWeights(run)).orElse(size);
+  }
+
+  /** Returns the steps of a run that fits none, as a multiple of its optimizer's usual rate. */
+  static StepSize unfitted(Choices run) {
+    boolean keepsWeights = HostFlags.INIT_FROM.isGiven(run.given) && !run.sendsDeltas();
+    return new StepSize(keepsWeights ? RateChoice.CAUTIOUS : 1, 0, 0, 1);
   }
 
   private static StepSize measured(Choices run, GradientProbe probe, long steps) {
-    GradientProbe.Measurement first = probe.initial();
     double unit = LabelScale.gradientUnit(run);
-    int classes = run.experiment().train().shape().classes();
-    if (run.bringsOwnWeights() && first.loss() < 0.7 * StrictMath.log(classes)) {
-      run.notes.add(
-          "the model seems to be trained already, so it gets a low rate and no weight decay");
-      return new StepSize(RateChoice.CAUTIOUS, CAUTIOUS_THRESHOLD, 0);
-    }
     // The median batch of a regression has none of the rare, large labels that decide its mean
-    double relative = first.norm() / unit * (run.isRegression() ? 2 : 1);
-    double norm = relative < 1 ? Math.max(MIN_NORM, relative) : 1;
-    StepSize size = new StepSize(UNIT_RATE / norm, MOMENTUM_SHARE * norm * unit, decay(run, norm));
-    int trialSteps = (int) (steps > 0 ? Math.min(TRIAL_STEPS, steps / 2) : TRIAL_STEPS);
+    double relative = probe.initial().norm() / unit * (run.isRegression() ? 2 : 1);
+    double norm = Doubles.constrainToRange(relative, MIN_NORM, 1);
+    StepSize guess =
+        new StepSize(UNIT_RATE / norm, MOMENTUM_SHARE * norm * unit, decay(run, norm), 1);
     if (run.givenPeak().isPresent()) {
-      return size;
-    } else if (run.isLinear()) {
-      // Small inputs need large weights, and a linear model has no units that long steps could kill
-      StepSize longer = size.withRate(size.rate / norm);
-      return norm < 0.8
-              && probe.after(longer, trialSteps).loss() < 0.9 * probe.after(size, trialSteps).loss()
-          ? longer
-          : size;
+      return guess;
     }
-    for (double rate : LOWER_RATES) {
-      if (probe.after(size, trialSteps).active() >= MIN_ACTIVE_SHARE * first.active()) {
-        break;
-      }
-      size = new StepSize(rate, CAUTIOUS_THRESHOLD * unit, size.decay);
-    }
-    if (size.rate == 1 && norm < 1) {
+    IntFunction<StepSize> sizeAt =
+        rung ->
+            rung < 0
+                ? cautious(run, RateLadder.factor(rung + 1), guess.decay).sparingOwnWeights(run)
+                : guess.lengthened(RateLadder.factor(rung), relative);
+    RateTrial trial = new RateTrial(run, probe, steps, TRIAL_STEPS);
+    RateLadder ladder = trial.ladder(rung -> trial.withGradients(sizeAt.apply(rung)));
+    // A short trial shows only a part of what a long run at a high rate makes a model forget
+    boolean fitted = hasOwnWeights(run) && trial.startsFitted(ladder.loss(0));
+    int rung = ladder.search(fitted ? CAUTIOUS_RUNG : 0);
+    if (rung == -1 && norm < 1 && Double.isInfinite(ladder.loss(0))) {
       // A fragile net with faint gradients learns less reliably with decay or clipped momenta
-      size = new StepSize(1, 0, 0);
       run.warnings.add(
           "this net is too fragile for weight decay, so an attacker's errors can add up in a long run; standardize its inputs, or use fewer layers");
-    } else if (size.rate < UNIT_RATE) {
+      return new StepSize(1, 0, 0, 1);
+    } else if (rung < 0) {
       run.notes.add(
-          "a higher rate deactivated most of the net's units in a short trial; standardized inputs or fewer layers may give a better model");
+          "the rate is lower than usual, since a higher one harmed the model or gained little in a short trial; trained weights need that, but a new net may do better with standardized inputs or fewer layers");
     }
-    return size;
+    return sizeAt.apply(rung);
   }
 
   /** Too much decay harms more than too little, so only standardized tables get the full one. */
   private static StepSize assumed(Choices run) {
-    boolean table = run.experiment().schema().inputs() instanceof TableInputs;
     run.notes.add(
-        "the server cannot measure this model's gradients, so the rate is a cautious guess; "
-            + (run.lacksServerData() ? "give it --test-data, or " : "")
-            + "try a higher --lr if the model learns slowly");
-    return new StepSize(
-        run.isLinear() ? UNIT_RATE : 1,
-        (run.isLinear() ? MOMENTUM_SHARE : CAUTIOUS_THRESHOLD) * LabelScale.gradientUnit(run),
-        run.bringsOwnWeights() ? 0 : decay(run, table ? 1 : 0.3));
+        "the server has no examples or the model is too large to measure its gradients, so the rate is a cautious guess; give a server of sites --test-data, or try a higher --lr if the model learns slowly");
+    boolean table = run.experiment().schema().inputs() instanceof TableInputs;
+    double decay = decay(run, table ? 1 : 0.3);
+    StepSize size =
+        run.isLinear()
+            ? new StepSize(UNIT_RATE, MOMENTUM_SHARE * LabelScale.gradientUnit(run), decay, 1)
+            : cautious(run, 1, decay);
+    return size.withRate(size.rate * unfitted(run).rate).sparingOwnWeights(run);
+  }
+
+  private static StepSize cautious(Choices run, double rate, double decay) {
+    return new StepSize(rate, CAUTIOUS_THRESHOLD * LabelScale.gradientUnit(run), decay, 1);
   }
 
   private static double decay(Choices run, double norm) {
@@ -105,14 +106,34 @@ record StepSize(double rate, double threshold, double decay) {
     return norm * norm * Math.min(0.1, 0.002 + 12.0 / rows) * LabelScale.decayFactor(run);
   }
 
+  /** Drops the decay if the user has brought the weights, since it would erase what they know. */
+  private StepSize sparingOwnWeights(Choices run) {
+    return hasOwnWeights(run) ? new StepSize(rate, threshold, 0, widening) : this;
+  }
+
+  /** Other weights are drawn, so they fit only by chance, and the run draws them anew. */
+  private static boolean hasOwnWeights(Choices run) {
+    return run.bringsOwnWeights() || HostFlags.INIT_FROM.isGiven(run.given);
+  }
+
   /**
-   * Returns the steps for the user's peak rate. A low rate may be meant for long gradients, so the
+   * Returns steps that are longer by a factor, with the same decay in each. The threshold rises
+   * until it suits gradients of a norm, and then the rate does.
+   */
+  private StepSize lengthened(double factor, double gradientNorm) {
+    double wider = Doubles.constrainToRange(gradientNorm, 1, factor);
+    double faster = factor / wider;
+    return new StepSize(rate * faster, threshold * wider, decay / faster, wider);
+  }
+
+  /**
+   * Returns the steps for another peak rate. A low rate may be meant for long gradients, so the
    * threshold rises, but less than the rate falls. At a high rate, the decay of each step stays the
    * same.
    */
   StepSize withRate(double peak) {
     double ratio = rate / Math.max(1e-9, peak);
     return new StepSize(
-        peak, threshold * Math.sqrt(Math.max(1, ratio)), decay * Math.min(1, ratio));
+        peak, threshold * Math.sqrt(Math.max(1, ratio)), decay * Math.min(1, ratio), widening);
   }
 }

@@ -1,0 +1,94 @@
+package dev.garrison.runner.state.internal;
+
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.Replica;
+import dev.garrison.runner.internal.Quietly;
+import dev.garrison.runner.trainers.TrainerParts;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Function;
+import org.apache.logging.log4j.LogManager;
+
+/**
+ * The data and the model that a new run will start with, for measurements before it. Under {@code
+ * --init-from}, these are the stored weights, and the data as their schema reads them. Not
+ * thread-safe.
+ */
+@Internal
+public final class StartingPoint {
+  private final TrainerParts parts;
+  private final float[] weights;
+
+  /** The running averages, of which most models have none. */
+  private final float[] state;
+
+  private StartingPoint(TrainerParts parts, Optional<float[]> stored, Seed seed) {
+    this.parts = parts;
+    Replica replica = parts.replica();
+    int dimension = replica.dimension();
+    weights =
+        stored
+            .map(values -> Arrays.copyOf(values, dimension))
+            .orElseGet(() -> replica.initialParameters(seed));
+    state =
+        stored
+            .map(values -> Arrays.copyOfRange(values, dimension, values.length))
+            .orElseGet(replica::initialState);
+  }
+
+  /**
+   * Applies a function to a run's starting point, and closes the parts. Returns empty if the stored
+   * weights cannot be used, which the run itself reports.
+   *
+   * @param seed for weights that are drawn
+   */
+  public static <T> Optional<T> with(
+      TrainerParts own, Seed seed, Function<StartingPoint, T> function) {
+    try (TrainerParts parts = Quietly.get(() -> withKeptSchema(own))) {
+      Optional<float[]> stored;
+      try {
+        stored =
+            Quietly.get(
+                () ->
+                    InitialWeights.of(parts.config())
+                        .map(given -> given.valuesFor(parts.experiment())));
+      } catch (UserException e) {
+        LogManager.getLogger().debug("the initial weights are not measured: {}", e.getMessage());
+        return Optional.empty();
+      }
+      return Optional.of(function.apply(new StartingPoint(parts, stored, seed)));
+    }
+  }
+
+  private static TrainerParts withKeptSchema(TrainerParts own) {
+    return KeptSchema.parts(
+        own.config(),
+        own,
+        kept -> new TrainerParts(own.registry(), kept, own.transport(), own.stop()));
+  }
+
+  /** Returns the data. */
+  public Experiment experiment() {
+    return parts.experiment();
+  }
+
+  /** Returns what computes the model. */
+  public Replica replica() {
+    return parts.replica();
+  }
+
+  /** Returns a copy of the weights. */
+  public float[] weights() {
+    return weights.clone();
+  }
+
+  /** Returns other weights with the initial running averages. The caller closes the result. */
+  public Parameters model(float[] values) {
+    Parameters model = Parameters.copyOf(values);
+    return state.length == 0 ? model : model.withState(Parameters.copyOf(state));
+  }
+}
