@@ -6,6 +6,7 @@ from pathlib import Path
 
 numpy = import_module("numpy")
 pandas = import_module("pandas")
+datasets = import_module("sklearn.datasets")
 text = import_module("sklearn.feature_extraction.text")
 
 
@@ -35,6 +36,22 @@ def write_churn(source: Path, folder: Path) -> None:
         shuffled.iloc[rows].to_csv(folder / f"churn-{name}.csv", index=False)
 
 
+def write_unscaled(folder: Path) -> None:
+    """Writes two of scikit-learn's data sets as they are, with every third row for testing."""
+    for name, (inputs, labels) in {
+        "diabetes": datasets.load_diabetes(return_X_y=True),
+        "small-digits": datasets.load_digits(return_X_y=True),
+    }.items():
+        is_test = numpy.arange(len(labels)) % 3 == 0
+        numpy.savez(
+            folder / f"{name}.npz",
+            x_train=inputs[~is_test].astype("float32"),
+            y_train=labels[~is_test],
+            x_test=inputs[is_test].astype("float32"),
+            y_test=labels[is_test],
+        )
+
+
 def main() -> None:
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("banking", type=Path, help="the folder of Banking77's two CSV files")
@@ -44,6 +61,7 @@ def main() -> None:
     folder.mkdir(exist_ok=True)
     write_banking(arguments.banking, folder)
     write_churn(arguments.telco, folder)
+    write_unscaled(folder)
 
 
 if __name__ == "__main__":
