@@ -159,6 +159,24 @@ class SourceChoicesTest {
   }
 
   @Test
+  void anExportIsSplitByItsItemsAndItsTimesAreNamed() throws IOException {
+    Random random = new Random(1);
+    write(
+        "t.csv",
+        "item_id,source,a,b,seconds,y",
+        600,
+        row -> {
+          String inputs = numbers(new Random(SEED_SPREAD * (row / 4)), 2);
+          boolean high = Double.parseDouble(inputs.split(",", -1)[0]) > 0.5;
+          return "%d,r%d,%s,%s,%s"
+              .formatted(row / 4 * 37 % 151, row % 7, inputs, numbers(random, 1), high);
+        });
+    Outcome outcome = train(CLASSES + " --f 1");
+    assertHas(outcome.out(), "split-by:item_id");
+    assertHas(outcome.err(), "say drop:seconds");
+  }
+
+  @Test
   void rowsThatAreEqualByChanceKeepTheirLabelsAndTheirSplit() throws IOException {
     Random random = new Random(1);
     write(
@@ -214,12 +232,15 @@ class SourceChoicesTest {
     String options = "--source source --model linear-regression --max-step 100";
     Outcome pooled = train(options + " --checkpoint-dir " + run);
     assertHas(pooled.out(), "chosen: pooled training without the suspects, since it is clearly");
-    assertHas(pooled.out(), "not known to tolerate any bad source, since it pools all rows");
+    assertHas(pooled.out(), "not known to tolerate any bad source, since it pools the rows of all");
     assertEquals(0, RunOutcome.read(run).sources().orElseThrow().tolerated());
     // The noise is 0.3
     assertTrue(pooled.result("rmse") < 0.4, pooled.out());
     Outcome resumed = train(options.replace("100", "10") + " --checkpoint-dir " + run);
     assertHas(resumed.out(), "--partition unsuspected");
+    Outcome defended = Runs.run(words(options + " --f 2 --checkpoint-dir " + run));
+    assertEquals(2, defended.status());
+    assertHas(defended.err(), "the run there is pooled, and these options ask for a defence");
     for (String given : List.of(" --f 2", " --aggregator median", " --nb-workers 7")) {
       assertLacks(choices(options + given), "unsuspected");
     }

@@ -74,7 +74,7 @@ class SourceRunsTest {
     SourceReport.Entry worst = report.ranking().get(0);
     assertEquals(180, worst.heldOutRows());
     assertTrue(worst.error() > 0.85 && report.median() > 0.85, report.toString());
-    assertHas(report.worstLine().orElseThrow(), "the largest errors are \"" + name);
+    assertHas(report.worstLine().orElseThrow(), "the largest error rates are \"" + name);
     assertHas(
         Files.readString(run.resolve(SourceReport.FILE)),
         "1," + Escape.csv(name) + ",720,4,swapped-labels,true");

@@ -127,9 +127,12 @@ public final class CsvTable {
   public CsvTable withMajority(OptionalInt f) {
     if (f.isEmpty()) {
       return this;
-    } else if (table.train().rowSources().isEmpty() || !table.train().shape().isClassification()) {
+    } else if (table.train().rowSources().isEmpty()) {
       throw new UserException(
-          "csv: majority counts the sources that gave each class, so it needs --source and a classification; leave it out");
+          "csv: majority counts the sources that gave each class, so it needs --source; give that, or leave majority out");
+    } else if (!table.train().shape().isClassification()) {
+      throw new UserException(
+          "csv: majority counts votes for classes, and the label is a real value; leave it out, or say task:classification");
     }
     Dataset train = new MajorityLabels(table.train(), f.getAsInt());
     return new CsvTable(new Table(table.schema(), train, table.test(), table.notes()), file);

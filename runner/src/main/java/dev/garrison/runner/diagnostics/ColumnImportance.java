@@ -47,7 +47,8 @@ final class ColumnImportance {
     if (affordable < LEAST_ROWS) {
       return Map.of();
     }
-    Dataset test = experiment.test();
+    // One suspect's labels in another unit would swamp the loss
+    Dataset test = SourceReview.unsuspectedTest(experiment).orElse(experiment.test());
     int[] order = IntStream.range(0, test.size()).toArray();
     Draws.shuffle(order, new Seed(0).random());
     Batch rows = new Batch(test.shape(), (int) Longs.min(order.length, MOST_ROWS, affordable));

@@ -93,7 +93,7 @@ final class SourceProtection {
     RunConfig config = parts.config();
     if (PooledTraining.isUsedBy(config.experiment())) {
       return Optional.of(
-          "it pools all rows but the suspects'; the short form with --f trains a defended model");
+          "it pools the rows of all unsuspected sources; a new short form with --f trains a defended model");
     } else if (majority().filter(margin -> margin < f).isPresent()) {
       return Optional.of(
           "fewer than --f sources can decide a majority label; give majority:%d".formatted(f));

@@ -95,7 +95,7 @@ public final class SourceReview {
 
   private void warnOfCost(SourceReport.Score score) {
     String line =
-        "plain pooled training scores clearly better, %s against %s; what only a few sources know is outvoted, so if you trust them all, leave --source out"
+        "plain pooled training scores clearly better, %s against %s; what only a few sources know is outvoted, so if you trust them all, give --partition unsuspected or leave --source out"
             .formatted(metric.format(score.pooled()), metric.format(score.model()));
     LogManager.getLogger().warn(line);
     parts.notes().warnUntilResume(line);

@@ -61,7 +61,7 @@ public record Comparison(int rows, double usual, double other, double standardEr
   public String describe(String usualName, String otherName) {
     return String.format(
         Locale.ROOT,
-        "on %d held-out rows, the error is %.3g %s and %.3g %s (their difference ± %.2g)",
+        "on %d held-out rows, the scaled squared error is %.3g %s and %.3g %s, with a standard error of %.2g",
         rows,
         usual,
         usualName,

@@ -74,7 +74,7 @@ public final class PooledTraining {
       String errors = result.describe("with the defence", "pooled");
       reasons.accept(
           isClear(result)
-              ? "pooled training without the suspects, since it is clearly better: %s; --f %d keeps the defence"
+              ? "pooled training without the suspects, since it is clearly better: %s; a new run with --f %d keeps the defence"
                   .formatted(errors, defended.population().declared())
               : "the defended model, since pooled training without the suspects is not clearly better: "
                   + errors);

@@ -38,6 +38,7 @@ public final class LeakReview {
 
   private boolean partsCopies;
   private boolean repeatsInputs;
+  private Optional<String> itemKey = Optional.empty();
   private Optional<String> repeatedText = Optional.empty();
   private Optional<TimeOrder> timeOrder = Optional.empty();
   private List<String> codes = List.of();
@@ -195,6 +196,14 @@ public final class LeakReview {
           && differing.size() < table.inputs().size()) {
         warnings.addAll(differing);
       }
+    } else if (sources.isPresent()) {
+      Optional<RawColumn> key = RepeatedItems.key(table, sources.get());
+      itemKey = key.map(RawColumn::name);
+      key.ifPresent(
+          column ->
+              doubts.add(
+                  "%s seems to number items that several sources describe, so a model may be scored on items that it has seen; keep them together with %s%s"
+                      .formatted(column, column.argument("split-by"), replacedByGroups)));
     }
   }
 
@@ -206,6 +215,11 @@ public final class LeakReview {
   /** Returns whether inputs or texts repeat, so that several rows seem to describe one item. */
   public boolean repeatsItems() {
     return repeatsInputs || repeatedText.isPresent();
+  }
+
+  /** Returns a column that numbers the items of several sources, if the split ignores it. */
+  public Optional<String> itemKey() {
+    return itemKey;
   }
 
   /** Returns a column of text whose cells repeat in many rows, as when several raters label it. */

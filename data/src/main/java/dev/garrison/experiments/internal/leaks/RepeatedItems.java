@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal.leaks;
 
 import com.google.common.primitives.Ints;
+import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.List;
@@ -12,8 +13,8 @@ import java.util.stream.IntStream;
 
 /** Checks tables in which several rows are answers for one item, as labelling tools export them. */
 final class RepeatedItems {
-  /** Fewer different texts are stock phrases, which new rows will have too. */
-  private static final int MIN_TEXTS = 100;
+  /** Fewer different values are stock phrases or categories, which new rows will have too. */
+  private static final int MIN_VALUES = 100;
 
   private static final double MIN_REPEATED_SHARE = 0.1;
 
@@ -26,15 +27,35 @@ final class RepeatedItems {
         .findFirst();
   }
 
-  private static boolean repeats(RawTable table, RawColumn text) {
-    double[] digests =
+  /**
+   * Returns a column like {@code item_id}, whose values each occur at several sources and fix
+   * another input.
+   */
+  static Optional<RawColumn> key(RawTable table, RowSources sources) {
+    return table.inputs().stream()
+        .filter(column -> column.namedAsCode() && repeats(table, column))
+        .filter(column -> numbersItems(table, column, sources))
+        .findFirst();
+  }
+
+  private static boolean numbersItems(RawTable table, RawColumn key, RowSources sources) {
+    List<int[]> items = group(table.size(), row -> bits(table, row, key));
+    // An input with few values could be equal within most items by chance
+    return differsWithin(items, sources::sourceOf)
+        && table.inputs().stream()
+            .filter(other -> other.index() != key.index() && repeats(table, other))
+            .anyMatch(other -> !differsWithin(items, row -> bits(table, row, other)));
+  }
+
+  private static boolean repeats(RawTable table, RawColumn column) {
+    double[] values =
         IntStream.range(0, table.size())
-            .mapToDouble(row -> table.value(row, text))
+            .mapToDouble(row -> table.value(row, column))
             .filter(Double::isFinite)
             .toArray();
-    long distinct = DoubleStream.of(digests).distinct().count();
-    return distinct >= MIN_TEXTS
-        && (double) (digests.length - distinct) >= MIN_REPEATED_SHARE * table.size();
+    long distinct = DoubleStream.of(values).distinct().count();
+    return distinct >= MIN_VALUES
+        && (double) (values.length - distinct) >= MIN_REPEATED_SHARE * table.size();
   }
 
   /** Returns the rows of each item that has several. */

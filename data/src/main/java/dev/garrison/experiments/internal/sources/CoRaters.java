@@ -94,7 +94,7 @@ final class CoRaters {
           : skill.value() < -0.5
               ? evidence(Diagnosis.SWAPPED_LABELS, "look swapped", skill)
               : evidence(Diagnosis.RANDOM_LABELS, "look random", skill);
-    } else if (2 * skill.items() <= Math.min(own.rows(), NumericColumns.MAX_ROWS)
+    } else if (2L * skill.items() <= Math.min(own.rows(), NumericColumns.MAX_ROWS)
         || (byModel.diagnosis().isFault() && skill.belowHalf() > 0)) {
       // Good answers to a few shared items do not clear the other rows
       return byModel;

@@ -24,6 +24,7 @@ final class ErrorCheck {
   private static final double MAX_DEVIATIONS = 4;
 
   /** The rows on the worse side of a change, with a phrase like "from line 9 on". */
+  @SuppressWarnings("ArrayRecordComponent")
   record Jump(int[] rows, String where, double strength) {}
 
   private record Order(IntToDoubleFunction key, IntFunction<String> place) {}

@@ -28,7 +28,7 @@ public final class SourceColumn {
 
   /** Ends the refusals that a table with one column for each rater meets. */
   static final String RESHAPE =
-      "; if each rater has a column, make a row of each answer, as pandas does with table.melt(id_vars=INPUTS, var_name=\"rater\", value_name=\"label\").dropna(subset=\"label\")";
+      "; if each rater has a column, make a row of each answer, as pandas does with table.melt(id_vars=INPUT_COLUMNS, var_name=\"rater\", value_name=\"label\").dropna(subset=\"label\")";
 
   private final TableFile file;
   private final int position;

@@ -51,7 +51,12 @@ record PooledChoice(PluginRegistry registry, OptionValues given, Recommendation 
   Optional<OptionValues> insteadOf(
       OptionValues defended, Optional<Boolean> settled, Consumer<String> reasons) {
     RunConfig config = parse(defended);
-    if (!leavesDefenceOpen(config) || settled.equals(Optional.of(false))) {
+    boolean open = leavesDefenceOpen(config);
+    if (!open && settled.equals(Optional.of(true)) && !Flags.PARTITION.isGiven(given)) {
+      // The recommendation would take the stored average for the defence
+      throw HostFlags.CHECKPOINT_DIR.refusal(
+          "the run there is pooled, and these options ask for a defence; name another folder, or give --overwrite");
+    } else if (!open || settled.equals(Optional.of(false))) {
       return Optional.empty();
     }
     Experiment experiment = Recommendation.readQuietly(registry, config);

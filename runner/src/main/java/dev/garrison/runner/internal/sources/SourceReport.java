@@ -202,8 +202,9 @@ public record SourceReport(
             .toList();
     String opening =
         byError
-            ? "the median source has a held-out %s of %s; the largest errors are "
-                .formatted(metric, format(median))
+            ? "the median source has a held-out %s of %s; the largest %s are "
+                .formatted(
+                    metric, format(median), metric.equals("accuracy") ? "error rates" : "errors")
             : "the lowest agreements are ";
     return Optional.of(opening + String.join(", ", worst)).filter(line -> !worst.isEmpty());
   }

@@ -120,6 +120,22 @@ final class ChosenReading {
     return split.orElse(data);
   }
 
+  /** Returns the data split by a column that numbers the items of several sources. */
+  static DataSummary splitByItem(
+      PluginRegistry registry, DataSummary data, OptionValues given, Consumer<String> notes) {
+    Optional<String> column =
+        data.review()
+            .flatMap(LeakReview::itemKey)
+            .filter(name -> isFree(given) && !choosesSplit(data.experiment()));
+    Optional<DataSummary> split = column.flatMap(name -> data.with(registry, "split-by", name));
+    if (split.isPresent()) {
+      notes.accept(
+          "a split by the column %s, which numbers items that several sources describe; it is no input%s"
+              .formatted(Escape.excerpt(column.orElseThrow()), undoing(data.experiment())));
+    }
+    return split.orElse(data);
+  }
+
   /** A few large groups may leave far too few test rows, or too many. */
   private static boolean hasSimilarTestSize(DataSummary data, DataSummary other) {
     return 2 * other.test().size() >= data.test().size()

@@ -78,6 +78,7 @@ public record TaskChoice(
       return read;
     }
     DataSummary data = ChosenReading.splitByKey(registry, read, given, notes);
+    data = ChosenReading.splitByItem(registry, data, given, notes);
     data = ChosenReading.splitByText(registry, data, given, notes);
     return ChosenReading.keepCopiesTogether(registry, data, given, notes);
   }
