@@ -390,7 +390,7 @@ def test_the_outcome_is_the_folders_unless_that_is_stale_or_damaged():
     file = run.folder / "outcome.json"
     stored = json.loads(file.read_text())
     for key, message in ("ended", "no current"), ("format", "upgrade"), ("scores", "damaged"):
-        file.write_text(json.dumps(stored | {key: 3}))
+        file.write_text(json.dumps(stored | {key: 99}))
         with pytest.raises(GarrisonError, match=message):
             Outcome.read(run.folder)
     (run.folder / "run.json").write_text('{"format": 99}')
