@@ -97,7 +97,7 @@ class DatasetExperimentTest {
   void anUnknownPartitionListsThePartitions() {
     assertEquals(
         "unknown partition \"dirichlett\"; did you mean \"dirichlet\"? available: all-examples, by-source, class-balanced, class-groups, classes,"
-            + " consecutive, dirichlet, holdout, iid, overlapping-classes, pytorch-halves, pytorch-iid, replayed, similarity, sorted, validation-split",
+            + " consecutive, dirichlet, holdout, iid, overlapping-classes, pytorch-halves, pytorch-iid, replayed, similarity, sorted, unsuspected, validation-split",
         failure("linreg,model:for-tables,partition:dirichlett"));
   }
 
