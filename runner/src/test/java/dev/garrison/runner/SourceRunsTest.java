@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.sources.SourceTables;
 import dev.garrison.runner.internal.sources.SourceReport;
@@ -98,6 +100,23 @@ class SourceRunsTest {
     // The noise is 2
     assertTrue(outcome.result("unsuspected-rmse") < 2.6, outcome.out());
     assertFalse(outcome.out().contains("useless"), outcome.out());
+  }
+
+  @Test
+  @Tag("gate")
+  void labelsInCentsDoNotSwampTheImportances() throws IOException {
+    write(6, 0, rows("bad", 300, 0, "cents"));
+    Path run = folder.resolve("run");
+    train("--source source --model linear-regression --f 2 --max-step 200 --checkpoint-dir " + run);
+    JsonObject importance =
+        JsonParser.parseString(Files.readString(run.resolve("scores.json")))
+            .getAsJsonObject()
+            .getAsJsonObject("table")
+            .getAsJsonObject("importance");
+    // Shuffling a column adds twice its share of the scaled label's variance: 1 / 1.29 for a, and a
+    // quarter of that for b. The tolerances allow for 180 test rows
+    assertEquals(1.55, importance.get("a").getAsDouble(), 0.6, importance::toString);
+    assertEquals(0.39, importance.get("b").getAsDouble(), 0.2, importance::toString);
   }
 
   @Test
