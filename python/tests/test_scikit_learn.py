@@ -10,9 +10,8 @@ from conftest import HOME, finish, read_until, result
 @pytest.mark.long
 def test_a_linear_model_learns(federation, monkeypatch):
     monkeypatch.chdir(federation.folder)
-    page = (
-        (HOME / "docs/existing-code.md").read_text().replace("127.0.0.1:7443", federation.address)
-    )
+    page = (HOME / "docs/reference/python.md").read_text()
+    page = page.replace("127.0.0.1:7443", federation.address)
     (invite,) = re.findall(r"^\$ garrison (site invite .*)", page, re.MULTILINE)
     (train,) = re.findall(r"^\$ garrison (train --sites .*)", page, re.MULTILINE)
     *_, initial, site = re.findall("```python\n(.*?)```", page, re.DOTALL)
