@@ -1,4 +1,4 @@
-"""Divides Banking77 among 11 members, and writes the files of the recipe in docs/certified.md."""
+"""Divides Banking77 among 11 members, and writes the files for docs/reference/votes.md."""
 
 import argparse
 from pathlib import Path

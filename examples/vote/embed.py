@@ -1,4 +1,4 @@
-"""Embeds labelled texts with a frozen public model, for the vote in docs/certified.md."""
+"""Embeds labelled texts with a frozen public model, for the vote in docs/reference/votes.md."""
 
 import argparse
 import csv

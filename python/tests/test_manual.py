@@ -56,7 +56,7 @@ def test_a_trainer_script_joins(federation):
 
 
 def test_a_private_site_trains_within_its_budget(federation):
-    output = follow(federation, "privacy.md", "private.py")
+    output = follow(federation, "reference/privacy.md", "private.py")
     assert result(output)["step"] == "50"
     assert 2.9 < float(result(output)["epsilon"]) <= 3
     assert "training accuracy" in output

@@ -59,7 +59,7 @@ def test_a_text_has_the_same_vector_in_any_file(capsys):
 @pytest.mark.long
 def test_the_guides_commands_certify_the_texts(start):
     """Five of the members take part, and each starts two JVMs."""
-    page = (HOME / "docs/certified.md").read_text()
+    page = (HOME / "docs/reference/votes.md").read_text()
     session = re.search("test_vote_recipe.*?```console\n(.*?)```", page, re.DOTALL)[1]
     commands = "\n".join(re.findall(r"^\$ (?!pip)(.*)", session, re.MULTILINE))
     commands = commands.replace("banking77", "banking77 --model bert").replace("..10", "..4")

@@ -70,7 +70,8 @@ final class Seats {
 
   /**
    * The seat that a member has, or would get now. The k-th member without a seat gets the k-th free
-   * one, so seats follow the order of invitation, whatever the order of arrival.
+   * one, so seats follow the order of invitation, whatever the order of arrival. With fewer than k
+   * free seats, it gets the highest.
    */
   synchronized OptionalInt offer(Member member) {
     for (Tenure tenure : held.values()) {
