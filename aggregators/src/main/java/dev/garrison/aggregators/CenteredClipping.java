@@ -148,6 +148,7 @@ public final class CenteredClipping implements Aggregator, Stateful {
     }
     float[] next = spare.length == centre.length ? spare : new float[centre.length];
     WeightedSums.sum(weights, terms, next);
+    // A later iteration replaces these, so the influence is that of the last one
     rows.weigh(() -> Arrays.copyOfRange(weights, 1, n + 1));
     spare = handedOver ? NONE : centre;
     centre = next;

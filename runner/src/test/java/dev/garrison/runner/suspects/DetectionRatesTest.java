@@ -43,7 +43,7 @@ class DetectionRatesTest {
     String row =
         "| `%s` | %s | %s |".formatted(attack, cells(attack, "iid"), cells(attack, "dirichlet"));
     System.out.println(row);
-    assertTrue(Files.readAllLines(Path.of("../docs/scores.md")).contains(row), row);
+    assertTrue(Files.readAllLines(Path.of("../docs/results.md")).contains(row), row);
   }
 
   private String cells(String attack, String partition) throws IOException {

@@ -49,7 +49,7 @@ class UnequalSitesTest {
 
   private static void assertInManual(String row) throws IOException {
     System.out.println(row);
-    assertTrue(Files.readAllLines(Path.of("../docs/scores.md")).contains(row), row);
+    assertTrue(Files.readAllLines(Path.of("../docs/results.md")).contains(row), row);
   }
 
   @Test
