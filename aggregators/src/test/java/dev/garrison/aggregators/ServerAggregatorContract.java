@@ -8,6 +8,10 @@ import java.util.function.Function;
 /**
  * The contract of a rule that sees the server. Its constants are a toy server for rows of any
  * length: all parameters are 1, the rate is 1/8, and the loss is ‖x‖²/2.
+ *
+ * <p>A rule that takes ids gets {@code new WorkerIds(cohort.n())}. A rule that weighs rows by
+ * differences of losses magnifies their rounding, so its test overrides {@code tolerance(n)}, for
+ * example with 0.001.
  */
 public abstract class ServerAggregatorContract extends AggregatorContract {
   /** The toy server's parameters and rate. */
