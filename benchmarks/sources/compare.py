@@ -1,7 +1,11 @@
 """Scores training by source beside its peers: compare.py DATA FOLDER [SET...].
 
-It needs garrison on the PATH, and pandas, scikit-learn, cleanlab and crowd-kit. DATA has
-the layout that docs/sources.md describes. Garrison's figures are means of three seeds.
+It needs garrison on the PATH, and pandas, scikit-learn, cleanlab and crowd-kit. Garrison's
+figures are means of three seeds.
+
+In DATA, music holds answers.csv and test.csv, with the columns song_id, rater, the features
+and genre. Each crowds/SET holds answers.csv (item, rater, label), items.csv.gz (item, text)
+and test.csv.gz (text, label).
 """
 
 import json

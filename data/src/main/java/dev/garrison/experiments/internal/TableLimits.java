@@ -1,6 +1,6 @@
 package dev.garrison.experiments.internal;
 
-/** What a table may hold. docs/thresholds.md states these numbers. */
+/** What a table may hold. docs/reference/tables.md states these numbers. */
 public final class TableLimits {
   /** Characters in one row. */
   public static final int ROW_LENGTH = 4_000_000;

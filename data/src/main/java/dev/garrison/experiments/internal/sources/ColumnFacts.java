@@ -162,7 +162,10 @@ final class ColumnFacts {
     return facts.get(source);
   }
 
-  /** Returns the rows on which a model of the trusted sources does not extrapolate. */
+  /**
+   * Returns the rows on which a model of the trusted sources does not extrapolate. A column's range
+   * runs from the second least to the second greatest of their extremes, widened by half each way.
+   */
   int[] withinRange(int[] rows, int[] ignoredCells) {
     return IntStream.of(rows)
         .filter(

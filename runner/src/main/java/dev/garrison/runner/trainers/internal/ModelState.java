@@ -72,7 +72,8 @@ public final class ModelState implements Stateful {
   }
 
   /**
-   * Those of a server; empty if the model has none. They decay once for each local step.
+   * Those of a server; empty if the model has none. They decay once for each local step. The
+   * workers' weights also apply to their reports, if the rule takes weights.
    *
    * @param cohort of a step's reports
    * @throws UserException if {@code --state-aggregator} is wrong or has no effect
