@@ -1,6 +1,7 @@
 package dev.garrison.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.runner.pages.RunPage;
@@ -80,6 +81,33 @@ class SuspectRunsTest {
     String options = "--aggregator median --participation 4 --until-step 16" + LIAR;
     String said = lines("not judged: ", 0, folder.toString(), options).toString();
     assertTrue(said.matches(".*too short to judge workers \\d, \\d.*"), said);
+  }
+
+  @Test
+  @Tag("gate")
+  void aRunThatKeepsOnlyTheAttackerSaysWhomItExcluded() throws IOException {
+    String options =
+        "--aggregator krum --until-step 12 --nb-real-byz-workers 1 --byzantine-ids 5 --attack little,z:0.1";
+    String line =
+        "The defence excluded workers 0, 1, 2, 3, 4, 6, 7, 8 at 12 of 12 steps. The lowest share is that of worker 5, with 0 of 12 steps.";
+    assertEquals(List.of("excluded: " + line), lines("excluded: ", 0, folder.toString(), options));
+    String page = Files.readString(folder.resolve(RunPage.FILE));
+    assertTrue(page.contains("The defence excluded 8 of 9 workers at most steps."));
+    assertTrue(page.contains(line));
+    assertFalse(page.contains("No faulty"));
+    assertEquals(List.of(), RunPage.suspects(folder));
+  }
+
+  @Test
+  @Tag("gate")
+  void aRuleThatOnlyWeighsDoesNotClearThoseWithoutInfluence() throws IOException {
+    String options =
+        "--dataset blobs,model:jvm-logistic --nb-workers 9 --f 2 --aggregator caf --max-step 100 --nb-real-byz-workers 2 --attack min-max";
+    Outcome outcome = Runs.run(RunFiles.words(options, "--checkpoint-dir", folder.toString()));
+    assertEquals(0, outcome.status(), outcome.err());
+    String page = Files.readString(folder.resolve(RunPage.FILE));
+    assertTrue(page.contains("The defence gave 2 of 9 workers little influence; 2 are unusual."));
+    assertFalse(page.contains("No faulty"));
   }
 
   @Test

@@ -65,6 +65,7 @@ final class SuspectsSection {
         .distinct()
         .forEach(
             concern -> page.note(ConcernAdvice.of(concern, roster.noun(), roster.hasRealSites())));
+    suspects.exclusionLine().ifPresent(line -> exclusions(page, line));
     List<String> influence = suspects.influenceLines();
     if (!influence.isEmpty()) {
       page.paragraph(Html.text(String.join(" ", influence)));
@@ -78,6 +79,16 @@ final class SuspectsSection {
     if (!limits.isEmpty()) {
       page.note(limits);
     }
+  }
+
+  private void exclusions(Html page, String line) {
+    page.paragraph(Html.text(line));
+    page.note(
+        """
+        Exclusion alone shows no fault. A rule also excludes honest %ss whose data differ, and one \
+        like krum keeps a single proposal per step, which may be an attacker's. The model learns \
+        mainly from those that are kept."""
+            .formatted(roster.noun()));
   }
 
   private String gaps() {

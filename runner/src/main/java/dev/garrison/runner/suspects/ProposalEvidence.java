@@ -151,6 +151,12 @@ final class ProposalEvidence {
         : Optional.empty();
   }
 
+  /** Whether a worker was {@link #sidelined} over the whole run, whatever may explain that. */
+  boolean hasLittleInfluence(List<ProposalStats> rows) {
+    List<ProposalStats> compared = comparable(rows);
+    return suffices(rows) && !isParallel(compared) && sidelined(compared).isPresent();
+  }
+
   /** Whether a worker was compared with others often enough for every test. */
   boolean suffices(List<ProposalStats> rows) {
     return count(comparable(rows)) >= LEAST_PROPOSALS;

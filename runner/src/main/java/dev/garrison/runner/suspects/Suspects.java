@@ -31,7 +31,7 @@ public final class Suspects {
   /** The number of measured proposals that {@link #wasCompared} needs. */
   public static final int LEAST_PROPOSALS = ProposalEvidence.LEAST_PROPOSALS;
 
-  private static final int MOST_LINES = 6;
+  static final int MOST_LINES = 6;
   private static final int MOST_NAMES = 20;
 
   /** If the median worker was heard so often, chance does not explain that another never was. */
@@ -43,6 +43,7 @@ public final class Suspects {
   private final boolean ensemble;
   private final Map<Integer, String> holdings;
   private final ProposalEvidence proposals;
+  private final Exclusions exclusions;
   private final IdentityHashMap<Participant, List<Finding>> findings = new IdentityHashMap<>();
 
   /**
@@ -79,6 +80,7 @@ public final class Suspects {
     this.roster = roster;
     this.proposals = new ProposalEvidence(roster.stats(), inequality);
     List<Participant> all = roster.participants();
+    this.exclusions = new Exclusions(all, roster.noun());
     CountEvidence counts =
         new CountEvidence(
             all.stream().map(Participant::counts).toList(), dir.resolve("disagreements.csv"));
@@ -217,7 +219,7 @@ public final class Suspects {
     StringBuilder text =
         new StringBuilder(
             faulty == 0
-                ? "No faulty %s was identified".formatted(roster.noun())
+                ? headlineWithoutFaults()
                 : "%s of %s %ss %s faulty"
                     .formatted(
                         faulty,
@@ -231,6 +233,29 @@ public final class Suspects {
       }
     }
     return text + ".";
+  }
+
+  /** Says that nobody was identified only if the defence used everyone's proposals. */
+  private String headlineWithoutFaults() {
+    String all = roster.participants().size() + " " + roster.noun() + "s";
+    int excluded = exclusions.atMostSteps().size();
+    if (excluded > 0) {
+      return "The defence excluded %s of %s at most steps".formatted(excluded, all);
+    }
+    long sidelined =
+        roster.participants().stream()
+            .filter(worker -> proposals.hasLittleInfluence(worker.stats()))
+            .count();
+    return sidelined > 0
+        ? "The defence gave %s of %s little influence".formatted(sidelined, all)
+        : "No faulty %s was identified".formatted(roster.noun());
+  }
+
+  /** Names those whom the defence excluded at most steps, if the {@link #headline} counts them. */
+  public Optional<String> exclusionLine() {
+    boolean anyJudged = judged && uncompared().size() < roster.participants().size();
+    boolean anyFaulty = all().stream().anyMatch(worker -> concern(worker).orElseThrow().isFault());
+    return anyJudged && !anyFaulty ? exclusions.text() : Optional.empty();
   }
 
   /** The evidence about one participant. */
@@ -288,7 +313,7 @@ public final class Suspects {
         : "%ss %s are ".formatted(noun, listed(names));
   }
 
-  private static String listed(List<String> names) {
+  static String listed(List<String> names) {
     return String.join(", ", Iterables.limit(names, MOST_NAMES))
         + (names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
   }

@@ -1,6 +1,7 @@
 package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
@@ -24,7 +25,6 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The result of a command that trains. {@link RunOutcome} has all that its run concluded.
@@ -129,9 +129,10 @@ public record RunResult(
         .orElse("");
   }
 
-  /** Those who were not judged get their own topic, since scripts take "suspects:" for an alarm. */
+  /** What accuses nobody gets its own topic, since scripts take "suspects:" for an alarm. */
   private static String findingLines(Suspects findings) {
-    return Stream.concat(
+    return Streams.concat(
+            findings.exclusionLine().stream().map("excluded: "::concat),
             findings.notJudged().stream().map(NOT_JUDGED::concat),
             findings.lines().stream().map("suspects: "::concat))
         .map(line -> Escape.oneLine(line) + "\n")
