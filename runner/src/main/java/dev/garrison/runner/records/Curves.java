@@ -80,6 +80,22 @@ public final class Curves {
   }
 
   /**
+   * The same, but points at a regular interval are connected however few they are.
+   *
+   * @param points those behind the means, in the order of their steps
+   */
+  static YIntervalSeries curve(String name, Means means, long last, List<Point> points) {
+    double widest = WIDEST_GAP * last;
+    for (int k = 2; k < points.size(); k++) {
+      long interval = points.get(k).step() - points.get(k - 1).step();
+      if (interval == points.get(k - 1).step() - points.get(k - 2).step()) {
+        widest = Math.max(widest, (double) interval);
+      }
+    }
+    return means.curve(name, widest);
+  }
+
+  /**
    * The greatest loss to show: the losses of a diverging model would flatten everything else.
    *
    * @param curves of losses

@@ -191,7 +191,7 @@ public final class Plots {
       Means means = new Means();
       points.forEach(
           point -> means.add((double) Curves.middle(point.step(), width), point.value()));
-      curves.addSeries(Curves.curve(name, means, last));
+      curves.addSeries(Curves.curve(name, means, last, points));
     }
   }
 

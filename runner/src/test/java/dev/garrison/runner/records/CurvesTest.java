@@ -56,4 +56,14 @@ class CurvesTest {
   private static List<Point> ramp(int count) {
     return LongStream.range(0, count).mapToObj(step -> new Point(step, step)).toList();
   }
+
+  @Test
+  void aFewRegularEvaluationsAreConnectedButALongerGapIsNot() {
+    List<Point> points =
+        List.of(new Point(0, 1), new Point(200, 1), new Point(400, 1), new Point(1000, 1));
+    Means means = new Means();
+    points.forEach(point -> means.add((double) point.step(), point.value()));
+    // A gap adds an item at each of its ends
+    assertEquals(points.size() + 2, Curves.curve("", means, 1000, points).getItemCount());
+  }
 }
