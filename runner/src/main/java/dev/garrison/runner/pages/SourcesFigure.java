@@ -8,6 +8,7 @@ import dev.garrison.experiments.internal.sources.Diagnosis;
 import dev.garrison.runner.internal.sources.SourceReport;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
 
@@ -24,6 +25,9 @@ final class SourcesFigure {
   private static final int LINE = 18;
   private static final int MAX_NAMES = 12;
   private static final int MAX_NAME_LENGTH = 20;
+
+  /** A mark that would be hidden moves by at most this factor in rows, within the axis's margin. */
+  private static final double MAX_SHIFT = 1.25;
 
   /** Marks differ in shape too, for readers who cannot tell the colours apart. */
   private enum Mark {
@@ -54,6 +58,7 @@ final class SourcesFigure {
   private final List<SourceReport.Entry> ranking;
   private final double minRows;
   private final double maxRows;
+  private final IdentityHashMap<SourceReport.Entry, Integer> places = new IdentityHashMap<>();
   private final StringBuilder svg = new StringBuilder();
 
   SourcesFigure(List<SourceReport.Entry> ranking) {
@@ -62,6 +67,11 @@ final class SourcesFigure {
         Math.max(1, ranking.stream().mapToLong(SourceReport.Entry::rows).min().orElse(1)) / 1.6;
     maxRows =
         Math.max(1, ranking.stream().mapToLong(SourceReport.Entry::rows).max().orElse(1)) * 1.6;
+    MarkPlaces free =
+        new MarkPlaces(
+            (int) (WIDTH * StrictMath.log(MAX_SHIFT) / StrictMath.log(maxRows / minRows)));
+    ranking.forEach(
+        source -> places.put(source, free.take(x(source.rows()), y(source.agreement()))));
   }
 
   byte[] draw() {
@@ -75,7 +85,7 @@ final class SourcesFigure {
     names();
     // Suspects are drawn last, and equal marks once, so that a huge table gives a small file
     Lists.reverse(ranking).stream()
-        .map(source -> mark(x(source.rows()), y(source.agreement()), Mark.of(source)))
+        .map(source -> mark(places.get(source), y(source.agreement()), Mark.of(source)))
         .distinct()
         .forEach(svg::append);
     return "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 %1$s %2$s\" width=\"%1$s\" height=\"%2$s\" font-family=\"sans-serif\" font-size=\"13\">%3$s</svg>"
@@ -122,7 +132,7 @@ final class SourcesFigure {
               Math.max(y + LINE, y(source.agreement())),
               TOP + HEIGHT - LINE * (named.size() - 1 - k));
       line(
-          x(source.rows()),
+          places.get(source),
           y(source.agreement()),
           LEFT + WIDTH + 16,
           y,
