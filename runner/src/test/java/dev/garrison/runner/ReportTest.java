@@ -35,7 +35,7 @@ class ReportTest {
   }
 
   @Test
-  void itLeadsWithTheResultAndTheFaultyWorkers() throws IOException {
+  void itLeadsWithTheResultAndTheLearningCurve() throws IOException {
     String page =
         report(
             0,
@@ -43,10 +43,13 @@ class ReportTest {
     String top = page.substring(page.indexOf("<main>"), page.indexOf("<h2>"));
     assertTrue(top.matches("(?s)<main>\n<p class=\"lead.*Test RMSE .* Test loss .*"), top);
     assertTrue(top.contains("2 of 9 workers look faulty"), top);
-    assertTrue(top.contains("Workers 3, 7 are opposed or oversized: proposals up to"), top);
-    assertTrue(top.contains("excluded at 20 of 20 steps"), top);
+    List<String> sections = List.of(page.split("<h2>", -1));
+    assertTrue(sections.get(1).matches("(?s)Training</h2>.*<img alt=\"loss\".*"), page);
+    String findings = sections.get(2);
+    assertTrue(findings.contains("Workers 3, 7 are opposed or oversized: proposals up to"), page);
+    assertTrue(findings.contains("excluded at 20 of 20 steps"), page);
     assertTrue(page.contains("<code>garrison train --"), page);
-    assertTrue(top.contains("simulated in workers 3, 7."), top);
+    assertTrue(findings.contains("simulated in workers 3, 7."), page);
     for (String absent :
         List.of(":unset", "datagrams", "malformed", "classSizes", "regularize", "per class")) {
       assertFalse(page.contains(absent), absent);
@@ -57,7 +60,8 @@ class ReportTest {
   void aDivergedRunDoesNotShowAnEarlierScoreAsItsResult() throws IOException {
     String page =
         report(3, "--dataset logreg --aggregator average --nb-real-byz-workers 1 --attack nan");
-    assertTrue(page.contains("The model diverged at step 1."), page);
+    assertTrue(
+        page.contains("<main>\n<p class=\"lead alarm\">The model diverged at step 1."), page);
     assertFalse(page.contains("Test accuracy"), page);
   }
 

@@ -80,7 +80,12 @@ class SourceRunsTest {
     assertHas(
         Files.readString(run.resolve(SourceReport.FILE)),
         "1," + Escape.csv(name) + ",720,4,swapped-labels,true");
-    assertFalse(Files.readString(run.resolve("report.html")).contains("+<b>"));
+    String page = Files.readString(run.resolve("report.html"));
+    assertFalse(page.contains("+<b>"));
+    assertHas(page, "The test curves include the suspects&#39; 180 of the");
+    assertHas(page, "These scores include the suspects&#39; 180 of the");
+    assertTrue(page.indexOf("1 looks faulty") < page.indexOf("<h2>"));
+    assertEquals(page.indexOf("<h2>"), page.indexOf("<h2>Training"));
     assertHas(train(options).out(), report.scoreLines().get(1));
     Outcome without =
         Runs.run(

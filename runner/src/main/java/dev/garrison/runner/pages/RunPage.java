@@ -25,7 +25,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
@@ -110,16 +112,20 @@ public final class RunPage {
                 new VerdictSection(outcome, identity, CertificateCondition.storedIn(dir)));
     verdict.ifPresent(section -> section.addTo(page));
     remarks(page);
-    outcome.sources().ifPresent(report -> SourcesSection.summary(page, report));
+    outcome.sources().ifPresent(report -> SourcesSection.headline(page, report));
     Optional<SuspectsSection> workers =
         outcome.findings().map(found -> new SuspectsSection(found, dir, identity));
-    workers.ifPresent(section -> section.findings(page));
+    workers.ifPresent(section -> section.headline(page));
     page.paragraph(Html.text(progress()));
-    verdict.ifPresent(section -> section.evidence(page));
-    ColumnsSection.add(page, dir, outcome.scorecard().table());
-    workers.ifPresent(section -> section.figure(page));
     page.heading("Training");
     figures(page, curves);
+    verdict.ifPresent(section -> section.curvesNote(page));
+    page.note(timeAndMachine());
+    outcome.sources().ifPresent(report -> SourcesSection.summary(page, report));
+    workers.ifPresent(section -> section.findings(page));
+    workers.ifPresent(section -> section.figure(page));
+    verdict.ifPresent(section -> section.evidence(page));
+    ColumnsSection.add(page, dir, outcome.scorecard().table());
     NotesSection.add(page, dir, outcome.step());
     verdict.ifPresent(section -> section.classes(page));
     outcome.sources().ifPresent(report -> SourcesSection.table(page, report));
@@ -168,35 +174,40 @@ public final class RunPage {
             });
   }
 
-  private String progress() throws IOException {
+  private String progress() {
     long skipped = outcome.skippedSteps();
+    return "%s step %d."
+            .formatted(
+                run.has(Provenance.ENDED)
+                    ? "Ended at"
+                    : status.isPresent() ? "Recorded up to" : "Running, or killed, at",
+                outcome.step())
+        + (skipped > 0 ? " Steps skipped without an update: %d.".formatted(skipped) : "");
+  }
+
+  private String timeAndMachine() throws IOException {
     Instant started = Instant.parse(run.get("started").getAsString());
     boolean ended = run.has(Provenance.ENDED);
     Instant last =
         ended
             ? Instant.parse(run.get(Provenance.ENDED).getAsString())
             : Files.getLastModifiedTime(dir.resolve("metrics.csv")).toInstant();
-    return "%s step %d. "
-            .formatted(
-                ended
-                    ? "Ended at"
-                    : status.isPresent() ? "Recorded up to" : "Running, or killed, at",
-                outcome.step())
-        + (skipped > 0 ? "Steps skipped without an update: %d. ".formatted(skipped) : "")
-        + "It ran from %s for %s, on %s."
-            .formatted(
-                started,
-                Html.duration((double) Duration.between(started, last).toSeconds()),
-                Provenance.machineText(run.getAsJsonObject("machine")));
+    return "It ran from %s for %s, on %s."
+        .formatted(
+            started,
+            Html.duration((double) Duration.between(started, last).toSeconds()),
+            Provenance.machineText(run.getAsJsonObject("machine")));
   }
 
   private void figures(Html page, RunCurves curves) throws IOException {
     List<Path> drawn =
         files(dir.resolve("plots")).filter(one -> one.toString().endsWith(".svg")).toList();
+    Map<String, byte[]> svgs = new TreeMap<>();
     if (run.has(Provenance.ENDED) && !(earlierFormat && drawn.isEmpty())) {
       for (Path file : drawn) {
-        page.figure(MoreFiles.getNameWithoutExtension(file), Files.readAllBytes(file));
+        svgs.put(MoreFiles.getNameWithoutExtension(file), Files.readAllBytes(file));
       }
+      page.figures(svgs);
       return;
     }
     try {
@@ -204,7 +215,8 @@ public final class RunPage {
           .withAttackSuccess(Optional.of(dir.resolve("eval")))
           .ofSiteMedians(DataNames.areOnlyAtSites(identity))
           .figures(curves)
-          .forEach((name, figure) -> page.figure(name, FigureFile.svg(name, figure)));
+          .forEach((name, figure) -> svgs.put(name, FigureFile.svg(name, figure)));
+      page.figures(svgs);
     } catch (UserException e) {
       page.paragraph(Html.text(e.getMessage()));
     }

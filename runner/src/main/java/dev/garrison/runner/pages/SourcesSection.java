@@ -12,14 +12,19 @@ final class SourcesSection {
 
   private SourcesSection() {}
 
+  /** Adds how many sources look faulty, for the top of the page. */
+  static void headline(Html page, SourceReport report) {
+    page.lead(VerdictSection.sentence(report.headline()));
+  }
+
   /** Adds the suspects, the picture of all sources, and the comparison with pooled training. */
   static void summary(Html page, SourceReport report) {
-    page.lead(VerdictSection.sentence(report.headline()));
+    page.heading("Findings about the sources");
+    report.findingLines().forEach(line -> page.paragraph(Html.text(line + ".")));
     page.figure(
         "each source's agreement against its rows", new SourcesFigure(report.ranking()).draw());
     page.note(
-        "Each mark is a source. Agreement is the correlation of its labels with predictions from other sources: random labels give about 0, and swapped ones less. Small sources scatter by chance. A finding is evidence, and no proof of bad intent; a careful poisoner stays invisible.");
-    report.findingLines().forEach(line -> page.paragraph(Html.text(line + ".")));
+        "Each mark is a source, moved a little sideways if it would hide another. Agreement is the correlation of its labels with predictions from other sources: random labels give about 0, and swapped ones less. Small sources scatter by chance. A finding is evidence, and no proof of bad intent; a careful poisoner stays invisible.");
     Streams.concat(
             report.worstLine().stream(),
             Stream.of(report.protection()),

@@ -44,9 +44,22 @@ final class SuspectsSection {
     return suspects.lines();
   }
 
+  /** Adds how many stand out, for the top of the page. Adds nothing if nobody is examined. */
+  void headline(Html page) {
+    if (suspects.areJudged() && !isQuietEnsemble()) {
+      page.lead(suspects.headline());
+      page.paragraph(
+          Html.text("A careful attack stays invisible here, and no finding proves bad intent."));
+    }
+  }
+
+  private boolean isQuietEnsemble() {
+    return ensemble && suspects.all().isEmpty();
+  }
+
   /** Adds who stands out and why, and what the run cannot tell. */
   void findings(Html page) {
-    if (ensemble && suspects.all().isEmpty()) {
+    if (isQuietEnsemble()) {
       page.note(
           "An ensemble does not look for liars. Its certified scores hold whichever f workers lie"
               + proviso
@@ -58,7 +71,13 @@ final class SuspectsSection {
       page.note(suspects.headline());
       return;
     }
-    page.lead(suspects.headline());
+    page.heading("Findings about the %ss".formatted(roster.noun()));
+    // With nothing to list, the heading would stand alone
+    if (lines().isEmpty()
+        && suspects.exclusionLine().isEmpty()
+        && suspects.influenceLines().isEmpty()) {
+      page.paragraph(Html.text(suspects.headline()));
+    }
     lines().forEach(line -> page.paragraph(Html.text(line)));
     suspects.all().stream()
         .flatMap(one -> suspects.concern(one).stream())
@@ -73,8 +92,6 @@ final class SuspectsSection {
     if (roster.hasRealSites()) {
       suspects.worstSite().ifPresent(line -> page.paragraph(Html.text(line)));
     }
-    page.paragraph(
-        Html.text("A careful attack stays invisible here, and no finding proves bad intent."));
     String limits = gaps() + workers.simulated();
     if (!limits.isEmpty()) {
       page.note(limits);

@@ -5,6 +5,7 @@ import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.ScoreLines;
 import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.internal.vote.VoteScores;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.records.EvaluationLine;
@@ -131,10 +132,29 @@ final class VerdictSection {
                           card.step(),
                           scores.examples(),
                           card.isPooled() ? "pooled test" : "test"));
+              suspectRows("These scores include").ifPresent(page::note);
               ConfusionSection.add(page, scores);
               ScoreFigures.add(page, scores);
+              suspectRows(
+                      scores.classes().isEmpty()
+                          ? "The residuals include"
+                          : "The confusion matrix, the curves and the scores per class include")
+                  .ifPresent(page::note);
             });
     ScoreTables.sites(page, card.sites());
+  }
+
+  /** Says of the learning curves that they differ from the result without the suspects. */
+  void curvesNote(Html page) {
+    suspectRows("The test curves include").ifPresent(page::note);
+  }
+
+  private Optional<String> suspectRows(String opening) {
+    long all = card.test().map(Scores::examples).orElse(0L);
+    return card.unsuspected()
+        .map(scores -> all - scores.examples())
+        .filter(rows -> rows > 0)
+        .map(rows -> "%s the suspects' %s of the %s test rows.".formatted(opening, rows, all));
   }
 
   /** Adds the scores per class, which may be many. */

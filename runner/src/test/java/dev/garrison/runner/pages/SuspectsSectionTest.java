@@ -131,6 +131,7 @@ class SuspectsSectionTest {
   @Test
   void namesStayTextInThePageAndItsFigure() throws IOException {
     Html page = new Html("");
+    section().headline(page);
     section().findings(page);
     section().figure(page);
     section().tables(page);
