@@ -20,11 +20,27 @@ validation:
   links: {not_found: warn, anchors: warn}
 nav:
   - Garrison: README.md
-  - Tutorial:
+  - Start:
+      - docs/README.md
       - docs/install.md
       - docs/tutorial.md
+      - docs/concepts.md
   - Guides:
-      - Training:
+      - Defences:
+          - docs/defences.md
+          - docs/sweeps.md
+          - docs/simulation.md
+          - docs/plugins.md
+          - docs/plugin-checks.md
+          - docs/graphs.md
+          - docs/embedding.md
+      - Your machines:
+          - docs/clusters.md
+          - docs/shards.md
+          - docs/schedulers.md
+          - docs/peer-to-peer.md
+          - docs/spark.md
+      - Your data:
           - docs/running.md
           - docs/data.md
           - docs/tables.md
@@ -32,45 +48,50 @@ nav:
           - docs/sources.md
           - docs/scores.md
           - docs/modes.md
-      - Your machines:
-          - docs/clusters.md
-          - docs/shards.md
-          - docs/spark.md
-          - docs/schedulers.md
-          - docs/peer-to-peer.md
-      - Defences:
-          - docs/defences.md
-          - docs/sweeps.md
-          - docs/simulation.md
-          - docs/certified.md
-          - docs/plugins.md
-          - docs/plugin-checks.md
-          - docs/graphs.md
-          - docs/embedding.md
       - Federations:
           - docs/sites.md
           - docs/members.md
           - docs/operating.md
           - docs/privacy.md
+          - docs/certified.md
           - docs/python.md
           - docs/existing-code.md
           - docs/fine-tuning.md
-  - Explanation:
-      - docs/concepts.md
-      - docs/security.md
+  - Evidence:
+      - docs/leaderboard.md
+      - docs/results.md
       - docs/performance.md
       - docs/reproductions.md
-      - docs/architecture.md
+      - docs/security.md
   - Reference:
+      - By topic:
+          - docs/reference/defence.md
+          - docs/reference/sweeps.md
+          - docs/reference/simulation.md
+          - docs/reference/plugins.md
+          - docs/reference/clusters.md
+          - docs/reference/spark.md
+          - docs/reference/performance.md
+          - docs/reference/training.md
+          - docs/reference/predicting.md
+          - docs/reference/tables.md
+          - docs/reference/sources.md
+          - docs/reference/scores.md
+          - docs/reference/modes.md
+          - docs/reference/sites.md
+          - docs/reference/privacy.md
+          - docs/reference/votes.md
+          - docs/reference/python.md
       - docs/rules.md
       - docs/attacks.md
       - docs/catalogue.md
       - docs/options.md
       - docs/outputs.md
-      - docs/thresholds.md
       - docs/python-reference.md
-      - docs/protocol.md
       - docs/compatibility.md
+      - docs/thresholds.md
+      - docs/protocol.md
+      - docs/architecture.md
       - docs/upgrading.md
       - CHANGELOG.md
       - SECURITY.md

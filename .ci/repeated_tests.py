@@ -117,8 +117,8 @@ def strings(statement: ast.stmt) -> set[str]:
 
 def file_texts(tree: Path, name: str) -> Iterator[str]:
     """Yields the code blocks of a page of that name, or the files of such an example or input."""
-    if re.fullmatch(r"(docs/)?[\w-]+\.md", name):
-        for page in tree.glob(f"docs/{Path(name).name}"):
+    if re.fullmatch(r"(docs/)?(reference/)?[\w-]+\.md", name):
+        for page in tree.glob("docs/" + name.removeprefix("docs/")):
             yield from re.findall("```.*?```", page.read_text(), re.DOTALL)
     elif re.fullmatch(r"(examples|python/tests)/[\w./-]+", name):
         for file in tree / name, *(tree / name).rglob("*"):

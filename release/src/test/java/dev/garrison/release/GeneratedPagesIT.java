@@ -70,17 +70,17 @@ class GeneratedPagesIT {
           # Rules
 
           A rule combines the proposals of n workers, of which up to f are Byzantine.
-          [Choosing a defence](defences.md) compares the rules, and [Plugins](plugins.md) shows how to add one.
+          The [leaderboard](leaderboard.md) compares the rules, and [Plugins](plugins.md) shows how to add one.
 
           A *row* x_i is the proposal of worker i, with d coordinates. Δ is the greatest distance between two honest rows, and ρ is the root of their mean squared distance from their mean.
-          A guarantee holds for one step with at most f hostile rows and equal weights, up to rounding. It says nothing about [what small errors add up to](defences.md#steered-attacks).
+          A guarantee holds for one step with at most f hostile rows and equal weights, up to rounding. It says nothing about [what small errors add up to](reference/defence.md#steered-attacks).
           """;
       String ofAttacks =
           """
           # Attacks
 
           An attack decides what the simulated Byzantine workers send. [Targeted attacks](defences.md#backdoors) have a score of their own.
-          See [which attacks to test](defences.md#which-attacks-to-test).
+          See [which attacks to test](reference/defence.md#which-attacks-to-test).
           """;
       String ofOthers =
           """
@@ -104,7 +104,7 @@ class GeneratedPagesIT {
 
           These tables are generated from the declarations of `garrison train`'s options.
           The *trainer* decides who holds a model, and the *transport* how the server reaches its workers. Each refuses the options that are marked "no" in its column.
-          Some values have further limits: `--codec sign`, for example, needs the synchronous server. [Shards](shards.md#what-is-refused) and [class weights](running.md#class-weights) have their own lists.
+          Some values have further limits: `--codec sign`, for example, needs the synchronous server. [Shards](reference/clusters.md#what-shards-refuse) and [class weights](reference/training.md#class-weights) have their own lists.
           """
           + supported(Flags.TRAINER, registry.list(Trainer.KIND), Feature::concernsTrainers)
           + supported(
