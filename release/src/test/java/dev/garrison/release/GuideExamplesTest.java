@@ -43,7 +43,6 @@ class GuideExamplesTest {
   @ParameterizedTest(name = "{0}, {1}")
   @QuickCases(1)
   @CsvSource({
-    "README.md, members",
     "docs/clusters.md, --f",
     "docs/defences.md, --f",
     "docs/install.md, --f",

@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -38,7 +37,12 @@ class PagesTest {
 
   static List<String> pages() throws IOException {
     List<String> pages = new ArrayList<>(Desk.pages());
-    pages.addAll(List.of("CHANGELOG.md", "CONTRIBUTING.md", "examples/keras/README.md"));
+    pages.addAll(
+        List.of(
+            "CHANGELOG.md",
+            "CONTRIBUTING.md",
+            "examples/keras/README.md",
+            "examples/published/README.md"));
     return pages;
   }
 
@@ -53,7 +57,7 @@ class PagesTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("pages")
   void linksLeadToFilesAndHeadings(String page) throws IOException {
-    assertEquals(List.of(), brokenLinks(Desk.ROOT.resolve(page)), page);
+    assertEquals(List.of(), Links.broken(Desk.ROOT.resolve(page)), page);
   }
 
   @ParameterizedTest(name = "{0}")
@@ -108,9 +112,9 @@ class PagesTest {
             ```sh
             # comment
             ```
-            [a](#a-runs-metricscsv) [b](page.md#comment) [c](gone.md) <img src="gone.png">
+            <a id="moved"></a>[a](#a-runs-metricscsv) [a](#moved) [b](page.md#comment) [c](gone.md) <img src="gone.png">
             """);
-    assertEquals(List.of("page.md#comment", "gone.md", "gone.png"), brokenLinks(page));
+    assertEquals(List.of("page.md#comment", "gone.md", "gone.png"), Links.broken(page));
   }
 
   @Test
@@ -131,30 +135,5 @@ class PagesTest {
     } else {
       Request.parse(words);
     }
-  }
-
-  private static List<String> brokenLinks(Path page) throws IOException {
-    List<String> broken = new ArrayList<>();
-    for (String link : Desk.all("(?:]\\(|src=\")(?!https?:)([^)\"]+)", prose(page))) {
-      String[] parts = link.split("#", 2);
-      Path target = parts[0].isEmpty() ? page : page.resolveSibling(parts[0]);
-      if (!Files.exists(target) || (parts.length == 2 && !anchors(target).contains(parts[1]))) {
-        broken.add(link);
-      }
-    }
-    return broken;
-  }
-
-  /** The headings, as GitHub spells them in links. */
-  private static List<String> anchors(Path page) throws IOException {
-    return Desk.all("(?m)^#+ (.*)", prose(page)).stream()
-        .map(
-            heading ->
-                heading.toLowerCase(Locale.ROOT).replaceAll("(?U)[^\\w -]", "").replace(' ', '-'))
-        .toList();
-  }
-
-  private static String prose(Path page) throws IOException {
-    return Files.readString(page).replaceAll("(?ms)^```.*?^```$", "");
   }
 }

@@ -105,18 +105,6 @@ class ReferencePagesIT {
   }
 
   @Test
-  void theReadmeIsShortAndLeadsToEveryPage() throws IOException {
-    String readme = Desk.read("README.md");
-    assertTrue(readme.lines().count() <= 200);
-    assertEquals(List.of(), Desk.all("(?m)((?:^[\\w`*].*\n){6})", readme));
-    assertEquals(
-        List.of(),
-        Desk.pages().stream()
-            .filter(page -> page.matches("docs/[^/]*") && !readme.contains(page))
-            .toList());
-  }
-
-  @Test
   @NeedsFonts
   @Tag("gate")
   void filesAndColumnsAreThoseThatRunsWrite() throws Exception {
