@@ -254,7 +254,7 @@ class SourceChoicesTest {
     writeOwnKinds(2);
     assertHas(
         choices("--source source --model linear-regression --max-step 100"),
-        "the defended model, since pooled training without the suspects is not clearly better");
+        "the defended model, since pooled training is not clearly better");
   }
 
   @Test

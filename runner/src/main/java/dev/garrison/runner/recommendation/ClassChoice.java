@@ -83,7 +83,7 @@ final class ClassChoice {
     return note
         + (run.experiment().model() instanceof Graphless model && !model.labels().isEmpty()
             ? "; train with garrison.torch.balanced_sampler there, and correct the predictions with logit_offset"
-            : "; for a classifier, docs/python.md has a remedy");
+            : "; for a classifier, docs/reference/python.md has a remedy");
   }
 
   /** Empty if the experiment has no such argument, which class weights would need. */

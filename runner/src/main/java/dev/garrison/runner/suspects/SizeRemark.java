@@ -16,7 +16,7 @@ record SizeRemark(double scale, double influence, boolean suppressed) {
 
   /** UnequalSitesTest measures these. */
   static final String REMEDIES =
-      "To give a large site more influence, leave --aggregator out for the recommended defence, or have all sites make the same number of local steps; docs/scores.md has the figures.";
+      "To give a large site more influence, leave --aggregator out for the recommended defence, or have all sites make the same number of local steps; see docs/reference/scores.md.";
 
   /** The rest of a sentence that begins with the participant's name. */
   String text() {

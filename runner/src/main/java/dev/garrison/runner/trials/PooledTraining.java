@@ -76,8 +76,7 @@ public final class PooledTraining {
           isClear(result)
               ? "pooled training without the suspects, since it is clearly better: %s; a new run with --f %d keeps the defence"
                   .formatted(errors, defended.population().declared())
-              : "the defended model, since pooled training without the suspects is not clearly better: "
-                  + errors);
+              : "the defended model, since pooled training is not clearly better: " + errors);
       return isClear(result);
     } catch (UserException | DivergedException e) {
       reasons.accept(
