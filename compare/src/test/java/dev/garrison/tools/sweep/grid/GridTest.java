@@ -97,7 +97,7 @@ class GridTest {
   void readsByzfl() throws IOException {
     Grid grid =
         grid(
-"""
+            """
 {benchmark_config: {f: [1, 3], tolerated_f: [2, 3], nb_training_seeds: 2, device: cuda,
   data_distribution: [{name: dirichlet_niid, distribution_parameter: [0.5, 9]}],},
  model: {learning_rate: [0.1, 0.2], milestones: [5, 7], learning_rate_decay: 0.5},
@@ -140,14 +140,18 @@ class GridTest {
   @ParameterizedTest
   @CsvSource({"recommendation.json, 2346", "recipes.json, 444", "falling-rate.json, 111"})
   @Tag("gate")
-  void theRecommendationStudiesHaveTheRunsThatTheManualCounts(String name, int runs) {
+  void theRecommendationStudiesKeepTheirRuns(String name, int runs) {
     Grid grid = Grid.read(Path.of("../examples/recommendation", name), false, false);
     assertEquals(runs, grid.cells().size() * grid.seeds().size());
     grid.cells().forEach(cell -> assertDoesNotThrow(() -> RunConfig.of(cell.options())));
   }
 
   private static void assertGridsConfigureRuns(Path examples) throws IOException {
-    for (Path file : MoreFiles.listFiles(examples)) {
+    List<Path> grids =
+        MoreFiles.listFiles(examples).stream()
+            .filter(file -> MoreFiles.getFileExtension(file).equals("json"))
+            .toList();
+    for (Path file : grids) {
       for (boolean quick : List.of(false, examples.endsWith("published"))) {
         Grid.read(file, false, quick)
             .cells()
