@@ -97,7 +97,7 @@ class GridTest {
   void readsByzfl() throws IOException {
     Grid grid =
         grid(
-            """
+"""
 {benchmark_config: {f: [1, 3], tolerated_f: [2, 3], nb_training_seeds: 2, device: cuda,
   data_distribution: [{name: dirichlet_niid, distribution_parameter: [0.5, 9]}],},
  model: {learning_rate: [0.1, 0.2], milestones: [5, 7], learning_rate_decay: 0.5},
