@@ -15,6 +15,7 @@ from garrison._place import rehearsal_folder as _rehearsal_folder
 from garrison._place import site_count, site_number
 from garrison._rehearsal.events import relay_warnings as _relay_warnings
 from garrison._simulations.comparison import Comparison, compare
+from garrison._simulations.leaderboard import leaderboard
 from garrison._simulations.outcome import Outcome
 from garrison._simulations.reports import Advice, RedTeam, Simulation
 from garrison._simulations.simulation import advise, redteam, simulate
@@ -40,6 +41,7 @@ __all__ = [
     "Vote",
     "advise",
     "compare",
+    "leaderboard",
     "note",
     "redteam",
     "simulate",

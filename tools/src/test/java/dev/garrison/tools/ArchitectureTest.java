@@ -12,6 +12,7 @@ import dev.garrison.tools.advise.internal.Advise;
 import dev.garrison.tools.data.Data;
 import dev.garrison.tools.detox.Detox;
 import dev.garrison.tools.evaluate.Evaluate;
+import dev.garrison.tools.leaderboard.internal.Leaderboard;
 import dev.garrison.tools.peer.Peer;
 import dev.garrison.tools.plot.Plot;
 import dev.garrison.tools.predict.internal.Predict;
@@ -49,6 +50,7 @@ class ArchitectureTest {
         CLASSES,
         Main.class,
         Advise.class,
+        Leaderboard.class,
         RedTeam.class,
         CompareDefences.class,
         SignSgd.class,

@@ -74,7 +74,11 @@ public enum StoredFormat {
 
   /** A table's summary. One without a text column is written as version 1. */
   @Internal
-  SUMMARY(2);
+  SUMMARY(2),
+
+  /** The leaderboard's {@code results.json}. */
+  @Internal
+  LEADERBOARD(1);
 
   /** The property, or the file, that holds the version. */
   public static final String KEY = "format";

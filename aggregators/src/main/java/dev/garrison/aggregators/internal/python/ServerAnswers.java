@@ -1,11 +1,14 @@
 package dev.garrison.aggregators.internal.python;
 
+import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.WorkerIds;
+import dev.garrison.core.ParameterRanges;
 import java.io.IOException;
+import java.util.List;
 
 /** Answers the questions of {@code server_view.py}. A loss or gradient in turn calls Python. */
 record ServerAnswers(RuleContext context) {
@@ -13,6 +16,7 @@ record ServerAnswers(RuleContext context) {
     float[] row = new float[proposals.dimension()];
     switch (question) {
       case "worker-count" -> python.reply(new float[0], context.get(WorkerIds.class).count());
+      case "shapes" -> writeShapes(python, proposals.dimension());
       case "rate" -> python.reply(new float[] {context.get(ServerParameters.class).rate()});
       case "parameters" -> {
         context.get(ServerParameters.class).copyTo(row);
@@ -34,5 +38,16 @@ record ServerAnswers(RuleContext context) {
       }
       default -> throw new IllegalStateException("unknown question " + question);
     }
+  }
+
+  /** Describes a model that Python does not have itself. */
+  private void writeShapes(PythonConnection python, int dimension) throws IOException {
+    List<ParameterRanges.Tensor> tensors = context.get(ParameterRanges.class).layout(dimension);
+    python.writeInts(tensors.size());
+    for (ParameterRanges.Tensor tensor : tensors) {
+      python.writeText(tensor.name());
+      python.writeList(Ints.toArray(tensor.shape()));
+    }
+    python.flush();
   }
 }

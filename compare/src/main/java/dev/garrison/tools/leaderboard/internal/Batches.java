@@ -1,0 +1,136 @@
+package dev.garrison.tools.leaderboard.internal;
+
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.tools.internal.batch.Batch;
+import dev.garrison.tools.internal.batch.BatchProgress;
+import dev.garrison.tools.redteam.RedTeam;
+import dev.garrison.tools.sweep.Sweep;
+import dev.garrison.tools.sweep.store.Engine;
+import dev.garrison.tools.sweep.store.Manifest;
+import dev.garrison.tools.sweep.store.RunStore;
+import dev.garrison.tools.sweep.store.StoredRun;
+import dev.garrison.tools.sweep.store.SweepWorker;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+
+/** Makes runs and red teams in long-lived processes, and stops at the first failure. */
+final class Batches {
+  private static final String ERROR = "error: ";
+
+  private final int processes;
+  private final StopSignal stop;
+  private final Set<String> warnings = new HashSet<>();
+
+  /**
+   * A run or a command.
+   *
+   * @param name for the progress and for errors
+   * @param key the name of its folder in the store; a job whose folder has a result is not repeated
+   */
+  record Job(String name, String key, Manifest manifest) {}
+
+  Batches(int processes, StopSignal stop) {
+    this.processes = processes;
+    this.stop = stop;
+  }
+
+  /**
+   * Returns the finished jobs, in their order.
+   *
+   * @param areRedTeams whether the jobs are red teams, of which each gets a line of progress
+   * @throws UserException if a job was refused
+   * @throws CancellationException if the program was asked to stop
+   */
+  List<StoredRun> make(Path store, List<Job> jobs, boolean areRedTeams) throws IOException {
+    Map<String, Manifest> manifests = new LinkedHashMap<>();
+    jobs.forEach(job -> manifests.put(job.key(), job.manifest()));
+    Path list = new RunStore(store.toAbsolutePath()).order(manifests);
+    List<StoredRun> runs = RunStore.listed(list);
+    int done = (int) runs.stream().filter(StoredRun::isDone).count();
+    BatchProgress progress = new BatchProgress(jobs.size(), done, true);
+    Watcher watcher = new Watcher(jobs, progress, areRedTeams);
+    stop.whenAsked(watcher.end::ask);
+    Batch batch = new Batch(list, progress, watcher);
+    if (processes == 1 || batch.isOver()) {
+      batch.makeHere(Batches::worker, watcher.end);
+    } else {
+      batch.makeOn(Engine.of(OptionValues.none()), Sweep.class, processes, false, watcher.end);
+    }
+    if (stop.isAsked()) {
+      throw new CancellationException();
+    }
+    if (watcher.failure.isPresent()) {
+      throw watcher.failure.get();
+    }
+    if (!batch.isOver()) {
+      throw new IOException("the worker processes ended early; try --processes 1");
+    }
+    return runs;
+  }
+
+  private static SweepWorker worker(StopSignal stop) {
+    return new SweepWorker(
+        stop,
+        (signal, words) -> RedTeam.run(signal, words.stream().skip(1).toArray(String[]::new)));
+  }
+
+  private final class Watcher implements Batch.Listener {
+    private final List<Job> jobs;
+    private final BatchProgress progress;
+    private final boolean areRedTeams;
+    private final StopSignal end = new StopSignal();
+    private Optional<UserException> failure = Optional.empty();
+
+    Watcher(List<Job> jobs, BatchProgress progress, boolean areRedTeams) {
+      this.jobs = jobs;
+      this.progress = progress;
+      this.areRedTeams = areRedTeams;
+    }
+
+    @Override
+    public String name(int index) {
+      return jobs.get(index).name();
+    }
+
+    @Override
+    public void printed(int index, String line) {
+      // A red team's warnings are its findings, which the table shows
+      if (!areRedTeams && line.startsWith("warn: ") && warnings.add(line)) {
+        progress.println(name(index) + ": " + line);
+      }
+    }
+
+    @Override
+    public String ended(int index, StoredRun run) throws IOException {
+      Optional<String> reason = run.isDone() ? commandError(run) : run.failure();
+      if (reason.isPresent() && !end.isAsked()) {
+        run.trace().map(String::strip).ifPresent(progress::println);
+        failure = Optional.of(new UserException(name(index) + ": " + reason.get()));
+        end.ask();
+      }
+      return areRedTeams && reason.isEmpty() ? "done" : "";
+    }
+
+    private static Optional<String> commandError(StoredRun run) throws IOException {
+      int status = run.result().scores().getOrDefault(StoredRun.Result.STATUS, 0.0).intValue();
+      if (status == 0) {
+        return Optional.empty();
+      }
+      return Files.readAllLines(run.folder().resolve(StoredRun.LOG)).stream()
+          .filter(line -> line.startsWith(ERROR))
+          .map(line -> line.substring(ERROR.length()))
+          .findFirst()
+          .or(() -> Optional.of("the red team ended with status " + status));
+    }
+  }
+}

@@ -1,0 +1,119 @@
+package dev.garrison.tools.leaderboard.internal;
+
+import dev.garrison.runner.figures.Figure;
+import dev.garrison.runner.figures.Look;
+import java.awt.BasicStroke;
+import java.awt.Color;
+import java.awt.Font;
+import java.awt.Polygon;
+import java.awt.Shape;
+import java.awt.geom.Ellipse2D;
+import java.util.List;
+import org.jfree.chart.JFreeChart;
+import org.jfree.chart.axis.CategoryAxis;
+import org.jfree.chart.axis.NumberAxis;
+import org.jfree.chart.axis.NumberTickUnit;
+import org.jfree.chart.plot.CategoryMarker;
+import org.jfree.chart.plot.CategoryPlot;
+import org.jfree.chart.plot.CombinedDomainCategoryPlot;
+import org.jfree.chart.plot.PlotOrientation;
+import org.jfree.chart.renderer.category.LineAndShapeRenderer;
+import org.jfree.chart.ui.Layer;
+import org.jfree.chart.ui.RectangleInsets;
+import org.jfree.data.category.DefaultCategoryDataset;
+
+/** Draws a ranking as a dot plot, with a panel for each setting. */
+final class LeaderboardFigure {
+  private static final int WIDTH = 1000;
+  private static final int ROW_HEIGHT = 19;
+  private static final int FRAME_HEIGHT = 130;
+
+  /** The points of accuracy that a panel shows, so that failures do not squeeze the leaders. */
+  private static final int SPAN = 30;
+
+  private static final int TICK = 5;
+  private static final Color HIGHLIGHT = new Color(0xFFF0C8);
+  private static final Color GRID = new Color(0xE2E2E2);
+  private static final Font TEXT = new Font(Font.SANS_SERIF, Font.PLAIN, 12);
+  private static final Shape DOT = new Ellipse2D.Double(-4, -4, 8, 8);
+  private static final Shape ARROW = new Polygon(new int[] {-5, 4, 4}, new int[] {0, -5, 5}, 3);
+
+  private static final String CLEAN = "without an attack";
+  private static final String WORST = "under the worst attack";
+  private static final String BELOW = "worse than the axis shows";
+
+  private LeaderboardFigure() {}
+
+  static Figure draw(List<Standing> ranking) {
+    CategoryAxis names = new CategoryAxis();
+    names.setTickLabelFont(TEXT);
+    names.setTickLabelPaint(Color.BLACK);
+    names.setMaximumCategoryLabelWidthRatio(0.5f);
+    names.setLowerMargin(0.005);
+    names.setUpperMargin(0.005);
+    names.setCategoryMargin(0);
+    CombinedDomainCategoryPlot panels = new CombinedDomainCategoryPlot(names);
+    panels.setOrientation(PlotOrientation.HORIZONTAL);
+    panels.setGap(22);
+    for (String setting : ranking.get(0).settings()) {
+      CategoryPlot panel = panel(ranking, setting);
+      panels.add(panel);
+      panels.setFixedLegendItems(panel.getLegendItems());
+    }
+    JFreeChart chart =
+        new JFreeChart("Test accuracy, %", TEXT.deriveFont(Font.BOLD, 16), panels, true);
+    chart.setBackgroundPaint(Color.WHITE);
+    chart.setPadding(new RectangleInsets(10, 10, 10, 16));
+    chart.getLegend().setItemFont(TEXT);
+    chart.getLegend().setItemLabelPadding(new RectangleInsets(2, 4, 2, 18));
+    return new Figure(chart, WIDTH, FRAME_HEIGHT + ROW_HEIGHT * ranking.size());
+  }
+
+  private static CategoryPlot panel(List<Standing> ranking, String setting) {
+    double best = ranking.stream().mapToDouble(row -> row.in(setting).clean()).max().orElseThrow();
+    double top = TICK * Math.ceil(100 * best / TICK);
+    double bottom = top - SPAN;
+    DefaultCategoryDataset dots = new DefaultCategoryDataset();
+    for (Standing row : ranking) {
+      String name = LeaderboardTable.name(row);
+      double worst = 100 * row.in(setting).worst();
+      dots.addValue(100 * row.in(setting).clean(), CLEAN, name);
+      dots.addValue(worst >= bottom ? Double.valueOf(worst) : null, WORST, name);
+      dots.addValue(worst < bottom ? Double.valueOf(bottom) : null, BELOW, name);
+    }
+    NumberAxis axis = new NumberAxis(setting);
+    axis.setLabelFont(TEXT.deriveFont(Font.BOLD, 13));
+    axis.setTickLabelFont(TEXT);
+    axis.setTickUnit(new NumberTickUnit(TICK));
+    axis.setRange(bottom - 1, top + 1);
+    CategoryPlot panel = new CategoryPlot(dots, null, axis, renderer());
+    panel.setOutlineVisible(false);
+    panel.setDomainGridlinesVisible(true);
+    panel.setDomainGridlinePaint(GRID);
+    panel.setDomainGridlineStroke(new BasicStroke(1));
+    panel.setRangeGridlinePaint(GRID);
+    panel.setRangeGridlineStroke(new BasicStroke(1));
+    for (Standing row : ranking) {
+      if (row.isOwn() || row.defence().equals(Entry.DEFAULT)) {
+        CategoryMarker band = new CategoryMarker(LeaderboardTable.name(row));
+        band.setPaint(HIGHLIGHT);
+        band.setAlpha(1);
+        band.setOutlinePaint(null);
+        panel.addDomainMarker(band, Layer.BACKGROUND);
+      }
+    }
+    return panel;
+  }
+
+  private static LineAndShapeRenderer renderer() {
+    LineAndShapeRenderer renderer = new LineAndShapeRenderer(false, true);
+    renderer.setSeriesShape(0, DOT);
+    renderer.setSeriesPaint(0, Look.GREY);
+    renderer.setSeriesShapesFilled(0, false);
+    renderer.setSeriesShape(1, DOT);
+    renderer.setSeriesPaint(1, Look.colour(0));
+    renderer.setSeriesShape(2, ARROW);
+    renderer.setSeriesPaint(2, Look.colour(1));
+    return renderer;
+  }
+}

@@ -1,0 +1,64 @@
+package dev.garrison.tools.leaderboard.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import com.google.common.io.Resources;
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonObject;
+import dev.garrison.core.internal.StoredFormat;
+import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.runner.internal.Processor;
+import dev.garrison.tools.internal.EarlierResults;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * {@code results.json}: measurements, with the build and the machine that made them.
+ *
+ * @param benchmark the {@linkplain Benchmark#VERSION version} of the benchmark; 0 for its quick
+ *     form
+ */
+record Results(
+    int format,
+    int benchmark,
+    String build,
+    String java,
+    String processor,
+    List<Measurement> measurements) {
+  static final String FILE = "results.json";
+
+  private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
+
+  /** Returns measurements that this process has made. */
+  static Results measuredHere(int benchmark, List<Measurement> measurements) {
+    return new Results(
+        StoredFormat.LEADERBOARD.current(),
+        benchmark,
+        EarlierResults.thisBuild(),
+        System.getProperty("java.version"),
+        Processor.describe(),
+        measurements);
+  }
+
+  /** Returns the results of the bundled defences, which are in the jar. */
+  static Results shipped() throws IOException {
+    String json = Resources.toString(Resources.getResource(Results.class, FILE), UTF_8);
+    return GSON.fromJson(json, Results.class);
+  }
+
+  /** Writes each measurement on a line of its own, so that two files can be compared. */
+  void write(Path folder) throws IOException {
+    JsonObject header = GSON.toJsonTree(this).getAsJsonObject();
+    header.remove("measurements");
+    String opening = header.toString().replaceFirst("}$", ",\"measurements\":[\n");
+    String lines = measurements.stream().map(GSON::toJson).collect(joining(",\n"));
+    DurableFiles.write(folder.resolve(FILE), opening + lines + "\n]}\n");
+  }
+
+  String origin() {
+    return "Garrison %s, on %s, with JDK %s".formatted(build, processor, java);
+  }
+}

@@ -1,0 +1,105 @@
+package dev.garrison.tools.leaderboard.internal;
+
+import static java.util.stream.Collectors.averagingDouble;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import com.google.common.math.Stats;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.OptionalDouble;
+import java.util.function.ToDoubleFunction;
+
+/**
+ * A row of the leaderboard.
+ *
+ * @param measurements those of one defence, with the same seeds in every setting
+ * @param isOwn whether it is the user's, which may have the name of a bundled one
+ */
+record Standing(List<Measurement> measurements, boolean isOwn) {
+  static final Comparator<Standing> BEST_FIRST =
+      Comparator.comparingDouble(Standing::worst).reversed();
+
+  /** Returns a row for each defence, the best first. */
+  static List<Standing> rank(List<Measurement> all) {
+    return all.stream()
+        .collect(groupingBy(Measurement::defence, LinkedHashMap::new, toList()))
+        .values()
+        .stream()
+        .map(measurements -> new Standing(measurements, false))
+        .sorted(BEST_FIRST)
+        .toList();
+  }
+
+  String defence() {
+    return measurements.get(0).defence();
+  }
+
+  /** Returns what sets this row apart from an ordinary rule, or an empty text. */
+  String mark() {
+    String trust = measurements.get(0).trust();
+    if (isOwn) {
+      return trust.isEmpty() ? "yours" : "yours, " + trust;
+    }
+    if (Entry.CONTROLS.contains(defence())) {
+      return "control";
+    }
+    return defence().equals(Entry.DEFAULT) ? "default" : trust;
+  }
+
+  List<String> settings() {
+    return measurements.stream().map(Measurement::setting).distinct().toList();
+  }
+
+  /** Returns the same row with only one setting. */
+  Standing in(String setting) {
+    return new Standing(
+        measurements.stream().filter(measured -> measured.setting().equals(setting)).toList(),
+        isOwn);
+  }
+
+  /** Returns the score that ranks: the mean of each seed's and setting's worst accuracy. */
+  double worst() {
+    return mean(Measurement::worst);
+  }
+
+  double clean() {
+    return mean(Measurement::clean);
+  }
+
+  /** Returns the mean success of the worst backdoor; NaN if a red team could measure none. */
+  double backdoor() {
+    return mean(Measurement::backdoor);
+  }
+
+  /** Returns the time per step in the slowest setting, from that setting's fastest seed. */
+  double millis() {
+    return settings().stream().map(this::in).mapToDouble(Standing::leastMillis).max().orElseThrow();
+  }
+
+  private double leastMillis() {
+    return measurements.stream().mapToDouble(Measurement::millis).min().orElseThrow();
+  }
+
+  /** Returns the sample standard deviation of {@link #worst} over the seeds; empty for one seed. */
+  OptionalDouble spread() {
+    Collection<Double> bySeed =
+        measurements.stream()
+            .collect(groupingBy(Measurement::seed, averagingDouble(Measurement::worst)))
+            .values();
+    return bySeed.size() > 1
+        ? OptionalDouble.of(Stats.of(bySeed).sampleStandardDeviation())
+        : OptionalDouble.empty();
+  }
+
+  /** Returns whether another row's score lies within this row's spread. */
+  boolean tiesWith(Standing other) {
+    return Math.abs(worst() - other.worst()) <= spread().orElse(0);
+  }
+
+  private double mean(ToDoubleFunction<Measurement> value) {
+    return measurements.stream().mapToDouble(value).average().orElseThrow();
+  }
+}

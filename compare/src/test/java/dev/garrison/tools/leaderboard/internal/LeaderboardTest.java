@@ -1,0 +1,133 @@
+package dev.garrison.tools.leaderboard.internal;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.common.collect.Iterables;
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginDescription;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.StoredFormat;
+import dev.garrison.experiments.datasets.SpambaseFile;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Kinds;
+import dev.garrison.testing.Outcome;
+import dev.garrison.tools.common.TextTable;
+import dev.garrison.tools.leaderboard.internal.RateTuning.Cell;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class LeaderboardTest {
+  private static final Path DATA =
+      Path.of(System.getenv().getOrDefault("GARRISON_DATA_DIR", "none"));
+
+  @TempDir private Path folder;
+
+  private Outcome leaderboard(String options) {
+    String[] words = options.replace("@", folder.toString()).split(" ");
+    return Outcome.of(() -> Leaderboard.run(new StopSignal(), words));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--plugins @, --aggregator: missing",
+    "--pre-aggregators nnm, --aggregator: missing",
+    "--aggregator medain, did you mean",
+    "--aggregator median --results @, is in use; name a new folder",
+    "--aggregator median --processes 0, --processes",
+    "--seeds 5, --seeds"
+  })
+  void aMistakeIsRefusedBeforeAnythingIsWritten(String options, String error) throws IOException {
+    Files.writeString(folder.resolve("kept.txt"), "");
+    Outcome outcome = leaderboard(options);
+    assertEquals(2, outcome.status(), outcome.err());
+    assertTrue(outcome.err().contains(error), outcome.err());
+    assertFalse(Files.exists(Path.of("runs")));
+  }
+
+  @Test
+  void everyBundledRuleButDecodeIsEntered() {
+    Set<String> entered =
+        Entry.BUNDLED.stream()
+            .map(chain -> PluginSpec.parse(Iterables.getLast(PluginSpec.splitChain(chain))).name())
+            .collect(Collectors.toSet());
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
+      List<String> missing =
+          registry.list(Aggregator.KIND).stream()
+              .filter(rule -> rule.type().getName().startsWith(Aggregator.class.getPackageName()))
+              .map(PluginDescription::name)
+              .filter(name -> !entered.contains(name))
+              .toList();
+      assertEquals(List.of("decode"), missing);
+    }
+  }
+
+  @Test
+  void theShippedResultsAreThoseOfThisBenchmarkAndOfTheManual() throws IOException {
+    Results shipped = Results.shipped();
+    assertEquals(StoredFormat.LEADERBOARD.current(), shipped.format());
+    assertEquals(Benchmark.VERSION, shipped.benchmark());
+    List<Standing> ranking = Standing.rank(shipped.measurements());
+    assertEquals(
+        Set.copyOf(Entry.BUNDLED),
+        ranking.stream().map(Standing::defence).collect(Collectors.toSet()));
+    String table = LeaderboardTable.of(ranking).in(TextTable.Format.MARKDOWN);
+    assertTrue(Files.readString(Path.of("../docs/leaderboard.md")).contains(table), table);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "'clipping,threshold:0.2 winsorize caf', skewed",
+    "nnm trimmed-mean, even",
+    "median, table",
+    "multi-krum, skewed"
+  })
+  @Tag("long")
+  void theShippedResultsAreNotStale(String defence, String settingName) throws IOException {
+    assumeTrue(
+        Files.exists(DATA.resolve("mnist")) && Files.exists(DATA.resolve("spambase")),
+        "GARRISON_DATA_DIR lacks mnist or spambase");
+    Measurement shipped =
+        Results.shipped().measurements().stream()
+            .filter(run -> run.defence().equals(defence) && run.setting().equals(settingName))
+            .findFirst()
+            .orElseThrow();
+    Benchmark standard = Benchmark.standard(SpambaseArrays.write(SpambaseFile.locate(), folder));
+    Benchmark sample =
+        new Benchmark(
+            standard.settings(),
+            "none,ascent,drift,mimic,huge",
+            standard.rates(),
+            standard.seeds());
+    Benchmark.Setting setting =
+        Iterables.find(standard.settings(), each -> each.name().equals(settingName));
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
+      Entry entry = Entry.of(PluginSpec.splitChain(defence), registry, OptionValues.none());
+      Study study = new Study(sample, registry, new Batches(1, new StopSignal()), folder);
+      Measurement repeated =
+          study
+              .attack(List.of(new Cell(entry, setting, shipped.rate())), List.of(shipped.seed()))
+              .get(0);
+      String remedy = ": run garrison reproduce leaderboard, and ship its results.json";
+      // Another processor rounds differently, which can tip an attack's choices
+      repeated
+          .accuracy()
+          .forEach(
+              (attack, accuracy) ->
+                  assertEquals(shipped.accuracy().get(attack), accuracy, 0.01, attack + remedy));
+    }
+  }
+}

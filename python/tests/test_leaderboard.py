@@ -1,0 +1,57 @@
+"""A rule in Python on the leaderboard."""
+
+import json
+import os
+from pathlib import Path
+
+import numpy as np
+import pytest
+
+import garrison
+
+DATA = Path(os.environ.get("GARRISON_DATA_DIR", "none"))
+needs_data = pytest.mark.skipif(
+    not ((DATA / "mnist").exists() and (DATA / "spambase").exists()),
+    reason="needs MNIST and Spambase in GARRISON_DATA_DIR",
+)
+pytestmark = pytest.mark.usefixtures("simulations")
+
+
+def measurements(folder):
+    return json.loads(Path(folder, "results.json").read_text())["measurements"]
+
+
+@pytest.mark.long
+@needs_data
+def test_a_median_that_sees_the_server_scores_like_the_bundled_one():
+    layouts = []
+
+    def by_layer(rows, server, trusted):
+        if server.step == 0:
+            assert np.isfinite(trusted.loss())
+            layouts.append(server.shapes)
+        return np.concatenate([np.median(rows[:, span], axis=0) for span in server.layout.values()])
+
+    (row,) = garrison.leaderboard(by_layer, results="own", quick=True)
+    garrison.leaderboard("median", results="bundled", quick=True)
+
+    assert row["defence"] == "by_layer (trusted data)"
+    assert {"dense1/kernel": (784, 10), "dense1/bias": (10,)} in layouts
+    for own, bundled in zip(measurements("own"), measurements("bundled"), strict=True):
+        assert own["rate"] == bundled["rate"]
+        assert own["accuracy"]["none"] == bundled["accuracy"]["none"]
+        assert own["accuracy"].keys() == bundled["accuracy"].keys()
+
+
+@needs_data
+def test_the_exception_of_a_rule_reaches_the_caller():
+    def broken(rows, server):
+        raise ZeroDivisionError(f"{len(rows)} rows, {server.shapes['dense1/kernel']}")
+
+    with pytest.raises(ZeroDivisionError, match=r"13 rows, \(784, 10\)"):
+        garrison.leaderboard(broken, quick=True)
+
+
+def test_an_empty_chain_is_refused():
+    with pytest.raises(garrison.GarrisonError, match="aggregator: expected a function or a name"):
+        garrison.leaderboard([])
