@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
+import com.google.common.net.InetAddresses;
 import com.sun.net.httpserver.HttpServer;
 import dev.garrison.core.UserException;
 import java.io.IOException;
-import com.google.common.net.InetAddresses;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.file.Files;
@@ -29,7 +29,8 @@ class SpambaseFileTest {
 
   @BeforeEach
   void publish() throws IOException {
-    publisher = HttpServer.create(new InetSocketAddress(InetAddresses.forString("127.0.0.1"), 0), 0);
+    publisher =
+        HttpServer.create(new InetSocketAddress(InetAddresses.forString("127.0.0.1"), 0), 0);
     publisher.createContext(
         "/uci/spambase.data",
         exchange -> {
