@@ -86,11 +86,11 @@ class RecommendedRunsTest {
       --validation-share 0.1 | caf | balanced
       --pre-aggregators nnm --worker-momentum 0.5 | --worker-clip 1 | winsorize
       --lr fixed,initial-rate:0.3 | --worker-momentum 0.9 | polynomial
-      --local-steps 3 | --local-learning-rate 0.1 | momentum
+      --local-steps 3 | --aggregator caf --local-learning-rate 1 --learning-rate 1 | momentum
       --participation 4 | --worker-momentum 0.83 | warn
       --weights examples | trimmed-mean | winsorize
       --codec top-k,ratio:0.1 | no defence is known to be safe | pre-aggregators
-      --codec rand-k,ratio:0.04 | initial-rate:0.6, | warn
+      --codec rand-k,ratio:0.04 | initial-rate:1.5, | warn
       --codec sign | majority-vote | winsorize
       --optimizer adam,opt-epsilon:1e-8 | has a momentum of its own | worker-momentum
       --optimizer momentum | initial-rate:0.1, | worker-momentum
