@@ -121,4 +121,27 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Long tests here and in spark start the tools' programs, so Maven must build those first.
+           Otherwise bin/build would compile them again, under the tools' running tests. -->
+      <id>full</id>
+      <dependencies>
+        <dependency>
+          <groupId>dev.garrison</groupId>
+          <artifactId>garrison-tools</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>
