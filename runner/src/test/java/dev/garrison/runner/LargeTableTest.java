@@ -41,6 +41,8 @@ class LargeTableTest {
                 "4",
                 "--learning-rate",
                 "10",
+                "--checkpoint-dir",
+                folder.resolve("run").toString(),
                 "--max-step",
                 "200")
             .redirectErrorStream(true)

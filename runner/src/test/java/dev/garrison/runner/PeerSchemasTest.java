@@ -47,6 +47,7 @@ class PeerSchemasTest {
               .option("insecure")
               .option("learning-rate", "0.5")
               .option("max-step", "20")
+              .runDir(folder.resolve("run" + nodes.size()))
               .quiet()
               .build();
       nodes.add(() -> Training.run(config));

@@ -56,6 +56,7 @@ class HandedOverExportsTest {
             .option("nb-decl-byz-workers", "1")
             .steps(1)
             .learningRate("fixed,initial-rate:0.2")
+            .runDir(folder.resolve("run"))
             .quiet()
             .option("export-dir", folder.resolve("export").toString())
             .build());
