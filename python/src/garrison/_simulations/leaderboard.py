@@ -50,7 +50,8 @@ def leaderboard(
         functions.part(name).exposure.serves_several_runs = True
     with as_given(functions.values()):
         Program(words).run(partial(_answer, functions))
-    return csv_rows(folder / "leaderboard.csv", texts=("defence",))
+    table = "quick.csv" if quick else "leaderboard.csv"
+    return csv_rows(folder / table, texts=("defence",))
 
 
 def _answer(functions: Functions, request: str, jvm: Connection) -> None:

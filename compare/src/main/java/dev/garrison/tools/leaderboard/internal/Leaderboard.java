@@ -1,8 +1,11 @@
 package dev.garrison.tools.leaderboard.internal;
 
+import com.google.common.collect.Iterables;
+import dev.garrison.aggregators.Aggregator;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Internal;
@@ -62,7 +65,7 @@ public final class Leaderboard {
     List<Entry> entries =
         options.chain().isEmpty()
             ? bundled(options.quick() ? Entry.CONTROLS : Entry.BUNDLED, registry)
-            : List.of(Entry.of(options.chain(), registry, options.plugins()));
+            : List.of(ownEntry(options, registry));
     Path spambase = SpambaseArrays.write(SpambaseFile.locate(), options.folder());
     Benchmark standard = Benchmark.standard(spambase);
     Benchmark benchmark = options.quick() ? standard.quick() : standard;
@@ -75,7 +78,8 @@ public final class Leaderboard {
     List<Standing> ranking = new ArrayList<>();
     if (options.quick()) {
       ranking.addAll(Standing.rank(measured));
-      notes.add("This is the quick form. Its figures cannot be compared with the leaderboard's.");
+      notes.add(
+          "These figures are of the quick form, and rank nothing. Leave out --quick to rank.");
     } else if (options.chain().isEmpty()) {
       ranking.addAll(Standing.rank(measured));
       notes.add("Measured by " + results.origin() + ".");
@@ -86,9 +90,22 @@ public final class Leaderboard {
       ranking.add(own);
       ranking.sort(Standing.BEST_FIRST);
       notes.add(LeaderboardTable.verdict(ranking, own));
+      own.settings().forEach(setting -> notes.add(LeaderboardTable.weakness(own, setting)));
       notes.add("The other rows are from " + shipped.origin() + ", so times compare only roughly.");
     }
-    show(ranking, notes, options.folder());
+    show(ranking, notes, options);
+  }
+
+  private static Entry ownEntry(LeaderboardOptions options, PluginRegistry registry) {
+    try {
+      return Entry.of(options.chain(), registry, options.plugins());
+    } catch (UserException refused) {
+      String rule = PluginSpec.parse(Iterables.getLast(options.chain())).name();
+      if (options.plugins().has("plugins") || registry.knows(Aggregator.KIND, rule)) {
+        throw refused;
+      }
+      throw refused.withRemedy("a rule of your own needs --plugins FOLDER");
+    }
   }
 
   private static List<Entry> bundled(List<String> chains, PluginRegistry registry) {
@@ -97,7 +114,7 @@ public final class Leaderboard {
         .toList();
   }
 
-  private static void show(List<Standing> ranking, List<String> notes, Path folder)
+  private static void show(List<Standing> ranking, List<String> notes, LeaderboardOptions options)
       throws IOException {
     TextTable table = LeaderboardTable.of(ranking);
     System.out.println(table.in(TextTable.Format.MARKDOWN));
@@ -106,8 +123,13 @@ public final class Leaderboard {
             + " percent, and sd is its standard deviation over the seeds. A row ties with the ranks within"
             + " that deviation.");
     notes.forEach(System.out::println);
-    Path name = folder.resolve("leaderboard");
-    new Chart("Leaderboard", () -> LeaderboardFigure.draw(ranking), table).write(name);
+    Path folder = options.folder();
+    Path name = folder.resolve(options.quick() ? "quick" : "leaderboard");
+    String title = options.quick() ? "Test accuracy in the quick form, %" : "Test accuracy, %";
+    new Chart("Leaderboard", () -> LeaderboardFigure.draw(title, ranking), table).write(name);
+    System.out.printf(
+        "Each attack's accuracy is in %s, and each red team's report in %s.%n",
+        folder.resolve(Results.FILE), folder.resolve(Study.RED_TEAMS));
     System.out.printf("The table and its picture are %s.csv and %s.png.%n", name, name);
   }
 }

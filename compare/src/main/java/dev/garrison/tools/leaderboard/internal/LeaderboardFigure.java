@@ -32,7 +32,8 @@ final class LeaderboardFigure {
   private static final int SPAN = 30;
 
   private static final int TICK = 5;
-  private static final Color HIGHLIGHT = new Color(0xFFF0C8);
+  private static final Color DEFAULT_BAND = new Color(0xFFF0C8);
+  private static final Color OWN_BAND = new Color(0xCDEBD6);
   private static final Color GRID = new Color(0xE2E2E2);
   private static final Font TEXT = new Font(Font.SANS_SERIF, Font.PLAIN, 12);
   private static final Shape DOT = new Ellipse2D.Double(-4, -4, 8, 8);
@@ -44,7 +45,7 @@ final class LeaderboardFigure {
 
   private LeaderboardFigure() {}
 
-  static Figure draw(List<Standing> ranking) {
+  static Figure draw(String title, List<Standing> ranking) {
     CategoryAxis names = new CategoryAxis();
     names.setTickLabelFont(TEXT);
     names.setTickLabelPaint(Color.BLACK);
@@ -60,8 +61,7 @@ final class LeaderboardFigure {
       panels.add(panel);
       panels.setFixedLegendItems(panel.getLegendItems());
     }
-    JFreeChart chart =
-        new JFreeChart("Test accuracy, %", TEXT.deriveFont(Font.BOLD, 16), panels, true);
+    JFreeChart chart = new JFreeChart(title, TEXT.deriveFont(Font.BOLD, 16), panels, true);
     chart.setBackgroundPaint(Color.WHITE);
     chart.setPadding(new RectangleInsets(10, 10, 10, 16));
     chart.getLegend().setItemFont(TEXT);
@@ -96,7 +96,7 @@ final class LeaderboardFigure {
     for (Standing row : ranking) {
       if (row.isOwn() || row.defence().equals(Entry.DEFAULT)) {
         CategoryMarker band = new CategoryMarker(LeaderboardTable.name(row));
-        band.setPaint(HIGHLIGHT);
+        band.setPaint(row.isOwn() ? OWN_BAND : DEFAULT_BAND);
         band.setAlpha(1);
         band.setOutlinePaint(null);
         panel.addDomainMarker(band, Layer.BACKGROUND);

@@ -50,16 +50,25 @@ final class LeaderboardTable {
     return row.mark().isEmpty() ? row.defence() : "%s (%s)".formatted(row.defence(), row.mark());
   }
 
-  /** Returns a sentence on the place of the user's row. */
+  /** Returns a sentence on the place of the user's row. Either row's spread makes a tie. */
   static String verdict(List<Standing> ranking, Standing own) {
     String place =
         "%s has rank %d of %d".formatted(own.defence(), ranking.indexOf(own) + 1, ranking.size());
     List<String> tied =
         ranking.stream()
-            .filter(row -> !row.isOwn() && own.tiesWith(row))
+            .filter(row -> !row.isOwn() && (own.tiesWith(row) || row.tiesWith(own)))
             .map(Standing::defence)
             .toList();
-    return tied.isEmpty() ? place + "." : place + ", and ties with: " + String.join("; ", tied);
+    return tied.isEmpty()
+        ? place + "."
+        : place + ", and ties, within either row's sd, with: " + String.join("; ", tied);
+  }
+
+  /** Returns a sentence on a row's rate and worst attack in one setting. */
+  static String weakness(Standing row, String setting) {
+    Standing part = row.in(setting);
+    return "In %s, its tuned rate is %s, and its worst attack is %s."
+        .formatted(setting, part.measurements().get(0).rate(), part.worstAttack());
   }
 
   private static String percent(double share) {

@@ -93,6 +93,8 @@ final class RateTuning {
 
   /** Returns each cell's validation accuracy, which is 0 if its model diverged. */
   private Map<Cell, Double> validate(List<Cell> cells, Optional<String> attack) throws IOException {
+    String phase = attack.map(name -> "under " + name).orElse("without an attack");
+    System.err.println("tuning the learning rate on validation examples, " + phase);
     List<Job> jobs = cells.stream().map(cell -> job(cell, attack)).toList();
     List<StoredRun> runs = batches.make(store, jobs, false);
     Map<Cell, Double> accuracies = new LinkedHashMap<>();

@@ -6,6 +6,7 @@ import static java.util.stream.Collectors.toList;
 
 import com.google.common.math.Stats;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -63,6 +64,13 @@ record Standing(List<Measurement> measurements, boolean isOwn) {
   /** Returns the score that ranks: the mean of each seed's and setting's worst accuracy. */
   double worst() {
     return mean(Measurement::worst);
+  }
+
+  /** Returns the attack with the lowest mean accuracy, which may be {@code none}. */
+  String worstAttack() {
+    return Collections.min(
+        measurements.get(0).accuracy().keySet(),
+        Comparator.comparingDouble(attack -> mean(measured -> measured.accuracy().get(attack))));
   }
 
   double clean() {

@@ -19,6 +19,8 @@ final class Study {
   /** How far behind the leader a defence has clearly failed, so that one seed is enough. */
   static final double FAILED = 0.10;
 
+  static final String RED_TEAMS = "redteams";
+
   private final Benchmark benchmark;
   private final PluginRegistry registry;
   private final Batches batches;
@@ -33,7 +35,6 @@ final class Study {
 
   /** Returns all measurements. A single entry is its own leader, and so gets every seed. */
   List<Measurement> measure(List<Entry> entries) throws IOException {
-    System.err.println("tuning the learning rate on validation examples");
     List<Cell> cells =
         new RateTuning(registry, batches, folder.resolve("tuning")).tune(benchmark, entries);
     List<Long> seeds = benchmark.seeds();
@@ -90,6 +91,6 @@ final class Study {
     String name =
         "%s-%s-%s-%d"
             .formatted(cell.entry().folderName(), cell.setting().name(), cell.rate(), seed);
-    return folder.resolve("redteams").resolve(name);
+    return folder.resolve(RED_TEAMS).resolve(name);
   }
 }

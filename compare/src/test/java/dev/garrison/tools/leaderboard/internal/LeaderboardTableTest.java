@@ -58,9 +58,29 @@ class LeaderboardTableTest {
     ranking.add(own);
     ranking.sort(Standing.BEST_FIRST);
     assertEquals(
-        "median has rank 3 of 5, and ties with: median", LeaderboardTable.verdict(ranking, own));
-    byte[] svg = FigureFile.svg("leaderboard", () -> LeaderboardFigure.draw(ranking));
+        "median has rank 3 of 5, and ties, within either row's sd, with: median",
+        LeaderboardTable.verdict(ranking, own));
+    byte[] svg = FigureFile.svg("leaderboard", () -> LeaderboardFigure.draw("title", ranking));
     assertTrue(new String(svg, StandardCharsets.UTF_8).contains("median (yours)"));
+  }
+
+  @Test
+  void aSteadyRuleDoesNotClaimToBeatARowWhoseSpreadCoversIt() {
+    Standing own = new Standing(measured("mine", "", 0.914, 0.915, 0.916), true);
+    List<Standing> ranking = new ArrayList<>(ranking());
+    ranking.add(0, own);
+    assertEquals(
+        "mine has rank 1 of 5, and ties, within either row's sd, with: median",
+        LeaderboardTable.verdict(ranking, own));
+  }
+
+  @Test
+  void aSettingsWorstAttackHasTheLowestMeanOverTheSeeds() {
+    Standing own = new Standing(measured("mine", "", 0.96, 0.90), true);
+    assertEquals(
+        "In easy, its tuned rate is 1.0, and its worst attack is a.",
+        LeaderboardTable.weakness(own, "easy"));
+    assertEquals("b", own.in("hard").worstAttack());
   }
 
   @Test

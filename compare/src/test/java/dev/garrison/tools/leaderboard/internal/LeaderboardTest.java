@@ -46,6 +46,8 @@ class LeaderboardTest {
     "--plugins @, --aggregator: missing",
     "--pre-aggregators nnm, --aggregator: missing",
     "--aggregator medain, did you mean",
+    "--aggregator mine, needs --plugins FOLDER",
+    "--aggregator mine --plugins @, error: unknown aggregator",
     "--aggregator median --results @, is in use; name a new folder",
     "--aggregator median --processes 0, --processes",
     "--seeds 5, --seeds"
