@@ -140,7 +140,10 @@ def train_in_python(commits, federation, start, tmp_path):
     initial = {"w": np.zeros(70_000, "f4"), "n.running_mean": np.zeros(3, "f4")}
     save_file(initial, tmp_path / "initial.safetensors")
     where = f"--federation fed --address {federation.address}"
-    finish(federation.garrison(f"site invite new {' '.join(f'old-{c}' for c in commits)} {where}"))
+    names = ["new", *(f"old-{commit}" for commit in commits)]
+    # The first release with sites invites one at a time
+    for invited in [" ".join(names)] if federation.release == HOME else names:
+        finish(federation.garrison(f"site invite {invited} {where}"))
     n = len(commits) + 1
     server = federation.listen(
         f"--aggregator average --nb-workers {n} --min-sites {n} --worker-momentum 0.5 --max-step 3"
