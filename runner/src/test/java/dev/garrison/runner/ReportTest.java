@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.runner.internal.ClassScores;
 import dev.garrison.runner.pages.RunPage;
+import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -35,7 +36,7 @@ class ReportTest {
   }
 
   @Test
-  void itLeadsWithTheResultAndTheLearningCurve() throws IOException {
+  void itLeadsWithTheResultAndTheTraining() throws IOException {
     String page =
         report(
             0,
@@ -44,7 +45,7 @@ class ReportTest {
     assertTrue(top.matches("(?s)<main>\n<p class=\"lead.*Test RMSE .* Test loss .*"), top);
     assertTrue(top.contains("2 of 9 workers look faulty"), top);
     List<String> sections = List.of(page.split("<h2>", -1));
-    assertTrue(sections.get(1).matches("(?s)Training</h2>.*<img alt=\"loss\".*"), page);
+    assertTrue(sections.get(1).startsWith("Training</h2>"), page);
     String findings = sections.get(2);
     assertTrue(findings.contains("Workers 3, 7 are opposed or oversized: proposals up to"), page);
     assertTrue(findings.contains("excluded at 20 of 20 steps"), page);
@@ -54,6 +55,14 @@ class ReportTest {
         List.of(":unset", "datagrams", "malformed", "classSizes", "regularize", "per class")) {
       assertFalse(page.contains(absent), absent);
     }
+  }
+
+  @Test
+  @NeedsFonts
+  void itsFirstSectionShowsTheLearningCurve() throws IOException {
+    String page = report(0, "--dataset linreg --aggregator multi-krum --f 2");
+    String firstSection = page.split("<h2>", -1)[1];
+    assertTrue(firstSection.matches("(?s)Training</h2>.*<img alt=\"loss\".*"), page);
   }
 
   @Test
