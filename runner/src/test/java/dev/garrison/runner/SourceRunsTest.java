@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -93,6 +94,35 @@ class SourceRunsTest {
                     + " --checkpoint-dir -")
                 .split(" "));
     assertHas(without.out() + without.err(), "of 4 sources, 4 are consistent");
+    assertFalse(without.out().contains("count in these scores"), without.out());
+  }
+
+  @Test
+  @Tag("gate")
+  void aSensorInFahrenheitIsSaidToSpoilTheScoresAndCanBeLeftOut() throws IOException {
+    Random random = new Random(1);
+    List<String> lines = new ArrayList<>(List.of("source,reference,y"));
+    for (int row = 0; row < 900; row++) {
+      int sensor = row % 6;
+      double reference = 15 + 5 * random.nextGaussian();
+      double celsius = reference + 0.4 * random.nextGaussian();
+      lines.add(
+          "s" + sensor + "," + reference + "," + (sensor == 2 ? 1.8 * celsius + 32 : celsius));
+    }
+    Files.write(folder.resolve("t.csv"), lines);
+    Path run = folder.resolve("run");
+    String options = "--source source --model linear-regression --f 1 --max-step 200";
+
+    Outcome spoiled = train(options + " --checkpoint-dir " + run);
+    assertHas(spoiled.out(), "\"s2\" (120 rows) differs");
+    assertTrue(spoiled.result("r2") < 0.1, spoiled.out());
+    String advice = "test rows of the source that differs count in these scores";
+    assertHas(spoiled.out(), advice);
+    assertHas(spoiled.out(), "exclude-sources:NAME+NAME");
+    assertHas(Files.readString(run.resolve("report.html")), advice);
+
+    Outcome mended = train("exclude-sources:s2 " + options);
+    assertTrue(mended.result("r2") > 0.95, mended.out());
   }
 
   @Test

@@ -28,7 +28,8 @@ final class SourcesSection {
     Streams.concat(
             report.worstLine().stream(),
             Stream.of(report.protection()),
-            report.scoreLines().stream().map("test "::concat))
+            report.scoreLines().stream().map("test "::concat),
+            report.differingLine().stream())
         .forEach(line -> page.paragraph(Html.text(VerdictSection.sentence(line))));
     if (report.command() != null) {
       page.paragraph(Html.text("To train without the suspects:").and(Html.code(report.command())));

@@ -7,6 +7,7 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.Medians;
 import dev.garrison.experiments.internal.sources.Diagnosis;
 import dev.garrison.experiments.internal.sources.SourceFinding;
+import dev.garrison.experiments.internal.sources.SourceList;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.scores.Metric;
 import java.io.IOException;
@@ -227,6 +228,22 @@ public record SourceReport(
         .toList();
   }
 
+  /**
+   * Says that the sources which only differ count in the test scores, and how to leave them out.
+   * One broken sensor's rows can make a good model look useless or overfitted.
+   */
+  public Optional<String> differingLine() {
+    long differing = count(Diagnosis.DIFFERS);
+    if (differing == 0 || scores.isEmpty()) {
+      return Optional.empty();
+    }
+    String sources =
+        differing == 1 ? "the source that differs" : "the " + differing + " sources that differ";
+    return Optional.of(
+        "any test rows of %s count in these scores, and can make a good model look poor; if a source is broken, correct its rows, or leave them out of a table with %s:NAME+NAME"
+            .formatted(sources, SourceList.ARGUMENT));
+  }
+
   private String format(Double score) {
     return score == null
         ? "unknown"
@@ -241,6 +258,7 @@ public record SourceReport(
             worstLine().stream(),
             Stream.of(protection),
             scoreLines().stream(),
+            differingLine().stream(),
             Stream.ofNullable(command).map("to train without the suspects: "::concat))
         .toList();
   }
