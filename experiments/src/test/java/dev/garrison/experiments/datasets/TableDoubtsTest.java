@@ -119,7 +119,9 @@ class TableDoubtsTest {
                     + (k % 10 == 0 ? left.formatted(k) + ",yes" : stayed + ",no"));
     List<String> doubts = findings(file, "missing:mean").doubts();
     assertEquals(1, doubts.size());
-    Tables.assertSays("leave it out with drop:after", doubts);
+    Tables.assertSays(
+        "keep it if its values are known when you predict, or else leave it out with drop:after",
+        doubts);
   }
 
   @Test

@@ -77,7 +77,7 @@ final class LabelLeaks {
     return TableNote.ofColumn(
         Harm.INFLATED_SCORES,
         column.name(),
-        "%s alone nearly gives %s, so the scores may be too good; if it is known only with the outcome, leave it out %s",
+        "%s alone nearly gives %s, so the scores may be too good; keep it if its values are known when you predict, or else leave it out %s",
         column,
         revealed,
         column.origin() == RawColumn.Origin.SCHEMA
