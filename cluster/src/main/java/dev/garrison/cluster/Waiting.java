@@ -83,7 +83,7 @@ public final class Waiting {
    * Logs or gives up if it is time to; to be called regularly during the wait.
    *
    * @param what the reason for the wait and its progress, like {@code waiting for nodes: 2 of 3 are
-   *     there}
+   *     ready}
    * @throws UncheckedIOException when it has taken too long
    */
   public void look(Supplier<String> what) {

@@ -566,7 +566,9 @@ class RemotePoolTest extends WorkerPoolContract {
       UncheckedIOException e =
           assertThrows(UncheckedIOException.class, () -> pool.awaitReady(Duration.ZERO));
       assertTrue(
-          e.getMessage().contains("0 of 2 are there, with 0 workers of the 3 needed; missing: "),
+          e.getMessage()
+              .contains(
+                  "0 of 2 are ready, with 0 workers; the run needs at least 3 workers; missing: "),
           e.getMessage());
       // In the middle of a run as before it
       assertThrows(UncheckedIOException.class, () -> rows(pool, 5));

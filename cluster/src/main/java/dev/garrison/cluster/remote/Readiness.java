@@ -122,7 +122,7 @@ final class Readiness {
     List<NodeLink> away = links.stream().filter(link -> !link.isReady()).toList();
     Map<Boolean, List<NodeLink>> refuses =
         away.stream().collect(Collectors.partitioningBy(link -> link.refusal().isPresent()));
-    return "waiting for nodes: %d of %d are there, with %d workers of the %d needed%s%s"
+    return "waiting for nodes: %d of %d are ready, with %d workers; the run needs at least %d workers%s%s"
         .formatted(
             links.size() - away.size(),
             links.size(),
