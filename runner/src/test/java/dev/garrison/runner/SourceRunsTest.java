@@ -115,6 +115,7 @@ class SourceRunsTest {
 
     Outcome spoiled = train(options + " --checkpoint-dir " + run);
     assertHas(spoiled.out(), "\"s2\" (120 rows) differs");
+    // A sixth of the rows is off by 44, which gives even the true model an r2 of about -0.07
     assertTrue(spoiled.result("r2") < 0.1, spoiled.out());
     String advice = "test rows of the source that differs count in these scores";
     assertHas(spoiled.out(), advice);
@@ -122,6 +123,7 @@ class SourceRunsTest {
     assertHas(Files.readString(run.resolve("report.html")), advice);
 
     Outcome mended = train("exclude-sources:s2 " + options);
+    // A noise of 0.4 beside a deviation of 5 allows 0.994
     assertTrue(mended.result("r2") > 0.95, mended.out());
   }
 
