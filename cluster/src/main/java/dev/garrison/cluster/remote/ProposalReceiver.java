@@ -42,6 +42,7 @@ final class ProposalReceiver {
   private final WorkerTallies tallies;
   private final PendingAnswers board;
   private final Optional<DatagramAssembler> datagrams;
+  private final ResponseTimer timer = new ResponseTimer();
   private State state = State.FREE;
   private long asked = -1;
 
@@ -95,6 +96,10 @@ final class ProposalReceiver {
     return backup;
   }
 
+  ResponseTimer timer() {
+    return timer;
+  }
+
   int worker() {
     return worker;
   }
@@ -142,6 +147,7 @@ final class ProposalReceiver {
     averages.clear();
     datagrams.ifPresent(some -> some.expect(step, row));
     backup.asked(step);
+    timer.start();
     board.asked();
   }
 
@@ -319,6 +325,11 @@ final class ProposalReceiver {
         : Optional.empty();
   }
 
+  /** Ends the step early for a worker that has not answered; returns whether it had not. */
+  synchronized boolean expire() {
+    return state == State.AWAITED && take().isEmpty();
+  }
+
   /**
    * Takes a proposal that has arrived, for whichever step it was. If there is none, the worker goes
    * on with what it does.
@@ -400,6 +411,7 @@ final class ProposalReceiver {
       backup.declined();
     }
     settled = true;
+    timer.stop();
     board.settled(proposal);
   }
 

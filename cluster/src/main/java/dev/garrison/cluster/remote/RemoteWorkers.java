@@ -17,6 +17,7 @@ import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.internal.InboundRoute;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.cluster.wire.proto.Evaluated;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,16 +142,32 @@ final class RemoteWorkers {
   /** Requests the step from every idle worker of every ready node; returns whether it asked any. */
   boolean ask(ParameterUpdate what) {
     boolean any = false;
-    for (Map.Entry<NodeLink, List<ProposalReceiver>> entry : asks().entrySet()) {
-      List<ProposalReceiver> asked = entry.getValue();
-      asked.forEach(reception -> reception.expect(what.step()));
-      if (entry.getKey().ask(what, asked.stream().map(ProposalReceiver::worker).toList())) {
-        any = true;
-      } else {
-        asked.forEach(ProposalReceiver::lost);
-      }
+    for (StepRequests.Request request : requests(what)) {
+      any |= request.send().getAsBoolean();
     }
     return any;
+  }
+
+  /** Returns the requests to the idle workers of every ready node, without sending them. */
+  List<StepRequests.Request> requests(ParameterUpdate what) {
+    List<StepRequests.Request> requests = new ArrayList<>();
+    asks()
+        .forEach(
+            (link, idle) -> {
+              int firstHosted = link.receptions().keySet().iterator().next();
+              requests.add(
+                  new StepRequests.Request(firstHosted, idle, () -> ask(link, idle, what)));
+            });
+    return requests;
+  }
+
+  private static boolean ask(NodeLink link, List<ProposalReceiver> idle, ParameterUpdate what) {
+    idle.forEach(reception -> reception.expect(what.step()));
+    boolean isAsked = link.ask(what, idle.stream().map(ProposalReceiver::worker).toList());
+    if (!isAsked) {
+      idle.forEach(ProposalReceiver::lost);
+    }
+    return isAsked;
   }
 
   /** Sends the new parameters to nodes that keep them but have no idle worker. */

@@ -1,5 +1,6 @@
 package dev.garrison.cluster.remote;
 
+import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.cluster.MedianResponseTime;
 import dev.garrison.cluster.StepRequest;
@@ -8,6 +9,7 @@ import dev.garrison.cluster.StepTimeout;
 import dev.garrison.cluster.Waiting;
 import dev.garrison.cluster.WorkerResult;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.apache.logging.log4j.LogManager;
@@ -17,6 +19,8 @@ import org.apache.logging.log4j.Logger;
  * A step ends when all workers asked have answered, or at its timeout if there are enough
  * proposals. With fewer it continues, and nodes that reconnect are asked for it too. Sites that
  * answered without a proposal are asked again.
+ *
+ * <p>Nodes are asked by a {@link Timetable}. Sites and auditors are asked at once.
  */
 final class SynchronousSteps implements Steps {
   private static final Logger LOG = LogManager.getLogger();
@@ -27,9 +31,13 @@ final class SynchronousSteps implements Steps {
   private final RemoteWorkers workers;
   private final Readiness readiness;
   private final StepTimeout timeout;
+  private final Timetable timetable = new Timetable();
   private final int needed;
   private final BooleanSupplier stopAsked;
   private final Optional<Duration> longestWait;
+
+  /** How long half of the workers took in the latest step that asked all nodes at once. */
+  private Duration responseAtOnce = Duration.ZERO;
 
   SynchronousSteps(
       RemoteWorkers workers,
@@ -54,8 +62,18 @@ final class SynchronousSteps implements Steps {
     MedianResponseTime half = workers.begin(request);
     long most = timeout.now().toNanos();
     workers.askIdle(announcement);
-    workers.ask(announcement);
-    awaitAnswers(most);
+    List<StepRequests.Request> toSend = workers.requests(announcement);
+    boolean usesTimetable = !request.work().isAudit() && !hasSites();
+    long gap = usesTimetable ? timetable.gap(toSend.size(), most) : 0;
+    StepRequests requests = new StepRequests(workers.board(), gap, most, System::nanoTime);
+    requests.send(toSend, stopAsked);
+    boolean inTime = awaitAnswers(most, requests, least) && !requests.anyExpired();
+    StepTiming timing = requests.timing();
+    if (usesTimetable && inTime) {
+      timetable.finished(timing);
+    } else if (usesTimetable) {
+      timetable.timedOut();
+    }
     Retries retries = new Retries(workers.links(), request::includes);
     if (!isEnough(request, least) && !stopAsked.getAsBoolean()) {
       LOG.warn(
@@ -76,24 +94,37 @@ final class SynchronousSteps implements Steps {
       workers.board().awaitPoke(Readiness.GLANCE);
       retries.reopenIfDue();
       if (workers.ask(announcement)) {
-        awaitAnswers(again);
+        awaitAnswers(again, StepRequests.none(workers.board()), least);
       }
     }
-    timeout.took(half.elapsed());
+    adaptTimeout(half, timing);
     return isEnough(request, least) ? collect(request) : nothing();
   }
 
-  /** The time does not run while most sites evaluate, since they cannot train meanwhile. */
-  private void awaitAnswers(long nanos) {
+  /** Nodes that are asked in turn answer sooner, which must not shorten an adaptive timeout. */
+  private void adaptTimeout(MedianResponseTime half, StepTiming timing) {
+    if (timing.gap() == 0) {
+      responseAtOnce = half.elapsed();
+      timeout.took(responseAtOnce);
+    } else {
+      timeout.took(Comparators.max(responseAtOnce, Duration.ofNanos(timing.medianResponse())));
+    }
+  }
+
+  /**
+   * Returns whether no answer is pending any more. The time does not run while most sites evaluate,
+   * since they cannot train meanwhile.
+   */
+  private boolean awaitAnswers(long nanos, StepRequests requests, int least) {
     long end = System.nanoTime() + nanos;
     boolean stopping = false;
     boolean all = false;
     while (!all && end - System.nanoTime() > 0) {
-      all =
-          workers
-              .board()
-              .awaitAll(
-                  Duration.ofNanos(Math.min(Readiness.GLANCE.toNanos(), end - System.nanoTime())));
+      long left = Math.min(Readiness.GLANCE.toNanos(), end - System.nanoTime());
+      all = workers.board().awaitAll(Duration.ofNanos(requests.untilNextDeadline(left)));
+      if (!all && workers.board().proposals() >= least) {
+        requests.expireOverdue();
+      }
       if (!stopping && stopAsked.getAsBoolean()) {
         stopping = true;
         end = Math.min(end, System.nanoTime() + STOP_WITHIN.toNanos());
@@ -101,6 +132,11 @@ final class SynchronousSteps implements Steps {
         end = System.nanoTime() + nanos;
       }
     }
+    return all;
+  }
+
+  private boolean hasSites() {
+    return workers.links().stream().anyMatch(NodeLink::isSite);
   }
 
   private boolean areMostScoring() {
@@ -110,7 +146,7 @@ final class SynchronousSteps implements Steps {
 
   /** Whether there are enough proposals, or too few can still arrive. */
   private boolean isEnough(StepRequest request, int least) {
-    if (workers.links().stream().anyMatch(NodeLink::isSite)) {
+    if (hasSites()) {
       // Every site that takes part can still send one
       return workers.board().proposals() >= least
           || workers.receptions().stream().filter(one -> request.includes(one.worker())).count()
