@@ -27,9 +27,9 @@ import java.util.Optional;
 import org.apache.commons.cli.Options;
 
 /**
- * {@code mpirun -np 4 bin/benchmark --mpi}: the same exchange over MPI, plain gRPC and gRPC with
- * TLS, in turns. A step that is asked again computes nothing: parameters go out and the last
- * proposals come in.
+ * {@code mpirun -np 4 bin/benchmark --mpi}: the same exchange over MPI, plain TCP and TLS, in
+ * turns. A step that is asked again computes nothing: parameters go out and the last proposals come
+ * in.
  */
 public final class MpiBenchmark {
   static {
@@ -52,7 +52,7 @@ public final class MpiBenchmark {
   static BenchmarkProgram program() {
     return new BenchmarkProgram(
         "mpirun -np 4 garrison benchmark --mpi [--d D] [--steps STEPS]",
-        "Times MPI beside gRPC on this machine, with a worker for each rank but the first.",
+        "Times MPI beside TCP on this machine, with a worker for each rank but the first.",
         new Options()
             .addOption(flag("mpi", "this benchmark"))
             .addOption(one("d", "D", "parameters; default 25000000"))
@@ -75,9 +75,9 @@ public final class MpiBenchmark {
       ImmutableMap.of(
               "MPI",
               world.routes(),
-              "gRPC, plain",
+              "TCP, plain",
               nodes(workers, Optional.empty(), all),
-              "gRPC, TLS",
+              "TCP, TLS",
               nodes(workers, Optional.of(CertificateAuthority.create("be")), all))
           .forEach(
               (name, routes) -> {

@@ -2,9 +2,10 @@ package dev.garrison.cluster;
 
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.link.LinkServer;
+import dev.garrison.cluster.listen.ConnectionLimits;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.cluster.wire.Frame;
-import dev.garrison.cluster.wire.NodeMethod;
 import dev.garrison.cluster.wire.Outbox;
 import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.PieceSource;
@@ -15,20 +16,18 @@ import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.Version;
 import io.grpc.Metadata;
-import io.grpc.Server;
 import io.grpc.ServerCall;
-import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** A node that speaks gRPC and does what a test tells it, in place of what it should. */
+/** A node that does what a test tells it, in place of what it should. */
 final class FakeNode implements AutoCloseable {
   /** One connection, as the node sees it. */
   static final class Line extends ServerCall.Listener<Frame<ToNode>>
@@ -124,40 +123,33 @@ final class FakeNode implements AutoCloseable {
     }
   }
 
-  private final Server server;
+  private final LinkServer server;
 
   /**
-   * @param does called with every control message, by gRPC's thread
+   * @param does called with every control message, by the connection's thread
    */
   FakeNode(BiConsumer<Line, ToNode> does) {
     try {
       server =
-          NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
-              .directExecutor()
-              .maxInboundMessageSize(1 << 20)
-              .addService(
-                  ServerServiceDefinition.builder(NodeMethod.SERVICE)
-                      .addMethod(
-                          NodeMethod.TRAIN,
-                          (call, headers) -> {
-                            call.sendHeaders(new Metadata());
-                            call.request(1);
-                            return new Line(call, does);
-                          })
-                      .build())
-              .build()
-              .start();
+          LinkServer.start(
+              new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+              Optional.empty(),
+              ConnectionLimits.DEFAULT,
+              call -> {
+                call.request(1);
+                return new Line(call, does);
+              });
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   NodeAddress address(TaskId slot) {
-    return new NodeAddress(slot, HostAndPort.fromParts("127.0.0.1", server.getPort()));
+    return new NodeAddress(slot, HostAndPort.fromParts("127.0.0.1", server.port()));
   }
 
   @Override
   public void close() {
-    server.shutdownNow();
+    server.close();
   }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.cluster;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -478,6 +479,7 @@ class NodeServerTest {
     int port = node(new Limits(new ConnectionLimits(2, 2, TestRuns.LONG), 1));
     try (RawClient client = opened(port, TestRuns.toy());
         Socket second = new Socket(InetAddress.getLoopbackAddress(), port)) {
+      second.getOutputStream().write("garrison".getBytes(US_ASCII));
       assertTrue(second.getInputStream().read() >= 0);
       try (Socket third = new Socket(InetAddress.getLoopbackAddress(), port)) {
         third.setSoTimeout((int) TestRuns.LONG.toMillis());

@@ -2,6 +2,7 @@ package dev.garrison.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import dev.garrison.cluster.link.LinkChannel;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.IncomingPiece;
 import dev.garrison.cluster.wire.NodeMethod;
@@ -16,8 +17,11 @@ import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -69,14 +73,13 @@ final class RawClient implements AutoCloseable {
 
   /** Calls a node on this machine in plain text. */
   RawClient(int port) {
-    this(NettyChannelBuilder.forAddress("127.0.0.1", port).usePlaintext().disableRetry().build());
+    this(port, Optional.empty());
   }
 
-  /**
-   * @param channel closed with this
-   */
-  RawClient(ManagedChannel channel) {
-    this.channel = channel;
+  RawClient(int port, Optional<SslContext> tls) {
+    this.channel =
+        new LinkChannel(
+            () -> List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)), tls);
     this.call = channel.newCall(NodeMethod.TRAIN, CallOptions.DEFAULT);
     call.start(new Listener(), new Metadata());
     call.request(1);

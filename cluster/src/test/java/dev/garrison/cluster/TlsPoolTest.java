@@ -10,9 +10,7 @@ import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.cluster.tls.TlsContexts;
-import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
-import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.ByteArrayInputStream;
@@ -148,12 +146,6 @@ class TlsPoolTest {
   }
 
   private static RawClient client(SslContext context) {
-    ManagedChannel channel =
-        NettyChannelBuilder.forAddress("127.0.0.1", nodes.addresses().get(0).address().getPort())
-            .overrideAuthority(TlsContexts.HOST_NAME)
-            .sslContext(context)
-            .disableRetry()
-            .build();
-    return new RawClient(channel);
+    return new RawClient(nodes.addresses().get(0).address().getPort(), Optional.of(context));
   }
 }

@@ -1,10 +1,12 @@
 package dev.garrison.cluster.dial;
 
 import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.link.LinkChannel;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.LoopbackPolicy;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.cluster.tls.TlsContexts;
+import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.util.Optional;
@@ -33,7 +35,12 @@ public final class Destination {
     this.tls = Optional.of(tls);
   }
 
-  /** Prepares a new channel to the node, without any proxy. */
+  /** Returns a new channel to a node of a parameter server. */
+  ManagedChannel link() {
+    return new LinkChannel(() -> HostLookup.of(address), tls);
+  }
+
+  /** Prepares a new channel of gRPC, without any proxy. */
   public NettyChannelBuilder channel() {
     NettyChannelBuilder builder =
         NettyChannelBuilder.forTarget(HostResolverProvider.target(address))

@@ -4,6 +4,7 @@ import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.wire.FrameMarshaller;
 import dev.garrison.cluster.wire.GrpcLog;
 import dev.garrison.cluster.wire.NodeMethod;
+import dev.garrison.core.internal.Internal;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.Optional;
@@ -43,10 +44,16 @@ public final class Dialler implements Route {
 
   @Override
   public ManagedChannel channel() {
+    return node.link();
+  }
+
+  /** Returns a channel to a peer, which speaks gRPC. Closed by the caller. */
+  @Internal
+  public ManagedChannel peerChannel() {
     return forFrames(Sockets.withLargeFrames(node.channel()));
   }
 
-  /** Builds a channel with the limits and pings of a stream of frames. */
+  /** Builds a channel of gRPC with the limits and pings of a stream of frames. */
   public static ManagedChannel forFrames(NettyChannelBuilder builder) {
     return builder
         // Callbacks only copy values and count; they do not block.

@@ -3,10 +3,12 @@ package dev.garrison.cluster.dial;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.internal.slurm.SlurmJob;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +34,18 @@ public final class HostLookup {
    */
   public static ImmutableList<InetAddress> of(String host) throws UnknownHostException {
     return of(SlurmJob.current().address(host), List.of("ssh"));
+  }
+
+  /** Looks up where to connect to; the exception's message is meant for the user. */
+  static List<InetSocketAddress> of(HostAndPort address) throws UnknownHostException {
+    try {
+      return of(address.getHost()).stream()
+          .map(host -> new InetSocketAddress(host, address.getPort()))
+          .toList();
+    } catch (UnknownHostException e) {
+      throw new UnknownHostException(
+          "no host \"" + address.getHost() + "\" is known on this machine");
+    }
   }
 
   /**

@@ -7,7 +7,6 @@ import io.grpc.NameResolver;
 import io.grpc.NameResolverProvider;
 import io.grpc.Status;
 import io.grpc.StatusOr;
-import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.UnknownHostException;
@@ -77,16 +76,13 @@ public final class HostResolverProvider extends NameResolverProvider {
     private void resolve(Listener2 listener) {
       try {
         ImmutableList<EquivalentAddressGroup> found =
-            HostLookup.of(address.getHost()).stream()
-                .map(host -> new InetSocketAddress(host, address.getPort()))
+            HostLookup.of(address).stream()
                 .map(EquivalentAddressGroup::new)
                 .collect(ImmutableList.toImmutableList());
         listener.onResult(
             ResolutionResult.newBuilder().setAddressesOrError(StatusOr.fromValue(found)).build());
       } catch (UnknownHostException e) {
-        listener.onError(
-            Status.UNAVAILABLE.withDescription(
-                "no host \"" + address.getHost() + "\" is known on this machine"));
+        listener.onError(Status.UNAVAILABLE.withDescription(e.getMessage()));
       }
     }
 

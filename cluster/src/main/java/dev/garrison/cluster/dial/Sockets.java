@@ -13,7 +13,7 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 
-/** Opens the sockets to nodes, since gRPC lets nobody add a handler to its own. Thread-safe. */
+/** Opens the sockets to peers, since gRPC lets nobody add a handler to its own. Thread-safe. */
 final class Sockets {
   /** Shared by all connections of the process. A thread starts with its first connection. */
   private static final EventLoopGroup LOOPS =

@@ -47,9 +47,7 @@ public final class ModelSender {
 
   /** Queues a request of several messages, with nothing in between. */
   public void together(Runnable request) {
-    synchronized (outbox) {
-      request.run();
-    }
+    outbox.together(request);
   }
 
   /**

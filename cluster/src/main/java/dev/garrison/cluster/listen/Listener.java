@@ -1,13 +1,11 @@
 package dev.garrison.cluster.listen;
 
 import dev.garrison.cluster.wire.GrpcLog;
-import dev.garrison.core.internal.Internal;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
-import io.grpc.netty.shaded.io.netty.util.concurrent.EventExecutor;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.concurrent.TimeUnit;
@@ -75,17 +73,6 @@ public final class Listener implements AutoCloseable {
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
         .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS)
         .permitKeepAliveTime(LEAST_PING_SECONDS, TimeUnit.SECONDS);
-  }
-
-  /** Returns the event loop of the calling thread, which must serve one of the connections. */
-  @Internal
-  public EventExecutor currentLoop() {
-    for (EventExecutor loop : loops) {
-      if (loop.inEventLoop()) {
-        return loop;
-      }
-    }
-    throw new IllegalStateException(Thread.currentThread() + ": expected a connection's thread");
   }
 
   @Override

@@ -199,15 +199,16 @@ final class HostedWorker implements Stateful, AutoCloseable {
               });
     } else {
       // The worker may be at its next step already, whose proposal must not come between the two
-      synchronized (outbox) {
-        outbox.send(
-            PieceHeader.proposal(worker.id()),
-            step,
-            PieceSource.of(codec, values),
-            values.dimension(),
-            done);
-        answer(step, true, loss, "");
-      }
+      outbox.together(
+          () -> {
+            outbox.send(
+                PieceHeader.proposal(worker.id()),
+                step,
+                PieceSource.of(codec, values),
+                values.dimension(),
+                done);
+            answer(step, true, loss, "");
+          });
     }
   }
 

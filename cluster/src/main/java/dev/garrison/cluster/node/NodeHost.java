@@ -212,15 +212,6 @@ public final class NodeHost implements AutoCloseable {
     }
   }
 
-  /** Ends all connections and tells the parameter servers that this node is stopping. */
-  void endRuns() {
-    List<NodeStream> all;
-    synchronized (runs) {
-      all = List.copyOf(runs.keySet());
-    }
-    all.forEach(stream -> stream.end(Status.UNAVAILABLE.withDescription("it was stopped")));
-  }
-
   /** This machine in one line. */
   static String describe() {
     return "%s %s, %d processors, Java %s"

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.garrison.aggregators.SignRow;
 import dev.garrison.cluster.LocalWork;
 import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.wire.Batching;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.IncomingPiece;
 import dev.garrison.cluster.wire.Outbox;
@@ -42,9 +43,9 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * The node's side of a connection from the parameter server. gRPC's thread receives. Helper threads
- * open the run and transfer worker state, and nothing is received until they finish. Any thread
- * sends.
+ * The node's side of a connection from the parameter server. Its own thread receives. Helper
+ * threads open the run and transfer worker state, and nothing is received until they finish. Any
+ * thread sends.
  */
 final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
   private static final Logger LOG = LogManager.getLogger();
@@ -486,6 +487,11 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
     @Override
     public void send(Frame<ToServer> frame) {
       call.sendMessage(frame);
+    }
+
+    @Override
+    public void batch(Runnable sends) {
+      Batching.run(call, sends);
     }
   }
 

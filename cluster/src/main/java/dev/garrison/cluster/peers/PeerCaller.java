@@ -63,7 +63,7 @@ final class PeerCaller implements AutoCloseable {
       if (stopped) {
         return;
       }
-      ManagedChannel opened = dialler.channel();
+      ManagedChannel opened = dialler.peerChannel();
       channel = Optional.of(opened);
       call =
           opened.newCall(PeerMethod.TALK, CallOptions.DEFAULT.withOnReadyThreshold(PeerNode.AHEAD));

@@ -5,6 +5,7 @@ import com.google.protobuf.ByteString;
 import dev.garrison.cluster.dial.Reasons;
 import dev.garrison.cluster.internal.InboundCall;
 import dev.garrison.cluster.internal.ModelSender;
+import dev.garrison.cluster.wire.Batching;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.NodeMethod;
 import dev.garrison.cluster.wire.Outbox;
@@ -33,14 +34,11 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * One connection to a node, from dialling to its end. Any thread sends; gRPC's thread for this
- * connection receives.
+ * One connection to a node, from dialling to its end. Any thread sends; the transport's thread for
+ * this connection receives.
  */
 final class Connection {
   private static final Logger LOG = LogManager.getLogger();
-
-  /** Bytes that gRPC may buffer ahead of the network. */
-  private static final int AHEAD = 1 << 20;
 
   /** Bytes of a file in one message, so that it is no longer than a frame may be. */
   static final int PART = 1 << 17;
@@ -62,9 +60,7 @@ final class Connection {
   Connection(ManagedChannel channel, Traffic traffic) {
     this.channel = Optional.of(channel);
     this.call =
-        channel.newCall(
-            NodeMethod.TRAIN,
-            CallOptions.DEFAULT.withOnReadyThreshold(AHEAD).withStreamTracerFactory(traffic));
+        channel.newCall(NodeMethod.TRAIN, CallOptions.DEFAULT.withStreamTracerFactory(traffic));
     this.outbox = new Outbox<>(new Line());
     this.models = new ModelSender(outbox);
   }
@@ -185,12 +181,12 @@ final class Connection {
     outbox.send(onChannel, 0, PieceSource.of(values), values.length, () -> {});
   }
 
-  /** Whether everything queued has been handed to gRPC. */
+  /** Whether everything queued has been handed to the transport. */
   boolean isSent() {
     return outbox.isEmpty();
   }
 
-  /** Whether all parameters and changes of them have been handed to gRPC. */
+  /** Whether all parameters and changes of them have been handed to the transport. */
   boolean isBroadcastSent() {
     return broadcasts.get() == 0;
   }
@@ -224,6 +220,11 @@ final class Connection {
     @Override
     public void send(Frame<ToNode> frame) {
       call.sendMessage(frame);
+    }
+
+    @Override
+    public void batch(Runnable sends) {
+      Batching.run(call, sends);
     }
   }
 

@@ -39,7 +39,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * ends, or waits until a site dials again, and then restores the state of the workers. Any thread.
  */
 final class NodeLink implements InboundRoute.Link, AutoCloseable {
-  /** Time for the node to answer the call, including network, TLS and HTTP/2 setup. */
+  /** Time for the node to answer the call, including the lookup, TLS and the greeting. */
   private static final Duration REACHED_WITHIN = Duration.ofSeconds(15);
 
   /**

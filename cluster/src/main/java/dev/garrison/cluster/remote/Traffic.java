@@ -5,9 +5,8 @@ import io.grpc.Metadata;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts the bytes sent to a node and received from it, over all connections. This includes gRPC's
- * framing but not the overhead of HTTP/2, TLS and TCP, which is about 0.3% for long vectors. Any
- * thread.
+ * Counts the bytes of the frames sent to a node and received from it, over all connections. This
+ * excludes the overhead of their prefixes, TLS and TCP. Any thread.
  */
 final class Traffic extends ClientStreamTracer.Factory {
   private final AtomicLong sent = new AtomicLong();

@@ -20,6 +20,10 @@ final class FloatsSource implements PieceSource {
 
   @Override
   public void write(long from, int count, OutputStream out) throws IOException {
+    if (out instanceof FloatOutput direct) {
+      direct.writeFloats(values, Math.toIntExact(from), count);
+      return;
+    }
     byte[] buffer = BUFFER.get();
     FloatBuffer floats = ByteBuffer.wrap(buffer).order(ByteOrder.LITTLE_ENDIAN).asFloatBuffer();
     int end = Math.toIntExact(from + count);

@@ -4,7 +4,7 @@ import com.google.protobuf.MessageLite;
 import java.util.OptionalInt;
 
 /**
- * One gRPC message.
+ * One message of a stream.
  *
  * @param <M> the control messages of its direction
  */

@@ -11,8 +11,8 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * A received piece of a vector, still in gRPC's buffers. Its values can be read only once, and only
- * while the message is handled, because gRPC then frees the buffers. One thread.
+ * A received piece of a vector, still in the transport's buffers. Its values can be read only once,
+ * and only while the message is handled, because the buffers are then reused. One thread.
  */
 public final class IncomingPiece<M extends MessageLite> implements Frame<M> {
   private final PieceHeader header;
@@ -128,7 +128,7 @@ public final class IncomingPiece<M extends MessageLite> implements Frame<M> {
   }
 
   /**
-   * Copies all floats directly from gRPC's buffers.
+   * Copies all floats directly from the transport's buffers.
    *
    * @param out receives them from index {@code at} on
    */

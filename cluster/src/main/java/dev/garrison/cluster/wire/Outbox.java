@@ -3,14 +3,15 @@ package dev.garrison.cluster.wire;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.protobuf.MessageLite;
+import dev.garrison.core.internal.Internal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
 
 /**
  * The queue of what is to be sent on a stream. Vectors are sent in frames, each only when the
- * stream is ready, so that gRPC buffers a bounded part of them. Any thread; gRPC's calls {@link
- * #pump} when the stream is ready again.
+ * stream is ready, so that the transport buffers a bounded part of them. Any thread; the
+ * transport's calls {@link #pump} when the stream is ready again.
  *
  * @param <M> the control messages of its direction
  */
@@ -22,6 +23,12 @@ public final class Outbox<M extends MessageLite> {
 
     /** Sends a frame without blocking. */
     void send(Frame<M> frame);
+
+    /** Runs a task that sends frames, which may wait until it returns; see {@link Batching}. */
+    @Internal
+    default void batch(Runnable sends) {
+      sends.run();
+    }
   }
 
   private final Line<M> line;
@@ -93,7 +100,13 @@ public final class Outbox<M extends MessageLite> {
     }
   }
 
-  /** Whether everything has been handed to gRPC. */
+  /** Queues all that a task sends with nothing in between, and lets it leave in one write. */
+  @Internal
+  public synchronized void together(Runnable sends) {
+    line.batch(sends);
+  }
+
+  /** Whether everything has been handed to the transport. */
   public synchronized boolean isEmpty() {
     return items.isEmpty();
   }

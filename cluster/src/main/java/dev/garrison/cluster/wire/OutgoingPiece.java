@@ -8,8 +8,8 @@ import java.io.InputStream;
 import java.io.OutputStream;
 
 /**
- * A piece of a vector to send. It is written directly into gRPC's buffers, without a copy of the
- * whole piece.
+ * A piece of a vector to send. It is written directly into the transport's buffers, without a copy
+ * of the whole piece.
  */
 public final class OutgoingPiece<M extends MessageLite> implements Frame<M> {
   private final PieceHeader header;

@@ -1,6 +1,6 @@
 /**
- * The protocol between the parameter server and a node: frames on one bidirectional gRPC stream,
- * each a control message or a piece of a vector.
+ * The protocol between the parameter server and a node: frames on one bidirectional stream, each a
+ * control message or a piece of a vector.
  *
  * <p>A control frame is the byte 0 and a protobuf message. A frame of floats is a header of {@value
  * dev.garrison.cluster.wire.PieceHeader#SIZE} bytes in little-endian order, and the values:

@@ -1,0 +1,138 @@
+package dev.garrison.cluster.link;
+
+import static com.google.common.base.Preconditions.checkState;
+
+import dev.garrison.cluster.link.Message.Kind;
+import dev.garrison.cluster.wire.Batching;
+import io.grpc.ClientCall;
+import io.grpc.ClientStreamTracer;
+import io.grpc.Metadata;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.List;
+
+/** The server's side of a {@link Link}. Thread-safe once it has started. */
+final class DialledCall<Q, A> extends ClientCall<Q, A> implements Batching {
+  private final LinkChannel channel;
+  private final MethodDescriptor<Q, A> method;
+  private final List<ClientStreamTracer> tracers;
+  private volatile Link link;
+
+  /** Prepares a call whose tracers count the bytes of its frames. */
+  DialledCall(
+      LinkChannel channel, MethodDescriptor<Q, A> method, List<ClientStreamTracer> tracers) {
+    this.channel = channel;
+    this.method = method;
+    this.tracers = tracers;
+  }
+
+  @Override
+  public void start(Listener<A> listener, Metadata headers) {
+    checkState(link == null, "the call has already started");
+    try {
+      link = new Link("link-dialled", new ServerSide(listener), channel.timing());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    channel.start(link);
+  }
+
+  private Link started() {
+    checkState(link != null, "the call has not started");
+    return link;
+  }
+
+  @Override
+  public void request(int frames) {
+    started().request(frames);
+  }
+
+  @Override
+  public boolean isReady() {
+    return link != null && link.isReady();
+  }
+
+  @Override
+  public void sendMessage(Q frame) {
+    InputStream bytes = method.streamRequest(frame);
+    try {
+      // Counted first: the node's answer may end the step at once
+      for (ClientStreamTracer tracer : tracers) {
+        tracer.outboundWireSize(bytes.available());
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("a frame is in memory", e);
+    }
+    started().send(Kind.FRAME, bytes);
+  }
+
+  @Override
+  public void batch(Runnable sends) {
+    started().batch(sends);
+  }
+
+  @Override
+  public void halfClose() {
+    started().send(Kind.CLOSE, new BufferInput(Message.closing(Status.OK)));
+  }
+
+  @Override
+  public void cancel(String reason, Throwable cause) {
+    if (link != null) {
+      link.end(Status.CANCELLED.withDescription(reason).withCause(cause));
+    }
+  }
+
+  private final class ServerSide implements Link.Side {
+    private final Listener<A> listener;
+
+    ServerSide(Listener<A> listener) {
+      this.listener = listener;
+    }
+
+    @Override
+    public LinkSocket connect(Poller poller) throws IOException {
+      return channel.connect(poller);
+    }
+
+    @Override
+    public void greet(LinkSocket socket) throws IOException, StatusException {
+      boolean current = Greeting.ofServer(socket, channel.isEncrypted());
+      listener.onHeaders(new Metadata());
+      if (!current) {
+        ByteBuffer refusal = ByteBuffer.wrap(EarlierRelease.refusalByNode());
+        listener.onMessage(method.parseResponse(new BufferInput(refusal)));
+        throw Status.OK.asException();
+      }
+    }
+
+    @Override
+    public void received(BufferInput frame) {
+      for (ClientStreamTracer tracer : tracers) {
+        tracer.inboundWireSize(frame.available());
+      }
+      listener.onMessage(method.parseResponse(frame));
+    }
+
+    @Override
+    public void ready() {
+      listener.onReady();
+    }
+
+    @Override
+    public void ended(Status status) {
+      listener.onClose(status, new Metadata());
+    }
+
+    /** Never waits, since the node is not trusted to read or to hang up. */
+    @Override
+    public void part(LinkSocket socket, SendQueue unsent, Status status) throws IOException {
+      socket.dropUnsent();
+    }
+  }
+}

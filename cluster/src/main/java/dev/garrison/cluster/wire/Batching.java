@@ -1,0 +1,19 @@
+package dev.garrison.cluster.wire;
+
+import dev.garrison.core.internal.Internal;
+
+/** A call that can send several frames in one write, which costs less than a write for each. */
+@Internal
+public interface Batching {
+  /** Runs a task that sends frames. They may wait until it returns, so it must not block. */
+  void batch(Runnable sends);
+
+  /** Runs such a task for any call, and as one batch if the call can. */
+  static void run(Object call, Runnable sends) {
+    if (call instanceof Batching batching) {
+      batching.batch(sends);
+    } else {
+      sends.run();
+    }
+  }
+}
