@@ -35,6 +35,8 @@ record SshClient(String program, CloudConfig config, Addresses addresses) {
   ImmutableList<String> words(Machine machine, String command) {
     ImmutableList.Builder<String> words = ImmutableList.builder();
     words.add(program).addAll(SshOptions.UNATTENDED).addAll(OPTIONS);
+    // These options need version 7.6 anyway
+    words.addAll(SshOptions.againstLoginSettings("OpenSSH_7.6"));
     // Amazon gives the address of a machine that ended to another one, with another key
     words.add("-o", "HostKeyAlias=" + machine.id());
     config

@@ -3,14 +3,16 @@ package dev.garrison.core;
 import com.google.common.base.Throwables;
 import dev.garrison.core.internal.Internal;
 import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
-/**
- * Explains why TensorFlow's library did not load, since its loader hides a failure to unpack it.
- */
+/** Explains why TensorFlow's library did not load, since its loader hides the cause. */
 @Internal
 public final class NativeLibrary {
   private static final long NEEDED_MB =
@@ -32,12 +34,17 @@ public final class NativeLibrary {
     return system.equals("Linux") && architecture.equals("aarch64") ? 800 : 700;
   }
 
-  /** The cause and the remedy, if a failure comes from too little space for that library. */
-  static Optional<String> behind(Throwable failure) {
+  /** The cause and the remedy, if a failure comes from a folder that cannot hold that library. */
+  public static Optional<String> behind(Throwable failure) {
     return behind(failure, File::getUsableSpace);
   }
 
   static Optional<String> behind(Throwable failure, ToLongFunction<File> freeBytes) {
+    return behind(failure, freeBytes, NativeLibrary::allowsPrograms);
+  }
+
+  static Optional<String> behind(
+      Throwable failure, ToLongFunction<File> freeBytes, Predicate<File> allowsPrograms) {
     // After the first attempt, only the text of its error is left
     if (Throwables.getCausalChain(failure).stream()
         .noneMatch(
@@ -46,13 +53,38 @@ public final class NativeLibrary {
                     && String.valueOf(cause.getMessage()).contains("no jnitensorflow"))) {
       return Optional.empty();
     }
-    return folder()
-        .filter(folder -> freeBytes.applyAsLong(folder) < NEEDED_MB * 1_000_000)
-        .map(
-            folder ->
-                "TensorFlow cannot be unpacked to %s, which needs %d MB and has %d MB free; free space, or set GARRISON_JAVA_OPTS=-D%s=FOLDER, and start this process again"
-                    .formatted(
-                        folder, NEEDED_MB, freeBytes.applyAsLong(folder) / 1_000_000, PROPERTY));
+    return folder().flatMap(folder -> problemOf(folder, freeBytes, allowsPrograms));
+  }
+
+  private static Optional<String> problemOf(
+      File folder, ToLongFunction<File> freeBytes, Predicate<File> allowsPrograms) {
+    if (!allowsPrograms.test(folder)) {
+      return Optional.of(
+          "TensorFlow cannot be loaded from %s, since no program may run there (noexec); set GARRISON_JAVA_OPTS=-D%s=FOLDER on a disk that allows programs, and start this process again"
+              .formatted(folder, PROPERTY));
+    }
+    long free = freeBytes.applyAsLong(folder);
+    if (free >= NEEDED_MB * 1_000_000) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        "TensorFlow cannot be unpacked to %s, which needs %d MB and has %d MB free; free space, or set GARRISON_JAVA_OPTS=-D%s=FOLDER, and start this process again"
+            .formatted(folder, NEEDED_MB, free / 1_000_000, PROPERTY));
+  }
+
+  /** Asks the system whether it would execute a new file in a folder. */
+  private static boolean allowsPrograms(File folder) {
+    try {
+      Path probe = Files.createTempFile(folder.toPath(), "garrison-", "");
+      try {
+        return !probe.toFile().setExecutable(true) || Files.isExecutable(probe);
+      } finally {
+        Files.delete(probe);
+      }
+    } catch (IOException e) {
+      // Nothing is known then, and a full disk has its own message
+      return true;
+    }
   }
 
   /** The loader takes the first of these that it can make and write to. */

@@ -33,6 +33,21 @@ class NativeLibraryTest {
   }
 
   @Test
+  void aFolderInWhichNoProgramMayRunIsNamed(@TempDir Path folder) {
+    Error failure = new UnsatisfiedLinkError("no jnitensorflow in java.library.path: /usr/lib");
+    String before = System.setProperty(PROPERTY, folder.toString());
+    try {
+      String said = NativeLibrary.behind(failure, any -> 0, any -> false).orElseThrow();
+      assertTrue(said.contains(folder + ", since no program may run there (noexec)"), said);
+      assertTrue(said.contains("-D" + PROPERTY + "=FOLDER"), said);
+      assertEquals(Optional.empty(), NativeLibrary.behind(failure, any -> Long.MAX_VALUE));
+      assertEquals(0, folder.toFile().list().length);
+    } finally {
+      System.getProperties().compute(PROPERTY, (name, value) -> before);
+    }
+  }
+
+  @Test
   void theLibrariesForArm64AndGpusNeedMoreSpace() {
     assertEquals(700, NativeLibrary.neededMegabytes("Linux", "amd64", false));
     assertEquals(800, NativeLibrary.neededMegabytes("Linux", "aarch64", false));

@@ -139,6 +139,25 @@ class DoctorCommandTest {
   }
 
   @Test
+  void javaIsStartedWithTheOptionsOfANode() throws Exception {
+    String found = findings("--env", "GARRISON_JAVA_OPTS=-XX:+NoSuchOption");
+    assertTrue(found.contains("PROBLEM  Java does not start: Unrecognized VM option"), found);
+  }
+
+  @Test
+  void aFolderThatCannotBeMadeIsAProblem(@TempDir Path folder) throws Exception {
+    Path below = Files.createFile(folder.resolve("file")).resolve("below");
+    String found =
+        findings(
+            "--install-dir",
+            below.toString(),
+            "--env",
+            "GARRISON_JAVA_OPTS=-Dio.grpc.netty.shaded.io.netty.native.workdir=" + below);
+    assertTrue(found.contains("PROBLEM  --install-dir " + below + ": cannot be written"), found);
+    assertTrue(found.contains("PROBLEM  BoringSSL cannot be loaded from " + below), found);
+  }
+
+  @Test
   void bothFoldersNeedSpaceAndNeitherIsMade(@TempDir Path folder) throws Exception {
     Path df =
         Files.writeString(folder.resolve("df"), "#!/bin/sh\necho; echo disk 500000 0 97657 1% /\n");

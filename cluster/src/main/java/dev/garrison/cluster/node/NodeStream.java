@@ -5,6 +5,7 @@ import dev.garrison.aggregators.SignRow;
 import dev.garrison.cluster.LocalWork;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.wire.Batching;
+import dev.garrison.cluster.tls.TlsContexts;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.IncomingPiece;
 import dev.garrison.cluster.wire.Outbox;
@@ -23,6 +24,7 @@ import dev.garrison.cluster.wire.proto.StepAsked;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.cluster.wire.proto.Work;
+import dev.garrison.core.NativeLibrary;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.Version;
@@ -213,7 +215,9 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
             refuse(files.explain(e.getMessage()));
           } catch (RuntimeException | Error e) {
             refuse("cannot take part: " + Reason.of(e));
-            LOG.error("a run could not be opened", e);
+            if (NativeLibrary.behind(e).isEmpty()) {
+              LOG.error("a run could not be opened", e);
+            }
           }
         });
   }
@@ -240,7 +244,7 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
         opening.run().experiment(),
         opening.run().hosted(),
         opening.run().workers().count());
-    String machine = NodeHost.describe();
+    String machine = NodeHost.describe() + (TlsContexts.hasFallenBack() ? ", slow TLS" : "");
     if (opening.run().replica().gpu()) {
       boolean found = Devices.gpuCount(opening.run().replica().workerThreads()) > 0;
       machine += found ? ", on a GPU" : ", no GPU";

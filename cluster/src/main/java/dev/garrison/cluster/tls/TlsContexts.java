@@ -1,6 +1,7 @@
 package dev.garrison.cluster.tls;
 
 import com.google.common.net.InternetDomainName;
+import dev.garrison.core.internal.Internal;
 import io.grpc.netty.shaded.io.grpc.netty.GrpcSslContexts;
 import io.grpc.netty.shaded.io.netty.handler.ssl.ClientAuth;
 import io.grpc.netty.shaded.io.netty.handler.ssl.OpenSsl;
@@ -11,12 +12,14 @@ import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
 import javax.net.ssl.TrustManager;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * TLS 1.3 with certificates on both sides, with BoringSSL if it is available and the JDK's
@@ -31,6 +34,12 @@ public final class TlsContexts {
   // A client that resumes a session does not send its certificate again. BoringSSL is told not to
   // resume sessions. The JDK has no such option, so it gets the shortest timeout.
   private static final int SESSION_SECONDS = 1;
+
+  /** The property that names the folder into which Netty unpacks BoringSSL. */
+  private static final String NATIVE_FOLDER = "io.grpc.netty.shaded.io.netty.native.workdir";
+
+  /** Static, since a process loads its libraries only once. */
+  private static final AtomicBoolean FELL_BACK = new AtomicBoolean();
 
   private TlsContexts() {}
 
@@ -146,6 +155,22 @@ public final class TlsContexts {
   }
 
   private static SslProvider provider() {
-    return OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK;
+    if (OpenSsl.isAvailable()) {
+      return SslProvider.OPENSSL;
+    }
+    if (FELL_BACK.compareAndSet(false, true)) {
+      LogManager.getLogger()
+          .warn(
+              "BoringSSL does not load from {}, so TLS takes about three times the processor time; set GARRISON_JAVA_OPTS=-D{}=FOLDER, where programs may be written and run",
+              System.getProperty(NATIVE_FOLDER, System.getProperty("java.io.tmpdir")),
+              NATIVE_FOLDER);
+    }
+    return SslProvider.JDK;
+  }
+
+  /** Returns whether this process has had to use the JDK's TLS, which is slower. */
+  @Internal
+  public static boolean hasFallenBack() {
+    return FELL_BACK.get();
   }
 }

@@ -178,22 +178,37 @@ install() {
   trap - EXIT HUP INT TERM PIPE
 }
 
-# Prints the free megabytes and the mount point of a folder, which need not exist yet
-disk_of() {
+# Sets garrison_place to a folder or, if that does not exist yet, to the nearest one above it
+find_existing() {
   garrison_place=$1
   until [ -e "$garrison_place" ]; do garrison_place=$(dirname -- "$garrison_place"); done
+}
+
+# Prints the free megabytes and the mount point of a folder, which need not exist yet
+disk_of() {
+  find_existing "$1"
   df -Pk -- "$garrison_place" 2>/dev/null | awk 'NR == 2 && $2 > 0 && $4 ~ /^[0-9]+$/ { print int($4 * 1024 / 1e6), $6 }'
+}
+
+# Prints the value that the environment gives to a system property of Java
+java_property() {
+  printf '%s\n' "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${GARRISON_JAVA_OPTS:-}" |
+    sed -n "s/.*-D$1=\([^ ]*\).*/\1/p"
+}
+
+# Sets garrison_cache to the folder into which TensorFlow is unpacked
+find_cache() {
+  garrison_cache=$(java_property org.bytedeco.javacpp.cachedir)
+  if [ -z "$garrison_cache" ]; then
+    garrison_cache=$HOME/.javacpp/cache
+    [ -w "$HOME" ] || [ -w "$garrison_cache" ] || garrison_cache=/tmp/.javacpp-$(id -un 2>/dev/null)/cache
+  fi
 }
 
 # lack_of_space MB: prints what is wrong if so much does not fit into the install folder, or TensorFlow
 # cannot be unpacked then
 lack_of_space() {
-  garrison_cache=$(printf '%s\n' "${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${GARRISON_JAVA_OPTS:-}" |
-    sed -n 's/.*-Dorg\.bytedeco\.javacpp\.cachedir=\([^ ]*\).*/\1/p')
-  if [ -z "$garrison_cache" ]; then
-    garrison_cache=$HOME/.javacpp/cache
-    [ -w "$HOME" ] || [ -w "$garrison_cache" ] || garrison_cache=/tmp/.javacpp-$(id -un 2>/dev/null)/cache
-  fi
+  find_cache
   garrison_need=700
   [ "$(uname -sm)" != 'Linux aarch64' ] || garrison_need=800
   [ -z "$garrison_gpu" ] || garrison_need=1300

@@ -1,6 +1,8 @@
 package dev.garrison.runner.internal;
 
 import com.google.common.collect.ImmutableList;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** How programs call OpenSSH's client, which nobody sits in front of then. */
 public final class SshOptions {
@@ -27,5 +29,29 @@ public final class SshOptions {
           "-o",
           "ControlMaster=no");
 
+  private static final Pattern VERSION = Pattern.compile("OpenSSH_(\\d{1,3})\\.(\\d)");
+
   private SshOptions() {}
+
+  /**
+   * Returns the options that undo settings which would replace the command, or take its input and
+   * output away. A client refuses an option that is newer than itself, but it cannot have that
+   * setting either.
+   *
+   * @param version what {@code ssh -V} prints; any other text stands for version 7.6
+   */
+  public static ImmutableList<String> againstLoginSettings(String version) {
+    Matcher found = VERSION.matcher(version);
+    int tenths = found.find() ? Integer.parseInt(found.group(1) + found.group(2)) : 76;
+    ImmutableList.Builder<String> options = ImmutableList.builder();
+    if (tenths >= 76) {
+      options.add("-o", "RemoteCommand=none");
+    }
+    if (tenths >= 87) {
+      options.add("-o", "SessionType=default");
+      options.add("-o", "StdinNull=no");
+      options.add("-o", "ForkAfterAuthentication=no");
+    }
+    return options.build();
+  }
 }
