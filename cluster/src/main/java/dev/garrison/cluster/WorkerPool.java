@@ -2,9 +2,12 @@ package dev.garrison.cluster;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
+import dev.garrison.cluster.internal.WaitTimes;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
@@ -74,6 +77,14 @@ public interface WorkerPool extends Stateful, AutoCloseable {
 
   /** The traffic so far. */
   TrafficCounts traffic();
+
+  /**
+   * Returns where the steps' time went so far; empty unless the workers are on Garrison's nodes.
+   */
+  @Internal
+  default Optional<WaitTimes> waitTimes() {
+    return Optional.empty();
+  }
 
   /** Stops the workers. Answers that have not arrived are dropped. */
   @Override

@@ -54,6 +54,7 @@ final class HostedWorker implements Stateful, AutoCloseable {
   private final AtomicBoolean busy = new AtomicBoolean();
 
   private volatile boolean closed;
+  private long askedAt;
   private Payload row;
   private WorkerOutcome last;
 
@@ -100,9 +101,10 @@ final class HostedWorker implements Stateful, AutoCloseable {
   void ask(long step, LocalWork work, Parameters parameters) {
     if (closed || !busy.compareAndSet(false, true)) {
       parameters.close();
-      answer(step, false, 0, "");
+      answer(untimed(step));
       return;
     }
+    askedAt = System.nanoTime();
     try {
       threads.execute(() -> attempt(step, () -> work(step, work, parameters)));
     } catch (RuntimeException | Error e) {
@@ -124,7 +126,7 @@ final class HostedWorker implements Stateful, AutoCloseable {
 
   private void fail(long step, Throwable failure) {
     busy.set(false);
-    answer(step, false, 0, Reason.of(failure));
+    answer(untimed(step).setProblem(Reason.of(failure)));
     LOG.error("worker {} failed at step {}", worker.id(), step, failure);
   }
 
@@ -173,8 +175,9 @@ final class HostedWorker implements Stateful, AutoCloseable {
 
   private void send(long step) {
     if (!last.sent()) {
+      Answered.Builder silence = timed(step);
       busy.set(false);
-      answer(step, false, 0, "");
+      answer(silence);
     } else if (last.misbehaviour().isPresent()) {
       misconduct.act(last.misbehaviour().get(), step, row, last.loss(), () -> busy.set(false));
     } else {
@@ -186,6 +189,7 @@ final class HostedWorker implements Stateful, AutoCloseable {
    * Runs {@code done} before it sends the answer, since the server may reply with the next request.
    */
   private void sendRow(long step, Payload values, float loss, Runnable done) {
+    Answered.Builder answered = timed(step).setSent(true).setLoss(loss);
     if (datagrams.isPresent()) {
       datagrams
           .get()
@@ -195,7 +199,7 @@ final class HostedWorker implements Stateful, AutoCloseable {
               values,
               () -> {
                 done.run();
-                answer(step, true, loss, "");
+                answer(answered);
               });
     } else {
       // The worker may be at its next step already, whose proposal must not come between the two
@@ -207,13 +211,23 @@ final class HostedWorker implements Stateful, AutoCloseable {
                 PieceSource.of(codec, values),
                 values.dimension(),
                 done);
-            answer(step, true, loss, "");
+            answer(answered);
           });
     }
   }
 
-  private void answer(long step, boolean sent, float loss, String problem) {
-    if (sent) {
+  /** Starts an answer, which has no proposal so far. */
+  private Answered.Builder untimed(long step) {
+    return Answered.newBuilder().setWorker(worker.id()).setStep(step);
+  }
+
+  /** Starts an answer with the time since the request. The worker must still be busy. */
+  private Answered.Builder timed(long step) {
+    return untimed(step).setComputeNanos(System.nanoTime() - askedAt);
+  }
+
+  private void answer(Answered.Builder answered) {
+    if (answered.getSent()) {
       RunningAverages.messages(last.averages())
           .forEach(
               values ->
@@ -222,18 +236,10 @@ final class HostedWorker implements Stateful, AutoCloseable {
                           .setAverages(
                               Averages.newBuilder()
                                   .setWorker(worker.id())
-                                  .setStep(step)
+                                  .setStep(answered.getStep())
                                   .setValues(values))
                           .build()));
     }
-    Answered answered =
-        Answered.newBuilder()
-            .setWorker(worker.id())
-            .setStep(step)
-            .setSent(sent)
-            .setLoss(loss)
-            .setProblem(problem)
-            .build();
     outbox.send(ToServer.newBuilder().setAnswered(answered).build());
   }
 

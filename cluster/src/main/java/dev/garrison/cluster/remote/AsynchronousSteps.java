@@ -8,6 +8,7 @@ import dev.garrison.cluster.Waiting;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -41,6 +42,8 @@ final class AsynchronousSteps implements Steps {
   @Override
   public StepResults step(
       StepRequest request, ParameterUpdate announcement, boolean skipsDeclined) {
+    long start = System.nanoTime();
+    List<ResponseTimer.Split> splits = new ArrayList<>();
     workers.begin(request);
     long wanted = workers.unforged(request, window.buffer());
     Map<Integer, WorkerResult> came = new TreeMap<>();
@@ -66,6 +69,7 @@ final class AsynchronousSteps implements Steps {
         if (weighted.isPresent()) {
           came.put(reception.worker(), weighted.get());
           workers.tallies().onTime(reception.worker());
+          reception.timer().split().ifPresent(splits::add);
           count++;
         } else {
           reception.reopen();
@@ -86,6 +90,7 @@ final class AsynchronousSteps implements Steps {
       answers.forEach(workers::drop);
       return workers.results(ImmutableList.of());
     }
+    workers.waits().addAsynchronousStep(System.nanoTime() - start, splits);
     // A worker that is still computing is not missing
     for (NodeLink link : workers.links()) {
       link.receptions().values().stream()

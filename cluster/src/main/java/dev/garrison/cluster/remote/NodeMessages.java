@@ -194,6 +194,7 @@ final class NodeMessages {
     if (!answered.getProblem().isEmpty()) {
       listener.failed(answered.getWorker(), PeerText.clean(answered.getProblem()));
     }
+    reception.get().timer().claim(answered.getComputeNanos());
     float loss = answered.getLossWithheld() ? WithheldLoss.FLOAT : answered.getLoss();
     report(reception.get().answered(answered.getStep(), answered.getSent(), loss));
   }

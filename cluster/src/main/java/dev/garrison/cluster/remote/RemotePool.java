@@ -18,6 +18,7 @@ import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.internal.RestoringPool;
 import dev.garrison.cluster.internal.RunUpdates;
+import dev.garrison.cluster.internal.WaitTimes;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.udp.UdpOptions;
@@ -319,6 +320,12 @@ public final class RemotePool implements WorkerPool, RestoringPool {
     return links.stream()
         .map(NodeLink::traffic)
         .reduce(new TrafficCounts(0, datagrams.bytes(), 0), TrafficCounts::plus);
+  }
+
+  @Internal
+  @Override
+  public Optional<WaitTimes> waitTimes() {
+    return Optional.of(workers.waits().sum());
   }
 
   @Override

@@ -38,6 +38,7 @@ final class RemoteWorkers {
   private final ReceivedRows rows;
   private final Map<Integer, ProposalReceiver> receptions = new LinkedHashMap<>();
   private final ImmutableList<NodeLink> links;
+  private final WaitAccount waits = new WaitAccount();
 
   /** Does not dial yet. {@code opening} gives the first message to the node of some workers. */
   RemoteWorkers(
@@ -117,6 +118,10 @@ final class RemoteWorkers {
 
   WorkerTallies tallies() {
     return tallies;
+  }
+
+  WaitAccount waits() {
+    return waits;
   }
 
   PendingAnswers board() {

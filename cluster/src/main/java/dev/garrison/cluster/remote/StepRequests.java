@@ -4,7 +4,9 @@ import com.google.common.collect.ImmutableMap;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -110,12 +112,27 @@ final class StepRequests {
     return anyExpired;
   }
 
+  /** Returns where the time went for each node that has answered. */
+  Map<Integer, ResponseTimer.Split> splits() {
+    Map<Integer, ResponseTimer.Split> splits = new HashMap<>();
+    for (Sent asked : sent) {
+      Request request = asked.request();
+      request.slowest().split().ifPresent(split -> splits.put(request.node(), split));
+    }
+    return splits;
+  }
+
+  /** Returns the nanoseconds since the step began. */
+  long elapsed() {
+    return clock.getAsLong() - start;
+  }
+
   /** Returns the step's times until now. */
   StepTiming timing() {
     ImmutableMap.Builder<Integer, Long> responses = ImmutableMap.builder();
     for (Sent asked : sent) {
       responses.put(asked.request().node(), asked.request().slowest().elapsed());
     }
-    return new StepTiming(gap, responses.buildOrThrow(), clock.getAsLong() - start);
+    return new StepTiming(gap, responses.buildOrThrow(), elapsed());
   }
 }

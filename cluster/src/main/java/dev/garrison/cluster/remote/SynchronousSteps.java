@@ -98,6 +98,7 @@ final class SynchronousSteps implements Steps {
       }
     }
     adaptTimeout(half, timing);
+    workers.waits().addStep(requests.elapsed(), timing.span(), requests.splits());
     return isEnough(request, least) ? collect(request) : nothing();
   }
 

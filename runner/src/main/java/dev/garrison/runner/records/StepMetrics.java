@@ -16,7 +16,7 @@ import java.util.Optional;
  *     left at either end
  * @param learningRate the learning rate of the update
  * @param gradientNorm Euclidean norm of the aggregated gradient; NaN if the step was skipped
- * @param computeMs milliseconds for the workers' gradients
+ * @param computeMs milliseconds until the proposals had arrived, including a cluster's transfers
  * @param attackMs milliseconds for the colluding attack
  * @param defenceRuns how many times a colluding attack ran the defence to test its rows
  * @param aggregateMs milliseconds for the pre-aggregators and the rule

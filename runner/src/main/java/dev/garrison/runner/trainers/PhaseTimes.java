@@ -3,7 +3,7 @@ package dev.garrison.runner.trainers;
 /**
  * The duration of each phase of one step, in nanoseconds.
  *
- * @param compute waiting for the workers' gradients
+ * @param compute waiting for the workers' proposals, which on a cluster includes moving them
  * @param attack forging by a colluding adversary; 0 if there is none
  * @param aggregate pre-aggregators and the rule
  * @param apply the optimizer

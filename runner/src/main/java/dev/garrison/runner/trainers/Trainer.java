@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.Ledger;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.WorkerCounts;
+import dev.garrison.cluster.internal.WaitTimes;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
@@ -180,6 +181,12 @@ public interface Trainer extends AutoCloseable {
    * Ids of the only workers that this process hears, like a node and its neighbours; empty for all.
    */
   default Optional<Set<Integer>> heardWorkers() {
+    return Optional.empty();
+  }
+
+  /** Returns where the time of waiting for nodes went so far; empty if the run has no nodes. */
+  @Internal
+  default Optional<WaitTimes> waitTimes() {
     return Optional.empty();
   }
 

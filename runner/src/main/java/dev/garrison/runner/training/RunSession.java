@@ -252,6 +252,7 @@ final class RunSession {
   private boolean note(StepReport report, Supplier<Map<String, Float>> details) {
     boolean over = stop.isAsked() || (last > 0 && report.step() >= last);
     timing.add(report);
+    trainer.waitTimes().ifPresent(waits -> timing.addClusterStep(report, waits));
     slowDefence
         .after(report.times(), last > 0 ? last - report.step() : Long.MAX_VALUE)
         .ifPresent(notice -> LogManager.getLogger().info(notice));

@@ -1,6 +1,7 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.cluster.TrafficCounts;
+import dev.garrison.cluster.internal.WaitTimes;
 import dev.garrison.runner.trainers.PhaseTimes;
 import dev.garrison.runner.trainers.StepReport;
 import java.util.Locale;
@@ -9,7 +10,7 @@ import java.util.Locale;
  * AggregaThor's timing report: time in TensorFlow graphs (gradients and the optimizer) and outside
  * them (attack, rule, bookkeeping), with and without the first step, which builds caches and
  * compiles. Also reports the network traffic and the time of a colluding attack, which no worker of
- * a real cluster would spend. One thread.
+ * a real cluster would spend. On a cluster, the time in graphs includes the transfers. One thread.
  */
 final class TimingReport {
   private long steps;
@@ -21,6 +22,7 @@ final class TimingReport {
   private long defenceRuns;
   private TrafficCounts traffic = TrafficCounts.NONE;
   private PhaseTimes first;
+  private final ClusterTiming cluster = new ClusterTiming();
 
   void add(StepReport report) {
     PhaseTimes step = report.times();
@@ -35,6 +37,11 @@ final class TimingReport {
     attack += step.attack();
     defenceRuns += report.defenceRuns();
     traffic = traffic.plus(report.traffic());
+  }
+
+  /** Also splits the step's time, given the sum of the run's waits for its nodes. */
+  void addClusterStep(StepReport report, WaitTimes waitsSoFar) {
+    cluster.add(report.times(), report.traffic(), waitsSoFar);
   }
 
   /**
@@ -83,7 +90,7 @@ final class TimingReport {
               attack / 1e9,
               100.0 * attack / total));
     }
-    return text + traffic();
+    return text + traffic() + cluster.text();
   }
 
   private static void line(StringBuilder text, String label, long steps, long inGraph, long total) {
@@ -117,7 +124,8 @@ final class TimingReport {
             steps,
             total / 1e9,
             100.0 * aggregate / total,
-            attacked);
+            attacked)
+        + cluster.text();
   }
 
   private String traffic() {

@@ -1,6 +1,7 @@
 package dev.garrison.cluster.internal.site;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.google.common.io.Closer;
@@ -32,6 +33,11 @@ class OutgoingFilterTest {
   }
 
   @Test
+  void theComputingTimeStaysAtTheSite() throws IOException {
+    assertFalse(failedStep(MemberOptions.DEFAULTS).hasComputeNanos());
+  }
+
+  @Test
   void aSiteWithABudgetLeavesInsteadOfReportingAFailedStep() {
     MemberOptions budgeted =
         MemberOptions.DEFAULTS.withBudget(PrivacyBudget.parse("epsilon:3,delta:1e-5"));
@@ -53,7 +59,8 @@ class OutgoingFilterTest {
       SiteLog log = closer.register(new SiteLog(home.folder()));
       OutgoingFilter filter =
           new OutgoingFilter(log, Consent.open(home, policy, options, log, closer));
-      Answered failed = Answered.newBuilder().setProblem("the age 61 overflows").build();
+      Answered failed =
+          Answered.newBuilder().setProblem("the age 61 overflows").setComputeNanos(61).build();
       Frame<ToServer> sent =
           filter.pass(new Frame.Control<>(ToServer.newBuilder().setAnswered(failed).build()));
       return ((Frame.Control<ToServer>) sent).message().getAnswered();

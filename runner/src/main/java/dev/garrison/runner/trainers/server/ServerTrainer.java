@@ -8,7 +8,9 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
+import dev.garrison.cluster.internal.WaitTimes;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
@@ -119,6 +121,12 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
             run.stop(),
             config.behaviour().longestWait())
         .notingTo(run.notes().ofPlugins());
+  }
+
+  @Internal
+  @Override
+  public Optional<WaitTimes> waitTimes() {
+    return parts.pool.waitTimes();
   }
 
   @Override

@@ -13,6 +13,7 @@ import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerResult;
+import dev.garrison.cluster.internal.WaitTimes;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
@@ -161,6 +162,11 @@ final class StaleWorkers implements WorkerPool {
   @Override
   public TrafficCounts traffic() {
     return workers.traffic();
+  }
+
+  @Override
+  public Optional<WaitTimes> waitTimes() {
+    return workers.waitTimes();
   }
 
   @Override
