@@ -5,12 +5,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.function.IntFunction;
+import java.util.function.DoubleFunction;
 
 /**
  * Searches the step lengths …, 0.1, 0.3, 1, 3, 10, … times a first guess, which is rung 0. A rung's
  * loss is the worse of a clean and an attacked trial. The search finds the lowest such loss, and
- * only then asks whether that is clearly below the loss at its start. Not thread-safe.
+ * only then asks whether that is clearly below the loss at its start. It may end halfway between
+ * two rungs. Not thread-safe.
  */
 final class RateLadder {
   /** The search looks so far beyond a useless rung, since several can be equally useless. */
@@ -19,6 +20,7 @@ final class RateLadder {
   private static final int MAX_RUNG = 12;
   private static final int UP = 1;
   private static final int DOWN = -1;
+  private static final double HALF = 0.5;
 
   /**
    * The result of one trial.
@@ -29,34 +31,79 @@ final class RateLadder {
    */
   record Score(double loss, double margin, boolean hasLearnt) {
     static final Score RUINED = new Score(Double.POSITIVE_INFINITY, 0, false);
+
+    /** Returns the bound below which a loss is at most one standard error higher. */
+    double asGood() {
+      return Math.nextUp(loss + margin / 2);
+    }
+
+    /** Returns the bound below which a loss is clearly lower. */
+    double clearGain() {
+      return loss - margin;
+    }
   }
 
-  private final IntFunction<Score> clean;
-  private final IntFunction<Score> attacked;
+  private final DoubleFunction<Score> clean;
+  private final DoubleFunction<Score> attacked;
 
   /** Makes each trial at most once. */
-  RateLadder(IntFunction<Score> clean, IntFunction<Score> attacked) {
+  RateLadder(DoubleFunction<Score> clean, DoubleFunction<Score> attacked) {
     this.clean = memoized(clean);
     this.attacked = memoized(attacked);
   }
 
-  private static IntFunction<Score> memoized(IntFunction<Score> trial) {
-    Map<Integer, Score> scores = new HashMap<>();
+  private static DoubleFunction<Score> memoized(DoubleFunction<Score> trial) {
+    Map<Double, Score> scores = new HashMap<>();
     return rung -> scores.computeIfAbsent(rung, trial::apply);
   }
 
   /** Returns how many times longer a rung's steps are than those of rung 0. */
-  static double factor(int rung) {
+  static double factor(double rung) {
+    int below = (int) Math.floor(rung);
+    double rise = wholeFactor(below + 1) / wholeFactor(below);
+    return wholeFactor(below) * StrictMath.pow(rise, rung - below);
+  }
+
+  private static double wholeFactor(int rung) {
     return StrictMath.pow(10, Math.floorDiv(rung, 2)) * (1 + 2 * Math.floorMod(rung, 2));
   }
 
   /** Returns a rung's loss without an attack. */
-  double cleanLoss(int rung) {
+  double cleanLoss(double rung) {
     return clean.apply(rung).loss;
   }
 
-  /** Returns the rung to use, which is the start unless another is clearly better. */
-  int search(int start) {
+  /** Returns the rung to use: the start, unless it is on the edge or another is clearly better. */
+  double search(int start) {
+    int rung = searchWholeRungs(start);
+    if (rung == start && isOnEdge(start)) {
+      return start - HALF;
+    }
+    return gainsHalfway(start, rung) ? rung + HALF : rung;
+  }
+
+  /**
+   * Returns whether the next rung ruins the model, while the one below learns as well. A run is
+   * longer than its trial, so it can reach the instability that the trial has just missed.
+   */
+  private boolean isOnEdge(int rung) {
+    Score below = clean.apply(rung - 1);
+    return Double.isInfinite(cleanLoss(rung + 1))
+        && below.hasLearnt
+        && below.loss < clean.apply(rung).asGood();
+  }
+
+  /**
+   * Returns whether half a rung more gains with and without an attack. It is tried where honest
+   * workers would prefer the next rung, since the best rate then often lies between the two.
+   */
+  private boolean gainsHalfway(int start, int rung) {
+    return cleanLoss(rung + 1) < cleanLoss(rung)
+        && cleanLoss(rung + HALF) < cleanLoss(rung)
+        && isBelow(rung + HALF, Math.min(worse(rung).loss, worse(start).clearGain()));
+  }
+
+  private int searchWholeRungs(int start) {
     int raised = mayRise(start) ? choose(start, UP) : start;
     if (raised > start) {
       return raised;
@@ -85,15 +132,14 @@ final class RateLadder {
       return start;
     }
     Score best = worse(bestRung);
-    double asGood = Math.nextUp(best.loss + best.margin / 2);
-    double clearGain = worse(start).loss - worse(start).margin;
+    double clearGain = worse(start).clearGain();
     double midway = (cleanLoss(bestRung) + best.loss) / 2;
     // Within one standard error of the best, the lowest rung is farthest from instability
     for (int rung : visited) {
       // An attack slows a low rate, which a long run makes up for, but its harm to a high rate
       // grows. So the mean of a higher rung's two losses must also beat a lower one's clean loss.
       boolean catchesUp = direction == UP && cleanLoss(rung) < midway;
-      if (catchesUp || isBelow(rung, Math.min(asGood, clearGain))) {
+      if (catchesUp || isBelow(rung, Math.min(best.asGood(), clearGain))) {
         return isBelow(rung, clearGain) ? rung : start;
       }
     }
@@ -120,7 +166,7 @@ final class RateLadder {
   }
 
   /** Returns whether both of a rung's losses are below another. */
-  private boolean isBelow(int rung, double loss) {
+  private boolean isBelow(double rung, double loss) {
     return cleanLoss(rung) < loss && attacked.apply(rung).loss < loss;
   }
 

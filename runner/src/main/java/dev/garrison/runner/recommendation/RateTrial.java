@@ -45,7 +45,7 @@ final class RateTrial {
   /** Makes the choices that a rung of the ladder stands for. */
   interface Rungs {
     /** Completes a copy of the run's choices, for a trial of some steps. */
-    void choose(Choices copy, int rung, int steps);
+    void choose(Choices copy, double rung, int steps);
   }
 
   private final Choices run;
@@ -88,7 +88,7 @@ final class RateTrial {
    * @param startIfFitted the same for a user's weights that fit the data already, so that wrong
    *     labels or a trial at the usual start would double their loss
    */
-  int search(int start, int startIfFitted) {
+  double search(int start, int startIfFitted) {
     boolean mayFit = start != startIfFitted && run.startsFromOwnWeights();
     boolean knowsLabels =
         mayFit
@@ -108,7 +108,7 @@ final class RateTrial {
   }
 
   /** Returns whether a rung has killed the net or made it diverge, without an attack. */
-  boolean ruins(int rung) {
+  boolean ruins(double rung) {
     return Double.isInfinite(ladder.cleanLoss(rung));
   }
 
@@ -117,7 +117,7 @@ final class RateTrial {
     return Double.isFinite(loss) && loss - initial.loss() > Math.abs(initial.loss());
   }
 
-  private Score clean(int rung) {
+  private Score clean(double rung) {
     // Unscaled inputs cost a net units even at a rate that suits it, and so does unlearning a task.
     // Such a net may lose them as long as it learns, if its steps are clipped.
     boolean mayUnlearn = rung == 0 && HostFlags.INIT_FROM.isGiven(run.given);
@@ -140,7 +140,7 @@ final class RateTrial {
     return !run.isLinear() && trained.active() < MIN_ACTIVE_SHARE * initial.active();
   }
 
-  private Score attacked(int rung) {
+  private Score attacked(double rung) {
     if (run.config.population().declared() == 0) {
       return new Score(Double.NEGATIVE_INFINITY, 0, true);
     }
@@ -152,12 +152,12 @@ final class RateTrial {
     return logged(rung, attack, score);
   }
 
-  private static Score logged(int rung, String attack, Score score) {
+  private static Score logged(double rung, String attack, Score score) {
     LogManager.getLogger().debug("rung {} has the loss {} under {}", rung, score.loss(), attack);
     return score;
   }
 
-  private TrialRun trial(int rung) {
+  private TrialRun trial(double rung) {
     Choices copy = run.copy();
     rungs.choose(copy, rung, steps);
     Optional<FallingRate> falling =

@@ -3,7 +3,7 @@ package dev.garrison.runner.recommendation;
 import com.google.common.primitives.Doubles;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.options.internal.HostFlags;
-import java.util.function.IntFunction;
+import java.util.function.DoubleFunction;
 
 /**
  * The size of SGD's steps. The norm of the model's gradients gives a first guess, and trials
@@ -57,7 +57,7 @@ record StepSize(double rate, double threshold, double decay, double widening) {
     if (run.givenPeak().isPresent()) {
       return guess;
     }
-    IntFunction<StepSize> sizeAt =
+    DoubleFunction<StepSize> sizeAt =
         rung ->
             rung < 0
                 ? cautious(run, RateLadder.factor(rung + 1), guess.decay).sparingOwnWeights(run)
@@ -68,7 +68,7 @@ record StepSize(double rate, double threshold, double decay, double widening) {
             probe,
             (copy, rung, steps) -> new RateChoice(copy).chooseSteps(sizeAt.apply(rung), steps));
     // A short trial shows only a part of what a long run at a high rate makes a model forget
-    int rung = trial.search(0, CAUTIOUS_RUNG);
+    double rung = trial.search(0, CAUTIOUS_RUNG);
     if (rung == -1 && norm < 1 && trial.ruins(0)) {
       // A fragile net with faint gradients learns less reliably with decay or clipped momenta
       run.warnings.add(

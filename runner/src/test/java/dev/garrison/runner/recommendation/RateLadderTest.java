@@ -7,24 +7,25 @@ import com.google.common.primitives.Ints;
 import dev.garrison.runner.recommendation.RateLadder.Score;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntFunction;
+import java.util.function.DoubleFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RateLadderTest {
   /**
-   * Takes the losses of the rungs −4 to 4, of which the outer ones go on beyond; x is infinite. The
-   * margin is 0.1, and a model has learnt if its loss is below 1.9.
+   * Takes the losses of the rungs −4 to 4, of which the outer ones go on beyond; x is infinite.
+   * Half a rung more changes nothing. The margin is 0.1, and a model has learnt if its loss is
+   * below 1.9.
    */
-  private static IntFunction<Score> trials(String losses) {
+  private static DoubleFunction<Score> trials(String losses) {
     List<Double> byRung =
         Splitter.on(' ')
             .splitToStream(losses.replace("x", "Infinity"))
             .map(Double::valueOf)
             .toList();
     return rung -> {
-      double loss = byRung.get(Ints.constrainToRange(rung + 4, 0, 8));
+      double loss = byRung.get(Ints.constrainToRange((int) Math.floor(rung) + 4, 0, 8));
       return Double.isInfinite(loss) ? Score.RUINED : new Score(loss, 0.1, loss < 1.9);
     };
   }
@@ -58,10 +59,59 @@ class RateLadderTest {
     assertEquals(expected, new RateLadder(trials(clean), trials(attacked)).search(0), reason);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "both gain, 0.9, 0.95, 1.2, 0.5",
+    "the gain under attack may be noise, 0.9, 0.95, 1.45, 0",
+    "honest workers lose, 0.9, 1.05, 1.2, 0",
+    "honest workers want no higher rung, 1.1, 0.95, 1.2, 0"
+  })
+  void takesHalfARungThatClearlyGainsWhereTheAttackForbidsAWholeOne(
+      String reason, double cleanAbove, double cleanHalf, double attackedHalf, double expected) {
+    DoubleFunction<Score> clean = withHalf("2 2 2 2 1 " + cleanAbove + " 2 2 2", 0.5, cleanHalf);
+    DoubleFunction<Score> attacked = withHalf("2 2 2 2 1.5 3 3 3 3", 0.5, attackedHalf);
+
+    assertEquals(expected, new RateLadder(clean, attacked).search(0), reason);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.65, 1.5", "0.85, 1"})
+  void aRaisedRateRisesHalfARungMoreOnlyIfThatGainsUnderAttack(double attacked, double expected) {
+    RateLadder ladder =
+        new RateLadder(
+            withHalf("2 2 2 2 1.6 0.7 0.5 2 2", 1.5, 0.55),
+            withHalf("2 2 2 2 1.8 0.8 0.9 2 2", 1.5, attacked));
+
+    assertEquals(expected, ladder.search(0));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "the lower rung ties, 2 2 1.5 1.04 1 x x x x, -0.5",
+    "all lower rungs tie, 1 1 1 1 1 x x x x, -0.5",
+    "the start learns more, 2 2 1.5 1.06 1 x x x x, 0",
+    "the lower rung learns nothing, 2 2 2 2 2 x x x x, 0",
+    "the start has room, 2 2 1.5 1 1 1.2 x x x, 0"
+  })
+  void aStartOnTheEdgeOfRuinGivesUpHalfARung(String reason, String losses, double expected) {
+    assertEquals(expected, new RateLadder(trials(losses), trials(losses)).search(0), reason);
+  }
+
+  private static DoubleFunction<Score> withHalf(String losses, double half, double loss) {
+    return rung -> rung == half ? new Score(loss, 0.1, true) : trials(losses).apply(rung);
+  }
+
+  /** The tolerance allows for the rounding of a power. */
+  @ParameterizedTest
+  @CsvSource({"-3, 0.0009", "-0.5, 0.3", "0, 1", "0.5, 3", "1, 9", "1.5, 30"})
+  void halfARungIsTheGeometricMeanOfItsNeighbours(double rung, double square) {
+    assertEquals(Math.sqrt(square), RateLadder.factor(rung), 1e-12);
+  }
+
   @Test
   void aGoodGuessCostsThreeTrials() {
-    List<Integer> tried = new ArrayList<>();
-    IntFunction<Score> counted =
+    List<Double> tried = new ArrayList<>();
+    DoubleFunction<Score> counted =
         rung -> {
           tried.add(rung);
           return trials("2 2 2 1.5 1 1.5 2 2 2").apply(rung);
@@ -69,6 +119,6 @@ class RateLadderTest {
 
     new RateLadder(counted, counted).search(0);
 
-    assertEquals(List.of(0, 1, -1), tried);
+    assertEquals(List.of(0.0, 1.0, -1.0), tried);
   }
 }
