@@ -17,6 +17,7 @@ import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.QuickCases;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -255,5 +256,20 @@ class RecommendedRunsTest {
     Outcome outcome = attempt(BLOBS + options, "-");
     assertEquals(2, outcome.status(), outcome.err());
     assertTrue(outcome.err().contains(remedy), outcome.err());
+  }
+
+  @Tag("gate")
+  @ParameterizedTest
+  @CsvSource({"3, true", "4, false"})
+  void theReportSaysThatBackdoorsPassTemperedEvenAfterAResume(
+      int workers, boolean says, @TempDir Path run) throws IOException {
+    String options = "--experiment blobs --f 1 --max-step 2 --nb-workers " + workers;
+    for (int part = 0; part < 2; part++) {
+      Outcome outcome = Runs.run(RunFiles.words(options + " --checkpoint-dir " + run));
+
+      assertEquals(0, outcome.status(), outcome.err());
+      String report = Files.readString(run.resolve("report.html"));
+      assertEquals(says, report.contains("lets plain backdoors pass"));
+    }
   }
 }

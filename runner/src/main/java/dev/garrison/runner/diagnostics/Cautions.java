@@ -13,6 +13,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceProperties;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the parts of a defence that run with a default which does not protect. */
@@ -29,6 +30,17 @@ public final class Cautions {
         Stream.of(config.aggregator(), config.trainer())
             .flatMap(spec -> named(registry, spec, true));
     return Stream.concat(ofDefaults, ofMissingSupport(registry, config)).distinct().toList();
+  }
+
+  /** Returns the report's line on backdoors, for a rule that lets every row count. */
+  public static Optional<String> backdoorNote(PluginRegistry registry, RunConfig config) {
+    return Flags.AGGREGATOR
+        .find(config.options())
+        .filter(rule -> has(registry, Aggregator.KIND, rule, Trait.NEEDS_FIXED_CLIPPING))
+        .map(
+            rule ->
+                "the rule %s lets plain backdoors pass; winsorize with caf slows them"
+                    .formatted(rule.name()));
   }
 
   /** Warns if a rule that lets every row count lacks the clipping or the damping that it needs. */

@@ -11,6 +11,7 @@ import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.SchemaArgument;
+import dev.garrison.runner.diagnostics.Cautions;
 import dev.garrison.runner.diagnostics.ItemWarning;
 import dev.garrison.runner.diagnostics.RareClassWarning;
 import dev.garrison.runner.diagnostics.RowOwners;
@@ -166,6 +167,8 @@ final class PreparedRun implements AutoCloseable {
       option.line(config.options()).ifPresent(line -> parts.notes().put(option.name(), line));
     }
     RowOwners.mixedRowsNote(parts, identity).ifPresent(line -> parts.notes().put("defence", line));
+    Cautions.backdoorNote(parts.registry(), config)
+        .ifPresent(line -> parts.notes().put("backdoors", line));
     // Before the folder is written: the options for another machine may be wrong
     this.evaluator = trainer.evaluator(here);
   }
