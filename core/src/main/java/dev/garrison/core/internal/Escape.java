@@ -61,19 +61,7 @@ public final class Escape {
 
   /** Text in LaTeX, also right after {@code \\}, which would consume a bracket or a star. */
   public static String latex(String text) {
-    return oneLine(text)
-        .chars()
-        .mapToObj(
-            c ->
-                switch (c) {
-                  case '&', '%', '$', '#', '_', '{', '}' -> "\\" + (char) c;
-                  case '\\' -> "\\textbackslash{}";
-                  case '~', '^' -> "\\" + (char) c + "{}";
-                  case '<', '>', '|' -> "$" + (char) c + "$";
-                  case '±' -> "$\\pm$";
-                  default -> String.valueOf((char) c);
-                })
-        .collect(Collectors.joining())
+    return LatexText.of(oneLine(text))
         .replaceFirst("^( *)([\\[*])", "$1{$2}")
         .replaceAll("-(?=-)", "-{}");
   }

@@ -30,4 +30,9 @@ class EscapeTest {
     assertEquals("{[}1] 5\\% \\textbackslash{}b\\{ -{}-c  d", Escape.latex("[1] 5% \\b{ --c\n\nd"));
     assertEquals(" {*}a", Escape.latex(" *a"));
   }
+
+  @Test
+  void latexGetsFormulasForGreekLettersAndSigns() {
+    assertEquals("$\\beta$${}_1$ $\\leq$ 0.9, Rényi", Escape.latex("β₁ ≤ 0.9, Re\u0301nyi"));
+  }
 }
