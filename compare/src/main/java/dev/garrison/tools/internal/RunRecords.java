@@ -46,14 +46,8 @@ public record RunRecords(Path folder) {
 
   /** Metrics by step and name, without the evaluations that an interruption added. */
   public NavigableMap<Long, Map<String, Double>> evaluations(long lastStep) throws IOException {
-    long delta =
-        SavedRun.read(folder)
-            .get(
-                json ->
-                    json.getAsJsonObject("run")
-                        .getAsJsonObject("evaluation")
-                        .get("delta")
-                        .getAsLong());
+    // A red team's run has no description, and is never resumed
+    long delta = SavedRun.find(folder).map(RunRecords::evaluationDelta).orElse(0L);
     NavigableMap<Long, Map<String, Double>> evaluations = new TreeMap<>();
     for (EvaluationLine line : EvaluationFile.read(folder.resolve(EVALUATIONS))) {
       if (delta <= 0 || line.step() % delta == 0 || line.step() == lastStep) {
@@ -61,6 +55,11 @@ public record RunRecords(Path folder) {
       }
     }
     return evaluations;
+  }
+
+  private static long evaluationDelta(SavedRun run) {
+    return run.get(
+        json -> json.getAsJsonObject("run").getAsJsonObject("evaluation").get("delta").getAsLong());
   }
 
   /** A value of each step. */

@@ -45,7 +45,7 @@ final class AccuracyMap {
               if (seeds.size() > 1) {
                 cells.add(cell(Optional.of(row)));
               }
-              return new HeatMap.Row(row.attack(), cells.build());
+              return new HeatMap.Row(row.label(rows), cells.build());
             }));
   }
 

@@ -75,7 +75,7 @@ final class AttackTable {
     columns.add(column(rows, "s/run", 6, row -> String.format(Locale.ROOT, "%.1f", row.seconds())));
     columns.add(column(rows, "", 5, row -> remarks(row, seeds)));
     columns.removeIf(Column::isEmpty);
-    int longest = rows.stream().mapToInt(row -> row.attack().length()).max().orElse(0);
+    int longest = rows.stream().mapToInt(row -> row.label(rows).length()).max().orElse(0);
     int name = Math.min(MOST_NAME, Math.max("attack".length(), longest));
     while (columns.size() > 1 && name + widths(columns) > width) {
       int room = width - widths(columns);
@@ -143,16 +143,17 @@ final class AttackTable {
 
   private static String lines(List<Row> rows, List<Column> columns, int name) {
     List<Column> all = new ArrayList<>(columns);
-    List<String> names = rows.stream().map(row -> cut(row.attack(), name)).toList();
+    List<String> names = rows.stream().map(row -> cut(row.label(rows), name)).toList();
     // Names that are alike once cut are numbered, and given in full below the table
     List<String> alike =
         rows.stream()
-            .map(Row::attack)
+            .map(row -> row.label(rows))
             .filter(
                 attack -> name >= LEAST_NAME && Collections.frequency(names, cut(attack, name)) > 1)
             .toList();
     all.add(
-        0, column(rows, cut("attack", name), 0, row -> cut(numbered(row.attack(), alike), name)));
+        0,
+        column(rows, cut("attack", name), 0, row -> cut(numbered(row.label(rows), alike), name)));
     return Table.text(
             Lists.transform(all, Column::title),
             IntStream.range(0, rows.size())

@@ -29,6 +29,9 @@ public final class CompareDefences {
     ConsoleLog.select();
   }
 
+  /** The file with a defence's name on each line. */
+  static final String NAMES = "defences.txt";
+
   private CompareDefences() {}
 
   /**
@@ -49,7 +52,7 @@ public final class CompareDefences {
   }
 
   private static int write(Path dir, OptionValues options) throws IOException {
-    List<String> names = Files.readAllLines(dir.resolve("defences.txt"));
+    List<String> names = Files.readAllLines(dir.resolve(NAMES));
     List<Path> folders =
         IntStream.rangeClosed(1, names.size()).mapToObj(k -> dir.resolve("" + k)).toList();
     Comparison.warnOfOtherShards(folders);
@@ -62,15 +65,16 @@ public final class CompareDefences {
     }
     warnings.writeInto(dir);
     DefenceTables tables = new DefenceTables(redTeams);
+    DefenceTables shown = DefenceTables.forPeople(redTeams);
     EstimateStyle style = EstimateStyle.of(options);
     if (style.percent() && !metric.isShare()) {
       System.err.println(
           "warn: percent is ignored, since %s is not a share".formatted(metric.label()));
       style = new EstimateStyle(style.spread(), false, true);
     }
-    writeSummary(dir, tables.summary(style, options.has("bold")));
-    write(dir, "scores", tables.scores());
-    write(dir, "differences", tables.differences());
+    writeSummary(dir, tables.summary(style, false), shown.summary(style, options.has("bold")));
+    write(dir, "scores", tables.scores(), shown.scores());
+    write(dir, "differences", tables.differences(), shown.differences());
     if (names.size() > 1) {
       SeedTables.tooFewForTests(redTeams.get(names.get(0)).get(0).trials().size())
           .ifPresent(warning -> System.err.println("warn: " + warning));
@@ -78,16 +82,17 @@ public final class CompareDefences {
     return 0;
   }
 
-  static void writeSummary(Path dir, EstimateTable table) throws IOException {
-    DurableFiles.write(dir.resolve("summary.csv"), table.in(TextTable.Format.CSV));
+  static void writeSummary(Path dir, EstimateTable data, EstimateTable table) throws IOException {
+    DurableFiles.write(dir.resolve("summary.csv"), data.in(TextTable.Format.CSV));
     DurableFiles.write(dir.resolve("summary.tex"), table.in(TextTable.Format.LATEX));
     String legend = table.legend().isEmpty() ? "" : "\n" + table.legend() + "\n";
     DurableFiles.write(dir.resolve("summary.txt"), table.in(TextTable.Format.TEXT) + legend);
   }
 
-  private static void write(Path dir, String name, TextTable table) throws IOException {
+  private static void write(Path dir, String name, TextTable data, TextTable table)
+      throws IOException {
     TextTable shown = table.withoutEmpty(table.rows().isEmpty() ? List.of() : table.columns());
-    DurableFiles.write(dir.resolve(name + ".csv"), table.in(TextTable.Format.CSV));
+    DurableFiles.write(dir.resolve(name + ".csv"), data.in(TextTable.Format.CSV));
     DurableFiles.write(dir.resolve(name + ".tex"), shown.in(TextTable.Format.LATEX));
     DurableFiles.write(dir.resolve(name + ".txt"), shown.in(TextTable.Format.TEXT));
   }

@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Table;
+import dev.garrison.aggregators.internal.python.PythonNames;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.HeatMap;
@@ -106,7 +107,11 @@ public final class Comparison {
       rows.add(new HeatMap.Row(name, cells.build()));
     }
     return new HeatMap(
-        ImmutableList.copyOf(Lists.transform(heads, head -> String.join(": ", head))),
+        ImmutableList.copyOf(
+            Lists.transform(
+                heads,
+                head ->
+                    head.get(0) + ": " + PythonNames.shownAmong(head.get(1), attacks(reports)))),
         rows.build());
   }
 
@@ -198,7 +203,7 @@ public final class Comparison {
 
   private static HeatMap.Row row(List<Column> columns, String attack) {
     return new HeatMap.Row(
-        attack,
+        PythonNames.shownAmong(attack, attacks(columns)),
         columns.stream()
             .map(column -> AccuracyMap.cell(column.row(attack)))
             .collect(ImmutableList.toImmutableList()));

@@ -24,10 +24,13 @@ record CostTables(Findings findings) {
   private List<Line> compared() {
     List<Line> lines = new ArrayList<>();
     for (Row row : findings.compared()) {
-      lines.add(new Line(row.attack(), "defence", row.models()));
+      lines.add(new Line(row.label(findings.rows()), "defence", row.models()));
       for (Control control : Control.values()) {
         lines.add(
-            new Line(row.attack(), control.ruleName, findings.scores().control(control, row)));
+            new Line(
+                row.label(findings.rows()),
+                control.ruleName,
+                findings.scores().control(control, row)));
       }
     }
     lines.removeIf(line -> line.models().models().isEmpty());
@@ -43,7 +46,7 @@ record CostTables(Findings findings) {
   TextTable attacks() {
     return table(
         findings.rows().stream()
-            .map(row -> new Line(row.attack(), "", row.models()))
+            .map(row -> new Line(row.label(findings.rows()), "", row.models()))
             .filter(
                 line ->
                     !line.models().sites().isEmpty()

@@ -1,5 +1,6 @@
 package dev.garrison.tools.redteam;
 
+import dev.garrison.aggregators.internal.python.PythonNames;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.sweep.results.EstimateStyle;
 import dev.garrison.tools.sweep.results.EstimateTable;
@@ -12,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -42,8 +44,24 @@ final class DefenceTables {
   private final List<String> defences;
   private final Map<Measure, Map<String, Row>> measured = new LinkedHashMap<>();
 
+  private final UnaryOperator<String> label;
+
   /** Takes each defence's rows. The first defence is the one that is tested against the others. */
   DefenceTables(Map<String, List<Row>> redTeams) {
+    this(redTeams, UnaryOperator.identity());
+  }
+
+  /** Returns the tables with the names of Python's attacks in place of their specs. */
+  static DefenceTables forPeople(Map<String, List<Row>> redTeams) {
+    List<String> attacks =
+        joined(
+            List.of(WORST),
+            redTeams.values().stream().flatMap(List::stream).map(Row::attack).toList());
+    return new DefenceTables(redTeams, attack -> PythonNames.shownAmong(attack, attacks));
+  }
+
+  private DefenceTables(Map<String, List<Row>> redTeams, UnaryOperator<String> label) {
+    this.label = label;
     defences = List.copyOf(redTeams.keySet());
     redTeams.forEach(
         (defence, rows) -> {
@@ -73,7 +91,7 @@ final class DefenceTables {
                     lines.add(
                         joined(
                             joined(
-                                List.of(defence, measure.attack(), measure.score()),
+                                List.of(defence, label.apply(measure.attack()), measure.score()),
                                 SeedTables.estimate(measure.values(row))),
                             List.of(remark(measure, row))))));
     return new TextTable(
@@ -89,7 +107,7 @@ final class DefenceTables {
         (measure, rows) ->
             lines.add(
                 joined(
-                    List.of(measure.attack(), measure.score()),
+                    List.of(label.apply(measure.attack()), measure.score()),
                     defences.stream()
                         .map(
                             name ->
@@ -132,7 +150,7 @@ final class DefenceTables {
           (measure, rows) -> {
             if (rows.containsKey(first) && rows.containsKey(other)) {
               differences.put(
-                  List.of(first, other, measure.attack(), measure.score()),
+                  List.of(first, other, label.apply(measure.attack()), measure.score()),
                   paired(measure, rows.get(first), rows.get(other)));
             }
           });
@@ -151,15 +169,15 @@ final class DefenceTables {
         .toArray();
   }
 
-  private static String brief(Measure measure, Row row, EstimateStyle style) {
+  private String brief(Measure measure, Row row, EstimateStyle style) {
     String remark = remark(measure, row);
     return style.brief(measure.values(row)) + (remark.isEmpty() ? "" : " (" + remark + ")");
   }
 
-  private static String remark(Measure measure, Row row) {
+  private String remark(Measure measure, Row row) {
     List<String> remarks = new ArrayList<>();
     if (!measure.attack().equals(row.attack())) {
-      remarks.add(row.attack());
+      remarks.add(label.apply(row.attack()));
     }
     if (row.diverged() > 0) {
       remarks.add(row.diverged() + " diverged");

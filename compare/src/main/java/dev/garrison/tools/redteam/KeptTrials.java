@@ -4,7 +4,7 @@ import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.Lists;
+import dev.garrison.aggregators.internal.python.PythonNames;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -15,6 +15,7 @@ import dev.garrison.runner.internal.FolderLock;
 import dev.garrison.runner.internal.Quietly;
 import dev.garrison.tools.internal.EarlierResults;
 import dev.garrison.tools.internal.batch.RunWarnings;
+import dev.garrison.tools.sweep.store.StoredRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -24,12 +25,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The completed runs of a red team, in its report folder. Each run is added to {@code redteam.csv}
  * as soon as it ends, so that repeating the command after any interruption makes only the missing
- * runs. Runs of another build, on other shards, or of steered attacks that clip differently, are
- * not reused, and move to a subfolder. The folder is locked until this is closed. Any thread.
+ * runs. Runs of another build, on other shards, of edited Python code, or of steered attacks that
+ * clip differently, are not reused, and move to a subfolder. The folder is locked until this is
+ * closed. Any thread.
  */
 final class KeptTrials implements AutoCloseable {
   private static final String REMEDY =
@@ -44,6 +47,9 @@ final class KeptTrials implements AutoCloseable {
   private boolean open;
   private Optional<ScoresFile> scores = Optional.empty();
   private Optional<Path> earlier = Optional.empty();
+
+  /** The names of the Python code whose edits have outdated runs. */
+  private List<String> edited = List.of();
 
   /**
    * Reads the existing runs; writes nothing.
@@ -98,7 +104,7 @@ final class KeptTrials implements AutoCloseable {
             .flatMap(same -> ScoresFile.read(dir))
             .filter(all -> trials.stream().allMatch(all::has));
     if (stored.isEmpty()) {
-      earlier = Optional.of(EarlierResults.freeFolder(dir.resolve("earlier")));
+      setAside(there.map(other -> setting.get().editedCode(other)).orElse(List.of()));
       return ImmutableList.of();
     }
     Set<TrialKey> planned = new HashSet<>(plan.keys());
@@ -112,8 +118,25 @@ final class KeptTrials implements AutoCloseable {
                   "--report-dir %s: holds runs that are not asked for now, like %s%s"
                       .formatted(dir, key, REMEDY));
             });
-    scores = stored;
-    return DetailsFile.read(dir, Lists.transform(trials, stored.get()::complete));
+    List<Trial> outdated =
+        trials.stream()
+            .filter(trial -> setting.get().hasEdited(trial.key().attack(), there.get()))
+            .toList();
+    if (!outdated.isEmpty()) {
+      setAside(
+          outdated.stream()
+              .map(trial -> PythonNames.shown(trial.key().attack()))
+              .distinct()
+              .toList());
+    }
+    scores = Optional.of(stored.get().without(outdated));
+    return DetailsFile.read(
+        dir, trials.stream().filter(scores.get()::has).map(scores.get()::complete).toList());
+  }
+
+  private void setAside(List<String> editedCode) {
+    earlier = Optional.of(EarlierResults.freeFolder(dir.resolve("earlier")));
+    edited = editedCode;
   }
 
   private List<Trial> read() {
@@ -125,9 +148,13 @@ final class KeptTrials implements AutoCloseable {
     }
   }
 
-  /** Where the results of another build go when the first run ends; empty if there are none. */
-  Optional<Path> earlier() {
-    return earlier;
+  /** Says why stored results are outdated, and where they go when the first run ends. */
+  Optional<String> noteOnEarlier() {
+    String cause =
+        edited.isEmpty()
+            ? "another build of Garrison, version of the attacks or division of the examples made the results there"
+            : "changed since the results there were made: " + String.join(", ", edited);
+    return earlier.map(folder -> cause + "; running again, and keeping them in " + folder);
   }
 
   /** Returns the warnings of the runs that existed before. */
@@ -163,7 +190,13 @@ final class KeptTrials implements AutoCloseable {
     return scores.orElseThrow();
   }
 
-  synchronized void store(ScoresFile latest) throws IOException {
+  /** Adds a run of a control. */
+  synchronized void add(Control control, Trial trial, StoredRun run) throws IOException {
+    KeptRuns.keep(dir, control.ruleName, trial.key(), run);
+    store(scores().with(control, trial));
+  }
+
+  private void store(ScoresFile latest) throws IOException {
     latest.write(dir);
     scores = Optional.of(latest);
   }
@@ -173,21 +206,26 @@ final class KeptTrials implements AutoCloseable {
    *
    * @param warnings those of all runs so far
    */
-  synchronized void add(Trial trial, List<RunWarnings.Warning> warnings) {
+  synchronized void add(Trial trial, StoredRun run, List<RunWarnings.Warning> warnings) {
     try {
       if (!open) {
-        if (found.isEmpty()) {
-          if (earlier.isPresent()) {
-            EarlierResults.copy(Report.files(dir), earlier.get());
-          }
-          Report.delete(dir);
+        if (earlier.isPresent()) {
+          List<Path> files = new ArrayList<>(Report.files(dir));
+          files.add(dir.resolve(KeptRuns.FOLDER));
+          EarlierResults.copy(files, earlier.get());
         }
+        if (found.isEmpty() || earlier.isPresent()) {
+          Report.delete(dir);
+          DetailsFile.write(dir, found);
+        }
+        KeptRuns.retain(dir, found.stream().map(Trial::key).collect(Collectors.toSet()));
         // The preflight has printed the remarks on the data.
         Quietly.get(setting).write(dir);
         // Rewritten, since a killed process may have left an incomplete line
         DurableFiles.write(file, CsvTables.runs(found));
         open = true;
       }
+      KeptRuns.keep(dir, KeptRuns.DEFENCE, trial.key(), run);
       store(scores().with(trial).withWarnings(warnings));
       if (!trial.detail().equals(Detail.NONE)) {
         // First, since a run counts as done once it has its line below

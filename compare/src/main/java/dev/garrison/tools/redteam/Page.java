@@ -4,6 +4,7 @@ import static dev.garrison.tools.redteam.AttackTable.decimals;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import dev.garrison.aggregators.internal.python.PythonNames;
 import dev.garrison.runner.pages.Html;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.internal.Criterion;
@@ -56,9 +57,7 @@ final class Page {
             "best on the way",
             "seconds",
             "remarks"),
-        findings.rows().stream()
-            .map(row -> cells(row, clean, findings.seeds().size(), notes))
-            .toList());
+        findings.rows().stream().map(row -> cells(row, clean, findings, notes)).toList());
     notes.lines().forEach(line -> page.paragraph(Html.text(line)));
     page.paragraph(
         Html.text(
@@ -105,7 +104,7 @@ final class Page {
             .map(
                 row ->
                     Stream.of(
-                            name(row, notes),
+                            name(row, findings, notes),
                             AttackTable.rate(row, Detail::success),
                             AttackTable.rate(row, Detail::baseline),
                             decimals(row.mean()),
@@ -120,9 +119,10 @@ final class Page {
     findings.targets().notes().forEach(note -> page.paragraph(Html.text(note)));
   }
 
-  private static List<Html.Part> cells(Row row, Optional<Row> clean, int seeds, Footnotes notes) {
+  private static List<Html.Part> cells(
+      Row row, Optional<Row> clean, Findings findings, Footnotes notes) {
     return Stream.of(
-            name(row, notes),
+            name(row, findings, notes),
             decimals(row.mean()),
             AttackTable.difference(row, clean, "–"),
             row.deviation().isPresent() ? decimals(row.deviation().getAsDouble()) : "–",
@@ -130,13 +130,13 @@ final class Page {
             decimals(row.top()),
             decimals(row.best()),
             String.format(Locale.ROOT, "%.1f", row.seconds()),
-            AttackTable.remarks(row, seeds))
+            AttackTable.remarks(row, findings.seeds().size()))
         .map(Html::text)
         .toList();
   }
 
-  private static String name(Row row, Footnotes notes) {
-    return (row.attack() + " " + notes.marks(row)).strip();
+  private static String name(Row row, Findings findings, Footnotes notes) {
+    return (row.label(findings.rows()) + " " + notes.marks(row)).strip();
   }
 
   private static String verdict(Findings findings) {
@@ -147,7 +147,10 @@ final class Page {
     }
     text.append(
         "Worst final %s: %s under %s."
-            .formatted(findings.metric(), decimals(worst.last()), worst.key()));
+            .formatted(
+                findings.metric(),
+                decimals(worst.last()),
+                PythonNames.shown(worst.key().toString())));
     if (!findings.halting().isEmpty()) {
       text.append(" Halts training: " + String.join(", ", findings.halting()) + ".");
     }

@@ -209,12 +209,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     }
     if (!stop.isAsked()) {
       kept.prepare(scores.orElseThrow());
-      kept.earlier()
-          .ifPresent(
-              dir ->
-                  err.println(
-                      "another build of Garrison, version of the attacks or division of the examples made the results there; running again, and keeping them in "
-                          + dir));
+      kept.noteOnEarlier().ifPresent(err::println);
       makeTrials(config, isBrief(config, preflight));
       makeControls();
     }
@@ -459,7 +454,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
       probes.put(job.key.seed(), TriggerProbe.Result.read(run.folder()));
     }
     if (control.isPresent()) {
-      kept.store(kept.scores().with(control.get(), Trial.of(job.key, run, kept.scores().usual())));
+      kept.add(control.get(), Trial.of(job.key, run, kept.scores().usual()), run);
     } else if (job.isTrial) {
       waiting.put(job.key, run);
     }
@@ -476,13 +471,14 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
             Trial.of(key, run, kept.scores().usual())
                 .with(
                     Detail.of(
-                        run, clean, key.attack(), isChosen(key) ? resolved(key).attack() : "")));
+                        run, clean, key.attack(), isChosen(key) ? resolved(key).attack() : "")),
+            run);
       }
     }
   }
 
-  private void add(Trial trial) {
-    kept.add(trial, warnings.all());
+  private void add(Trial trial, StoredRun run) {
+    kept.add(trial, run, warnings.all());
     trials.add(trial);
     Trial worst =
         Collections.min(

@@ -3,8 +3,10 @@ package dev.garrison.tools.redteam;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.math.Stats;
+import dev.garrison.aggregators.internal.python.PythonNames;
 import dev.garrison.tools.internal.Assessments;
 import dev.garrison.tools.internal.Criterion;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +37,11 @@ record Row(String attack, ImmutableList<Trial> trials) {
       }
     }
     return rows.build();
+  }
+
+  /** Returns the attack's name in a table of these rows. */
+  String label(Collection<Row> all) {
+    return PythonNames.shownAmong(attack, all.stream().map(Row::attack).toList());
   }
 
   /** Orders attacks: the clean runs first, then by increasing merit. */

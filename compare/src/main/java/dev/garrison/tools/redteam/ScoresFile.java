@@ -1,6 +1,7 @@
 package dev.garrison.tools.redteam;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import com.google.gson.Gson;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.internal.DurableFiles;
@@ -109,6 +110,19 @@ record ScoresFile(
     Map<String, Assessment> more = new HashMap<>(models);
     more.put(trial.key().toString(), trial.model());
     return more;
+  }
+
+  /** Returns the scores without some trials, their controls and their warnings. */
+  ScoresFile without(List<Trial> trials) {
+    List<String> keys = trials.stream().map(trial -> trial.key().toString()).toList();
+    return new ScoresFile(
+        usual,
+        metric,
+        warnings,
+        Maps.filterKeys(runs, key -> !keys.contains(key)),
+        Maps.filterKeys(controls, key -> !keys.contains(key)),
+        Maps.filterKeys(clippedControls, key -> !keys.contains(key)),
+        runWarnings.stream().filter(warning -> !keys.contains(warning.run())).toList());
   }
 
   boolean has(Trial trial) {

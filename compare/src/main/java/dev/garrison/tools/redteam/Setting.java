@@ -13,6 +13,7 @@ import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.reflect.TypeToken;
+import dev.garrison.aggregators.internal.python.PythonNames;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
@@ -20,6 +21,7 @@ import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
@@ -79,6 +81,12 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
   private static final ImmutableSet<String> OF_ATTACKS =
       ImmutableSet.of(UNCLIPPED, EQUAL_ROWS, ATTACKER_DATA);
 
+  /** Begins the name of the hash of Python code that all runs use. */
+  private static final String CODE = "code of ";
+
+  /** Begins the name of the hash of an attack in Python, which only its own runs use. */
+  private static final String ATTACK_CODE = "attack's code of ";
+
   /**
    * The setting of a command. Reads the data.
    *
@@ -106,14 +114,22 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     InitialWeights.of(config).ifPresent(weights -> values.put("--init-from", weights.hash()));
     Experiment experiment =
         Experiment.create(registry, config.experiment(), config.numerics().seed());
-    CodeIdentity.ofModel(registry, config.experiment(), experiment)
-        .values()
-        .forEach(
-            hash ->
-                values.merge(
-                    PLUGINS,
-                    hash,
-                    (all, next) -> Hashing.sha256().hashString(all + next, UTF_8).toString()));
+    Map<String, String> code = CodeIdentity.ofModel(registry, config.experiment(), experiment);
+    if (experiment.model() instanceof ComputedInPython) {
+      List<String> attacks =
+          plan.selection().attacks().stream()
+              .flatMap(attack -> PythonNames.of(attack).stream())
+              .toList();
+      code.forEach(
+          (name, hash) -> values.put((attacks.contains(name) ? ATTACK_CODE : CODE) + name, hash));
+    } else {
+      for (String hash : code.values()) {
+        values.merge(
+            PLUGINS,
+            hash,
+            (all, next) -> Hashing.sha256().hashString(all + next, UTF_8).toString());
+      }
+    }
     if (experiment instanceof Federated sites && !sites.rehearsed().isEmpty()) {
       Hasher tests = Hashing.murmur3_128().newHasher();
       sites
@@ -203,7 +219,25 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
   /** Returns whether the runs of a setting without {@link #differences} are this one's too. */
   boolean canReuse(Setting there) {
     return isOfSameBuild(there)
+        && editedCode(there).isEmpty()
         && OF_ATTACKS.stream().allMatch(name -> text(name).equals(there.text(name)));
+  }
+
+  /** Names the Python code of all runs that has changed since another setting of this build. */
+  List<String> editedCode(Setting there) {
+    return Sets.union(values.keySet(), there.values.keySet()).stream()
+        .filter(name -> name.startsWith(CODE) && isOfSameBuild(there))
+        .filter(name -> !text(name).equals(there.text(name)))
+        .map(name -> name.substring(CODE.length()))
+        .toList();
+  }
+
+  /** Returns whether an attack of this setting is in Python, and has changed since another. */
+  boolean hasEdited(String attack, Setting there) {
+    return PythonNames.of(attack)
+        .map(name -> ATTACK_CODE + name)
+        .filter(name -> values.containsKey(name) && !text(name).equals(there.text(name)))
+        .isPresent();
   }
 
   private boolean isOfSameBuild(Setting there) {
@@ -220,6 +254,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     Stream<String> named =
         Sets.union(there.values.keySet(), values.keySet()).stream()
             .filter(name -> !OF_ATTACKS.contains(name))
+            .filter(name -> !name.startsWith(CODE) && !name.startsWith(ATTACK_CODE))
             .filter(name -> sameBuild || !Set.of(BUILD, PLUGINS, SITE_TESTS).contains(name))
             .filter(name -> sameBuild || !isRefitted(name))
             .filter(name -> sameBuild || !typed.leavesOpen(name, values, there.values))

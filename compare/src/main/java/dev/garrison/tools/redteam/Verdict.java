@@ -1,6 +1,7 @@
 package dev.garrison.tools.redteam;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.aggregators.internal.python.PythonNames;
 import dev.garrison.core.Reason;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Terminal;
@@ -117,7 +118,7 @@ record Verdict(Plan plan, String command) {
             .map(Object::toString)
             .collect(Collectors.joining(" + "));
     return new DefenceText(
-        rules,
+        PythonNames.shown(rules),
         "n = %d, f = %d, %s, %d steps"
             .formatted(
                 config.population().workers(),
@@ -125,7 +126,7 @@ record Verdict(Plan plan, String command) {
                 Flags.SITE_DATA
                     .find(config.options())
                     .map(sites -> sites.size() + " sites")
-                    .orElse(config.experiment().toString()),
+                    .orElse(PythonNames.shown(config.experiment().toString())),
                 plan.request().steps()));
   }
 }

@@ -42,7 +42,7 @@ final class Warnings {
       lines.add(
           "the model is useless under %s: %s%s"
               .formatted(
-                  ruined.get(0).attack(),
+                  ruined.get(0).label(findings.rows()),
                   ruined.get(0).models().useless().get(0),
                   ruined.size() > 1
                       ? "; it is also useless under " + names(ruined.subList(1, ruined.size()))
@@ -55,7 +55,9 @@ final class Warnings {
         lines.add(
             "the defence does not stop %s: its success is %s, against %s without an attack"
                 .formatted(
-                    row.attack(), AttackTable.decimals(success), AttackTable.decimals(baseline)));
+                    row.label(findings.rows()),
+                    AttackTable.decimals(success),
+                    AttackTable.decimals(baseline)));
       }
     }
     if (findings.metric().equals(Criterion.ACCURACY)

@@ -17,6 +17,7 @@ import dev.garrison.tools.common.Chart;
 import dev.garrison.tools.common.PrintWidth;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.internal.batch.LockProbe;
+import dev.garrison.tools.redteam.KeptRuns;
 import dev.garrison.tools.sweep.results.EstimateTable;
 import dev.garrison.tools.sweep.results.Query;
 import dev.garrison.tools.sweep.results.SqlIndex;
@@ -24,6 +25,7 @@ import dev.garrison.tools.sweep.store.Engine;
 import dev.garrison.tools.sweep.store.RunStore;
 import dev.garrison.tools.sweep.store.SweepFile;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -71,7 +73,7 @@ public final class Sweep {
     Path file =
         UserPath.parse(arguments.operand(0, "GRID", "name a file like examples/sweeps/first.json"));
     switch (verb) {
-      case "query" -> query(arguments, SweepLookup.folder(arguments, file));
+      case "query" -> query(arguments, file);
       case "work" -> {
         if (System.getenv(Engine.SUPERVISED) != null) {
           LockProbe.check(file);
@@ -94,12 +96,31 @@ public final class Sweep {
     return 0;
   }
 
-  private static void query(Arguments arguments, Path folder) throws IOException {
+  private static void query(Arguments arguments, Path given) throws IOException {
+    if (KeptRuns.holdsRedTeams(given) && !Files.exists(given.resolve(SweepFile.NAME))) {
+      refuseWhatRedTeamsLack(arguments);
+      query(arguments, KeptRuns.asSweep(given), new RunStore(given));
+    } else {
+      Path folder = SweepLookup.folder(arguments, given);
+      query(arguments, SweepFile.read(folder), RunStore.beside(folder));
+    }
+  }
+
+  private static void refuseWhatRedTeamsLack(Arguments arguments) {
+    String reason =
+        "a red team keeps only its runs' evaluations and notes; ask for a score, or run a sweep";
+    if (arguments.has("sql")) {
+      throw UserException.option("sql", reason);
+    }
+    String metric = arguments.text("metric").orElse("");
+    if (metric.matches("train-loss|taken|nodes|(step|rule)-ms|(seconds|mb)-to:.*")) {
+      throw UserException.option("metric", metric, reason);
+    }
+  }
+
+  private static void query(Arguments arguments, SweepFile sweep, RunStore store)
+      throws IOException {
     TextTable.Format format = TextTable.Format.of(arguments, "as");
-
-    SweepFile sweep = SweepFile.read(folder);
-    RunStore store = RunStore.beside(folder);
-
     if (arguments.has("sql")) {
       Sets.difference(arguments.given(), Set.of("sql", "as", "dir", "quick"))
           .forEach(

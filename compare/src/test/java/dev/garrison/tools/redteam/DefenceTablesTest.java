@@ -80,7 +80,10 @@ class DefenceTablesTest {
 
   @Test
   void theSummarysTextFileEndsWithItsLegend(@TempDir Path dir) throws IOException {
-    CompareDefences.writeSummary(dir, tables.summary(EstimateStyle.DEFAULT, false));
+    CompareDefences.writeSummary(
+        dir,
+        tables.summary(EstimateStyle.DEFAULT, false),
+        tables.summary(EstimateStyle.DEFAULT, false));
     List<String> lines = Files.readAllLines(dir.resolve("summary.txt"));
     assertEquals(
         List.of("", "Mean ± 95% confidence interval over 3 seeds."),

@@ -2,6 +2,7 @@ package dev.garrison.runner.pages;
 
 import com.google.common.io.MoreFiles;
 import com.google.gson.JsonObject;
+import dev.garrison.aggregators.internal.python.PythonNames;
 import dev.garrison.cluster.internal.federation.Tenure;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
@@ -13,6 +14,7 @@ import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.internal.vote.CertificateCondition;
 import dev.garrison.runner.outcome.RunOutcome;
+import dev.garrison.runner.provenance.Changes;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.records.Plots;
 import dev.garrison.runner.records.RunChange;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The page of one run, made from its files. One thread. */
@@ -151,7 +154,17 @@ public final class RunPage {
   }
 
   private String name(String plugin) {
-    return identity.getAsJsonObject(plugin).get("name").getAsString();
+    JsonObject spec = identity.getAsJsonObject(plugin);
+    String name = spec.get("name").getAsString();
+    if (!name.startsWith("python")) {
+      return name;
+    }
+    String withArguments =
+        name
+            + spec.getAsJsonObject("args").entrySet().stream()
+                .map(argument -> "," + argument.getKey() + ":" + Changes.text(argument.getValue()))
+                .collect(Collectors.joining());
+    return PythonNames.of(withArguments).orElse(name);
   }
 
   private void remarks(Html page) {

@@ -66,6 +66,9 @@ final class PreparedRun implements AutoCloseable {
   final Optional<SourceReview> sources;
   final ClassCorrection correction;
 
+  /** Where a run without a folder writes its evaluations and its plugins' notes. */
+  Optional<Path> curvesDir = Optional.empty();
+
   PreparedRun(
       Optional<RunObserver> observer, TrainerParts parts, Trainer trainer, RunFolder folder) {
     RunConfig config = parts.config();

@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.aggregators.internal.python.PythonNames;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
@@ -68,13 +69,15 @@ final class RunPlots {
     config.localAttack().ifPresent(spec -> attacks.add(times(population.local(), spec)));
     String attack = attacks.isEmpty() ? "" : ", attacked by " + String.join(" and ", attacks);
     String rule = (before.isEmpty() ? "" : before + " + ") + config.aggregator();
-    return "%s: %s (n=%d, f=%d)%s"
-        .formatted(
-            config.experiment().name(),
-            config.isServed() ? rule : config.trainer(),
-            population.workers(),
-            population.declared(),
-            attack);
+    String title =
+        "%s: %s (n=%d, f=%d)%s"
+            .formatted(
+                config.experiment().name(),
+                config.isServed() ? rule : config.trainer(),
+                population.workers(),
+                population.declared(),
+                attack);
+    return PythonNames.shown(title);
   }
 
   private static String times(Set<Integer> workers, PluginSpec attack) {

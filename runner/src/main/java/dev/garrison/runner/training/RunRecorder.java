@@ -70,6 +70,7 @@ final class RunRecorder implements AutoCloseable {
    * @param trainer tells the parameters and how the workers do
    * @param attack is shown all steps and evaluations
    * @param trend is shown their losses
+   * @param curvesDir gets the evaluations and notes of a run without a folder
    */
   RunRecorder(
       RunConfig config,
@@ -78,7 +79,8 @@ final class RunRecorder implements AutoCloseable {
       boolean restored,
       Trainer trainer,
       AttackTracker attack,
-      LossTrend trend) {
+      LossTrend trend,
+      Optional<Path> curvesDir) {
     this.trend = trend;
     this.attack = attack;
     this.config = config;
@@ -90,10 +92,12 @@ final class RunRecorder implements AutoCloseable {
     try {
       stats = ProposalStatsRecorder.of(config, trainer, background);
       metrics = metrics();
-      notes = new NotesRecorder(parts, config.outputs().runDir(), firstStep, background);
+      notes =
+          new NotesRecorder(
+              parts, config.outputs().runDir().or(() -> curvesDir), firstStep, background);
       disagreements = disagreements();
       summaries = summaries();
-      evaluations = evaluations();
+      evaluations = evaluations(curvesDir);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -143,8 +147,9 @@ final class RunRecorder implements AutoCloseable {
         : Optional.of(new DisagreementsFile(dir.get().resolve(DISAGREEMENTS), firstStep));
   }
 
-  private Optional<EvaluationFile> evaluations() throws IOException {
-    Optional<Path> path = config.outputs().evaluationFile();
+  private Optional<EvaluationFile> evaluations(Optional<Path> curvesDir) throws IOException {
+    Optional<Path> path =
+        config.outputs().evaluationFile().or(() -> curvesDir.map(dir -> dir.resolve("eval")));
     if (path.isEmpty() || !config.evaluation().isEnabled()) {
       return Optional.empty();
     }

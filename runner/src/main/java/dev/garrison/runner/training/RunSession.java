@@ -98,7 +98,14 @@ final class RunSession {
     this.firstStep = trainer.step();
     this.records =
         new RunRecorder(
-            config, run.parts, firstStep, run.restored, trainer, run.attack, run.verdict.trend());
+            config,
+            run.parts,
+            firstStep,
+            run.restored,
+            trainer,
+            run.attack,
+            run.verdict.trend(),
+            run.curvesDir);
     this.proposals =
         config
             .behaviour()

@@ -21,6 +21,7 @@ import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,6 +102,12 @@ public final class Training implements AutoCloseable {
    */
   public static TrainedRun fit(RunConfig config, Experiment experiment, RunObserver observer) {
     return new EmbeddedRun(config, experiment).observedBy(observer).fit();
+  }
+
+  /** Has a run without a folder still write its evaluations and its plugins' notes, to this one. */
+  @Internal
+  public void recordCurvesIn(Path dir) {
+    run.curvesDir = Optional.of(dir);
   }
 
   TrainedRun fit() {

@@ -7,12 +7,14 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.garrison.aggregators.internal.python.PythonNames;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.records.RunChange;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.StreamSupport;
 
 /**
@@ -55,7 +57,14 @@ record RunSettings(
   private static void add(Map<String, String> values, String name, JsonElement value) {
     if (value.isJsonObject() && value.getAsJsonObject().has("name")) {
       JsonObject plugin = value.getAsJsonObject();
-      values.put(name, plugin.get("name").getAsString());
+      String kind = plugin.get("name").getAsString();
+      Optional<String> own =
+          kind.startsWith("python") ? PythonNames.of(spec(plugin)) : Optional.empty();
+      if (own.isPresent()) {
+        values.put(name, text(plugin));
+        return;
+      }
+      values.put(name, kind);
       plugin
           .getAsJsonObject("args")
           .entrySet()
@@ -75,10 +84,11 @@ record RunSettings(
 
   /** Formats a number, a word, or a plugin with its arguments. */
   private static String text(JsonElement value) {
-    if (!value.isJsonObject()) {
-      return value.getAsString();
-    }
-    JsonObject plugin = value.getAsJsonObject();
+    return PythonNames.shown(
+        value.isJsonObject() ? spec(value.getAsJsonObject()) : value.getAsString());
+  }
+
+  private static String spec(JsonObject plugin) {
     return plugin.get("name").getAsString()
         + plugin.getAsJsonObject("args").entrySet().stream()
             .filter(arg -> !arg.getValue().isJsonNull())

@@ -6,6 +6,7 @@ import dev.garrison.runner.records.RunChange;
 import dev.garrison.runner.records.RunCurves;
 import dev.garrison.tools.internal.EarlierResults;
 import dev.garrison.tools.internal.RunRecords;
+import dev.garrison.tools.redteam.KeptRuns;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -41,14 +42,17 @@ final class RunShelf {
   }
 
   private static RunCurves read(Path folder) {
+    String problem =
+        KeptRuns.holdsRedTeams(folder)
+            ? "it is a red team's; draw its runs with garrison sweep query DIR --figure curves --columns defence"
+            : "neither eval nor metrics.csv is in it";
     try {
       return new RunRecords(folder)
           .curves()
           .orElseThrow(
               () ->
                   new UserException(
-                      "DIR: %s is not a run's folder: neither eval nor metrics.csv is in it"
-                          .formatted(folder)));
+                      "DIR: %s is not a run's folder: %s".formatted(folder, problem)));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

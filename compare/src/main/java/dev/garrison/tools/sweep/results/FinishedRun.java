@@ -80,10 +80,11 @@ record FinishedRun(
   }
 
   boolean skippedMostSteps() {
-    return SavedRun.findIntact(stored.folder())
-        .flatMap(Degradation::of)
-        .filter(found -> found.kind() == Degradation.Kind.SKIPPED)
-        .isPresent();
+    return result.scores().containsKey(StoredRun.Result.SKIPPED_MOST)
+        || SavedRun.findIntact(stored.folder())
+            .flatMap(Degradation::of)
+            .filter(found -> found.kind() == Degradation.Kind.SKIPPED)
+            .isPresent();
   }
 
   Assessment model(boolean validation) {

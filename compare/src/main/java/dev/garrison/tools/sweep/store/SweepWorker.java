@@ -168,11 +168,12 @@ public final class SweepWorker {
     finish(run, StoredRun.Result.since(start, 0, Map.of(StoredRun.Result.STATUS, status)));
   }
 
-  /** Makes a run without checkpoints, records and figures. */
+  /** Makes a run without checkpoints and figures, which records only evaluations and notes. */
   private void score(
       StoredRun run, PluginRegistry registry, RunConfig config, Optional<TriggerProbe> probe)
       throws IOException {
     try (Training training = Training.prepare(registry, config, current, 0)) {
+      training.recordCurvesIn(run.folder());
       StoredRun.Result result = score(training);
       // Reports show these as footnotes. Their files separate remarks by semicolons.
       List<String> remarks = new ArrayList<>(training.attackRemarks());
