@@ -13,6 +13,7 @@ from garrison._bridge.connection import Connection
 from garrison._bridge.notes import Notes
 from garrison._bridge.rows import floats
 from garrison._bridge.step_view import Answer, StepView, slices
+from garrison._bridge.tensor_rows import TensorRows
 from garrison._errors import GarrisonError
 
 _Floats: TypeAlias = NDArray[np.float32]
@@ -20,7 +21,7 @@ _Floats: TypeAlias = NDArray[np.float32]
 
 @dataclass
 class KnownModel:
-    shapes: dict[str, tuple[int, ...]]
+    rows: TensorRows
     output_layer: tuple[str, ...]
     batch: Callable[[NDArray[np.int64]], tuple[Any, Any]]
     made_batch: tuple[Any, Any] | None = None
@@ -88,12 +89,26 @@ class AdversaryView(StepView):
     @property
     def shapes(self) -> dict[str, tuple[int, ...]]:
         """The shape of each trained tensor, by its name in the `state_dict`."""
-        return dict(self._model().shapes)
+        return dict(self._model().rows.shapes)
 
     @cached_property
     def layout(self) -> dict[str, slice]:
         """Where each of those tensors lies in a row. This is not the module's order."""
         return slices(self.shapes)
+
+    def to_tensors(self, row: Any) -> dict[str, Any]:
+        """A row as new PyTorch tensors, with the names and the order of `named_parameters()`.
+
+        Frozen parameters are left out. `functional_call` and `load_state_dict` take the result.
+        """
+        return self._model().rows.to_tensors(self._row("row", row))
+
+    def to_row(self, tensors: Any) -> _Floats:
+        """The row of a module's weights, of tensors by name, or of a list of tensors.
+
+        A list has the order of `parameters()`, with or without the frozen ones. None counts as 0.
+        """
+        return self._model().rows.to_row(tensors)
 
     @property
     def output_layer(self) -> tuple[str, ...]:

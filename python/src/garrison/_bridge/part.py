@@ -51,7 +51,7 @@ class Part:
     def view_parameters(self) -> set[str]:
         """Its required parameters that have a view's name. A decorator may supply them."""
         asked = list(parameters(self.given).values())[1:]
-        return {found.name for found in asked if found.name in VIEWS and _is_required(found)}
+        return {found.name for found in asked if found.name in VIEWS and is_required(found)}
 
     @cached_property
     def views(self) -> set[str]:
@@ -184,7 +184,7 @@ class Part:
                     object.__setattr__(own, name, getattr(stored, name))
 
 
-def _is_required(parameter: inspect.Parameter) -> bool:
+def is_required(parameter: inspect.Parameter) -> bool:
     is_named = parameter.kind in (parameter.POSITIONAL_OR_KEYWORD, parameter.KEYWORD_ONLY)
     return is_named and parameter.default is parameter.empty
 

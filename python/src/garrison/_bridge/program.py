@@ -32,6 +32,8 @@ class Program:
         """Its standard output."""
         self.variables: dict[str, str] = {}
         """What it gets beside this process's environment."""
+        self.shown: Callable[[str], str] = str
+        """Rewrites a line of its standard output for the console only."""
 
     @classmethod
     def tool(cls, main: str, *words: str) -> None:
@@ -83,7 +85,7 @@ class Program:
         with pipe:
             for line in map(self._translate, pipe):
                 self.text += line
-                print(line, end="", flush=True)
+                print(self.shown(line), end="", flush=True)
 
     def _err(self, pipe: IO[str]) -> None:
         with pipe:

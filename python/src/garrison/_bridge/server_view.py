@@ -11,6 +11,7 @@ from numpy.typing import NDArray
 
 from garrison._bridge.connection import Connection
 from garrison._bridge.step_view import Answer, Shapes, StepView, slices
+from garrison._bridge.tensor_rows import TensorRows
 
 VIEWS = "server", "trusted"
 """The parameters that ask for a view, in the order in which PythonNeeds.java reads them."""
@@ -22,8 +23,9 @@ class ServerView(StepView):
     A rule or pre-aggregator gets it by a parameter `server` that has no default.
     """
 
-    def __init__(self, name: str, jvm: Connection, answer: Answer, step: int, shapes: Shapes):
+    def __init__(self, name: str, jvm: Connection, answer: Answer, step: int, rows: TensorRows):
         super().__init__(name, jvm, answer)
+        self._rows, shapes = rows, rows.shapes
         self._length = sum(map(math.prod, shapes.values()))
         self.step = step
         """The number of the step, from 0."""
@@ -46,6 +48,24 @@ class ServerView(StepView):
     def worker_count(self) -> int:
         """The number of all workers, including those that were not sampled. Ids are below it."""
         return self._ask("worker-count")[0][0]
+
+    def to_tensors(self, row: Any) -> dict[str, Any]:
+        """A row as new PyTorch tensors, with the names and the order of `named_parameters()`.
+
+        Frozen parameters are left out. `functional_call` and `load_state_dict` take the result.
+        """
+        return self._rows.to_tensors(self._row("row", row))
+
+    def to_row(self, tensors: Any) -> NDArray[np.float32]:
+        """The row of a module's weights, of tensors by name, or of a list of tensors.
+
+        A list has the order of `parameters()`, with or without the frozen ones. None counts as 0.
+        """
+        return self._rows.to_row(tensors)
+
+    def __getstate__(self) -> dict[str, Any]:
+        """A rule may keep a view among its attributes, but not the model's tensors."""
+        return super().__getstate__() | {"_rows": None}
 
 
 class TrustedExamples:
@@ -81,11 +101,14 @@ class ServerViews:
 
     answer: Answer
     shapes: Callable[[], Shapes]
+    rows: Callable[[], TensorRows] | None = None
+    """Knows the order of a PyTorch module, if the model is one."""
 
     @contextmanager
     def during_call(self, name: str, jvm: Connection, step: int) -> Iterator[dict[str, Any]]:
         """Yields the views by the names of their parameters."""
-        server = ServerView(name, jvm, self.answer, step, self.shapes())
+        rows = self.rows() if self.rows else TensorRows(self.shapes())
+        server = ServerView(name, jvm, self.answer, step, rows)
         try:
             yield {"server": server, "trusted": TrustedExamples(server)}
             # Raise any failure of a question that the rule caught, since the JVM still waits

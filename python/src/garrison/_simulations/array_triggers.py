@@ -1,10 +1,12 @@
 """Stamps the triggers that the JVM describes on array inputs, for PythonArrays.java."""
 
+from collections.abc import Callable
 from typing import Any
 
 import numpy as np
 import torch
 
+from garrison._batches import each_tensor, leaves
 from garrison._bridge.connection import Connection
 from garrison._errors import GarrisonError
 from garrison._simulations.examples import Examples
@@ -85,3 +87,23 @@ def _channels_last(inputs: Any) -> Any:
     if inputs.ndim == 4 and inputs.shape[1] <= inputs.shape[3]:
         return inputs.movedim(1, -1)
     return inputs.unsqueeze(-1) if inputs.ndim == 3 else inputs
+
+
+def stamp_chosen(trigger: Callable[[Any], Any], inputs: Any, chosen: Any, tuples_as: type) -> Any:
+    """Applies a trigger to the chosen examples of a batch."""
+
+    def mix(clean: Any, stamped: Any) -> Any:
+        if clean.shape[:1] != chosen.shape:
+            raise GarrisonError("trigger: needs inputs with one row for each example; pad them")
+        clean[chosen] = stamped[chosen].to(clean)
+        return clean
+
+    def shapes(tree: Any) -> list[Any]:
+        return [getattr(leaf, "shape", None) for leaf in leaves(tree)]
+
+    stamped = trigger(each_tensor(torch.clone, inputs, tuples_as=tuples_as))
+    if shapes(stamped) != shapes(inputs) or None in shapes(inputs):
+        raise GarrisonError(
+            "trigger: expected tensors of the inputs' shapes; return the changed inputs"
+        )
+    return each_tensor(mix, inputs, stamped, tuples_as=tuples_as)

@@ -1,5 +1,6 @@
 """Red-teams several defences on equal seeds. CompareDefences.java makes the tables."""
 
+import os
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from pathlib import Path
@@ -9,6 +10,7 @@ from garrison._bridge.functions import Functions
 from garrison._bridge.program import Program
 from garrison._errors import GarrisonError
 from garrison._paths import local_path
+from garrison._simulations import curves
 from garrison._simulations import options as cli
 from garrison._simulations.reports import RedTeam, csv_rows
 from garrison._simulations.simulation import new_folder, redteam
@@ -16,6 +18,7 @@ from garrison._simulations.simulation import new_folder, redteam
 # Other values of these would leave nothing to pair
 _COMMON = "attacks", "metric", "report_dir", "seed", "seeds", "test"
 _NAMING = "defence", "minus"
+_NOT_ON_COMMAND_LINE = "loss", "model_fn", "trusted_examples"
 
 
 @dataclass(frozen=True)
@@ -32,6 +35,37 @@ class Comparison:
     """Each defence's own findings, by its name."""
     folder: Path
     """It has `summary`, `scores` and `differences`, each as `.csv`, `.tex` and `.txt`."""
+    history: list[dict[str, Any]] = field(default_factory=list, repr=False)
+    """A row for each evaluation, with its `defence`, `attack`, `seed`, `step`, and the scores."""
+
+    def read_notes(self) -> list[dict[str, Any]]:
+        """Reads from the folder what rules and attacks gave to `note`.
+
+        A row has the run as in `history`, and the columns of `plugin-notes.csv`.
+        """
+        return _of_defences({name: team.read_notes() for name, team in self.red_teams.items()})
+
+    def plot(
+        self,
+        file: str | os.PathLike[str],
+        *,
+        metric: str | None = None,
+        width: str | None = None,
+        spread: str = "ci",
+    ) -> Path:
+        """Draws the folder's curves: a panel for each attack, and a line for each defence.
+
+        It writes PDF, PNG, SVG and the numbers as CSV. It returns `file` if that has one of these
+        endings, and otherwise the PDF.
+
+        Args:
+            file: Where the figure goes.
+            metric: A score like `"loss"`, or `"note:NAME"`. By default, it is the accuracy, or
+                the loss if there is none.
+            width: A length like `"8.5cm"`, for a paper. The figure then has no title and caption.
+            spread: The band over the seeds: `"ci"` for the 95% interval, or `"sd"`.
+        """
+        return curves.plot(self.folder, file, metric, width, spread)
 
 
 def compare(
@@ -49,8 +83,9 @@ def compare(
 
     `defences` is a list of what `Rule` takes, or a dictionary of those by their names for the
     tables. There, a defence may also be a dictionary of options, which without an `aggregator` is
-    the recommended defence. The other arguments are those of `redteam`, but by default there are
-    three seeds, the attacks are `"standard"`, and the plain average runs only if it is listed.
+    the recommended defence, and which may have its own `loss`. The other arguments are those of
+    `redteam`, but by default there are three seeds, the attacks are `"standard"`, and the plain
+    average runs only if it is listed.
 
     In the summary, `percent` gives percentages, and `bold` marks each row's best defence. `spread`
     is `"sd"` for standard deviations, or `"ci"` for 95% confidence intervals, which is the default.
@@ -64,11 +99,12 @@ def compare(
     folder = local_path("report_dir", given).absolute()
     common: dict[str, Any] = {"attacks": "standard", "seeds": 3, "no_control": True} | options
     for own in named.values():
-        cli.words(own, Functions())
+        cli.words({k: own[k] for k in own if k not in _NOT_ON_COMMAND_LINE}, Functions())
     red_teams = {}
     for k, (name, own) in enumerate(named.items(), 1):
         print(f"Defence {k} of {len(named)}: {name}", flush=True)
-        red_teams[name] = redteam(model, datasets, loss, report_dir=folder / str(k), **common | own)
+        arguments: dict[str, Any] = {"loss": loss, "report_dir": folder / str(k)} | common | own
+        red_teams[name] = redteam(model, datasets, **arguments)
         print()
     (folder / "defences.txt").write_text("".join(f"{name}\n" for name in named), "utf-8")
     wanted = {"--percent": percent, f"--spread={spread}": spread, "--bold": bold}
@@ -83,7 +119,18 @@ def compare(
     print(f"The tables are in {folder}, as CSV and LaTeX.")
     scores, differences = (_rows(folder / k, named) for k in ("scores.csv", "differences.csv"))
     latex = (folder / "summary.tex").read_text("utf-8")
-    return Comparison(scores, differences, latex, red_teams, folder)
+    history = _of_defences({name: team.history for name, team in red_teams.items()})
+    return Comparison(scores, differences, latex, red_teams, folder, history)
+
+
+def _of_defences(rows: Mapping[str, list[dict[str, Any]]]) -> list[dict[str, Any]]:
+    """Joins the red teams' rows, without those of their controls."""
+    return [
+        {"defence": name} | {key: value for key, value in row.items() if key != "rule"}
+        for name, own in rows.items()
+        for row in own
+        if row["rule"] == "defence"
+    ]
 
 
 def _rows(file: Path, named: Mapping[str, Any]) -> list[dict[str, Any]]:

@@ -24,6 +24,11 @@ class Examples:
         self, named: Mapping[str, Any], collate: Collate | None, folder: Path | None = None
     ) -> None:
         self._folder = folder
+        self.parts: dict[str, list[int]] = {}
+        """The numbers of the data sets for `train`, `test` and, if there is one, `trusted`."""
+        for number, name in enumerate(named):
+            part = {"test": "test", "trusted_examples": "trusted"}.get(name, "train")
+            self.parts.setdefault(part, []).append(number)
         self._sets = list(named.values())
         self._tensors = [None if collate else _tensors_behind(data) for data in self._sets]
         self._collate = collate or _stack

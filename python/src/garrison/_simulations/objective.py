@@ -1,6 +1,6 @@
 """What a simulated model's outputs mean, which decides the scores and attacks that apply."""
 
-from collections.abc import Callable, Mapping
+from collections.abc import Mapping
 from typing import Any
 
 import numpy as np
@@ -10,6 +10,7 @@ from torch import nn
 from torch.nn import functional
 
 from garrison._errors import GarrisonError
+from garrison._simulations.client_loss import ClientLoss
 
 
 def forward(model: Any, inputs: Any) -> Any:
@@ -20,9 +21,9 @@ def forward(model: Any, inputs: Any) -> Any:
 class Objective:
     """Classes, two classes behind one output, one real value, or anything else with a loss."""
 
-    def __init__(self, loss: Callable[..., Any], outputs: Any, targets: Any, count: int) -> None:
+    def __init__(self, client: ClientLoss, outputs: Any, targets: Any, count: int) -> None:
         """Judges by the outputs and targets of `count` examples."""
-        self._loss = loss
+        self._loss, loss = client, client.given
         self._is_probability = (
             isinstance(loss, nn.BCELoss) or loss is functional.binary_cross_entropy
         )

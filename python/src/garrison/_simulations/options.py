@@ -1,6 +1,7 @@
 """Translates between keyword arguments and the options of the command line."""
 
 import json
+import re
 import shlex
 import sys
 from collections.abc import Iterable, Mapping
@@ -109,6 +110,16 @@ def keywords(command: str, functions: Functions) -> dict[str, Any]:
     if found.get("partition") == [PER_WORKER]:
         del found["partition"]
     return {name: parts[0] if len(parts) == 1 else parts or True for name, parts in found.items()}
+
+
+def with_own_names(line: str) -> str:
+    """Shows Python's rules and attacks by their names, and keeps a table's columns in place."""
+
+    def shorten(cell: re.Match[str]) -> str:
+        text = re.sub("python(,function|-attack,name|-backdoor,name):", "", cell[0])
+        return text.ljust(len(cell[0])) if line.startswith("  ", cell.end()) else text
+
+    return re.sub(r"\S+( \S+)*", shorten, line)
 
 
 def number(text: str) -> Any:

@@ -1,12 +1,14 @@
 """What `simulate`, `redteam` and `advise` return, as read from the programs' outputs."""
 
 import csv
+import os
 import re
-from collections.abc import Container
+from collections.abc import Callable, Container
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
 
+from garrison._simulations import curves
 from garrison._simulations.options import number
 from garrison._simulations.outcome import Outcome
 
@@ -45,6 +47,27 @@ class RedTeam:
     """The printed tables, which also name the attacks that did not apply."""
     scores: list[dict[str, Any]] = field(default_factory=list, repr=False)
     """A row for each run of the defence or of a control, as in `redteam-scores.csv`."""
+    history: list[dict[str, Any]] = field(default_factory=list, repr=False)
+    """A row for each evaluation, with the run's `rule`, `attack` and `seed`, and the scores."""
+
+    def read_notes(self) -> list[dict[str, Any]]:
+        """Reads from the folder what rules and attacks gave to `note`.
+
+        A row has the run as in `history`, and the columns of `plugin-notes.csv`.
+        """
+        folder = self.report.parent
+        return kept_rows(folder, lambda run: csv_rows(run / "plugin-notes.csv", texts=["name"]))
+
+    def plot(
+        self,
+        file: str | os.PathLike[str],
+        *,
+        metric: str | None = None,
+        width: str | None = None,
+        spread: str = "ci",
+    ) -> Path:
+        """Draws the curves of the defence and its controls, as `Comparison.plot` does."""
+        return curves.plot(self.report.parent, file, metric, width, spread)
 
 
 @dataclass(frozen=True)
@@ -81,6 +104,11 @@ def evaluations(file: Path) -> list[dict[str, Any]]:
         pairs = (score.split(":") for score in scores)
         rows.append({"step": int(step)} | {name: float(value) for name, value in pairs})
     return rows
+
+
+def kept_rows(report: Path, read: Callable[[Path], list[dict[str, Any]]]) -> list[dict[str, Any]]:
+    """The rows that `read` finds in the folder of each run of a red team, with that run's keys."""
+    return [keys | row for keys, run in curves.kept_runs(report) for row in read(run)]
 
 
 def first_table(text: str) -> list[dict[str, Any]]:

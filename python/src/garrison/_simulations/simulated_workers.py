@@ -1,9 +1,8 @@
 """Computes gradients and outputs for PythonReplica.java, with one copy of the user's model."""
 
-import copy
 import random
 import sys
-from collections.abc import Callable, Iterator, Sequence
+from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from functools import partial
 from pathlib import Path
@@ -19,13 +18,16 @@ from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection
 from garrison._bridge.functions import Functions
 from garrison._bridge.server_view import ServerViews
+from garrison._bridge.tensor_rows import TensorRows
 from garrison._errors import GarrisonError
-from garrison._simulations.array_triggers import USERS_FUNCTION, ArrayTriggers
-from garrison._simulations.code_hash import code_hash
+from garrison._simulations.array_triggers import USERS_FUNCTION, ArrayTriggers, stamp_chosen
+from garrison._simulations.client_loss import ClientLoss
 from garrison._simulations.examples import Examples
 from garrison._simulations.objective import Objective, forward
 from garrison._simulations.output_layer import order_of_use, output_layer
 from garrison._simulations.partitions import divide
+from garrison._simulations.task import Task
+from garrison._simulations.task_code import TaskCode
 from garrison._sites.model.names import listed
 from garrison.torch import save
 
@@ -46,32 +48,31 @@ def own_randomness() -> Iterator[None]:
 
 
 class SimulatedWorkers:
-    """The last of the data sets has the test examples."""
+    """Serves the JVM's requests of one command."""
 
     def __init__(
         self,
-        model: Any,
+        task: Task,
+        code: TaskCode,
         examples: Examples,
-        loss: Callable[..., Any],
-        trigger: Callable[[Any], Any] | None,
         functions: Functions,
         folder: Path,
-        keep_tuples: bool | None = None,
     ) -> None:
-        self._keep_tuples = keep_tuples
-        self._model = copy.deepcopy(model).eval()
+        self._keep_tuples, self._model_fn = task.keep_tuples, task.model_fn
+        self._code, self._model = code, code.copy.model
         self._is_training = False
-        self._examples, self._trigger, self._functions = examples, trigger, functions
-        self._loss, self._file = loss, folder / "initial.safetensors"
+        self._examples, self._trigger, self._functions = examples, task.trigger, functions
+        self._loss = ClientLoss(task.loss, self._model)
+        self._file = folder / "initial.safetensors"
         self._arrays = ArrayTriggers(examples)
-        self._device = next(model.parameters()).device
+        self._device = next(self._model.parameters()).device
         self._result: NDArray[np.float32] | None = None
-        views = ServerViews(self._answer_within_call, lambda: self._known.shapes)
+        views = ServerViews(
+            self._answer_within_call, lambda: self._known.rows.shapes, lambda: self._known.rows
+        )
         self._callbacks = Callbacks(functions, self._seeded, views=views)
         self._shards: dict[tuple[int, int], list[list[int]]] = {}
         self._without_gradient: set[str] = set()
-        self.settings: list[str] = []
-        """Further hashes that tell this simulation from others."""
         self.exports = False
         """Whether the JVM is to write the trained model's files."""
 
@@ -102,11 +103,13 @@ class SimulatedWorkers:
                 self._arrays.register(jvm)
             case "layout":
                 self._read_layout(jvm)
-            case "train" | "test":
-                starts, (digest, targets) = self._examples.starts, self._surveys[request]
-                jvm.write(
-                    starts[1:-1] if request == "train" else [len(targets)], digest, rows=[targets]
-                )
+            case "train" | "test" | "trusted":
+                digest, targets = self._surveys[request]
+                ends = self._examples.starts[1 : 1 + len(self._examples.parts["train"])]
+                jvm.write(ends if request == "train" else [len(targets)], digest, rows=[targets])
+            case "initial-weights":
+                drawn = self._draw_model(jvm.read_int())
+                jvm.write(rows=[self._known.rows.to_row(drawn)])
             case "result":
                 self._result = jvm.read_array(self._dimension + self._state_size)
                 jvm.write(self.exports)
@@ -138,6 +141,11 @@ class SimulatedWorkers:
         with torch.no_grad(), order_of_use(self._model) as self._layers:
             return inputs, Objective(self._loss, forward(self._model, inputs), targets, 2)
 
+    def _try_loss(self) -> None:
+        with own_randomness(), torch.no_grad():
+            inputs, targets = self._on_device(self._first_batch())
+            self._loss(forward(self._model, inputs), targets)
+
     def _try_lists_then_tuples(self, batch: Any) -> tuple[Any, Objective]:
         """Settles `keep_tuples`. Models were written for both forms, since releases gave both."""
         try:
@@ -156,30 +164,42 @@ class SimulatedWorkers:
         print(f"warn: {warning}", file=sys.stderr)
         return result
 
+    def _draw_model(self, seed: int) -> Any:
+        with self._seeded(seed):
+            return self._code.copy.draw_like(self._model_fn)
+
     def _describe(self, jvm: Connection) -> None:
+        if self._model_fn is not None:
+            # The given weights play no part then, so they must not tell stored runs apart
+            self._code.copy.load_trained(self._draw_model(0))
         batch = self._first_batch()
         if self._keep_tuples is None and any(map(has_plain_tuple, batch)):
             inputs, objective = self._try_lists_then_tuples(batch)
         else:
             inputs, objective = self._try_model(batch)
-        *train, test = range(len(self._examples.starts) - 1)
         self._surveys = {
             part: self._examples.survey(sets, objective.has_outputs)
-            for part, sets in (("train", train), ("test", [test]))
+            for part, sets in self._examples.parts.items()
         }
         self._targets = np.concatenate([targets for _, targets in self._surveys.values()])
         objective.check(self._targets)
         self._objective = objective
+        self._loss.settle(self._try_loss)
         save(self._model, self._file)
+        trusted = self._surveys.get("trusted")
+        identity, hashes = self._code.hashes(trusted[0] if trusted else None)
         jvm.write(
             str(self._file),
-            code_hash(
-                [self._model, self._loss, self._trigger, *self._functions.values(), *self.settings]
-            ),
+            identity,
             objective.classes,
             objective.has_outputs,
             self._trigger is not None,
             any(torch.is_tensor(leaf) and leaf.is_floating_point() for leaf in leaves(inputs)),
+            trusted is not None,
+            self._loss.takes_start,
+            self._model_fn is not None,
+            len(hashes),
+            *(text for item in hashes.items() for text in item),
         )
 
     def _read_layout(self, jvm: Connection) -> None:
@@ -198,11 +218,13 @@ class SimulatedWorkers:
         self._dimension = sum(tensor.numel() for tensor in self._weights)
         self._state_size = sum(tensor.numel() for tensor in self._state())
         last = output_layer(self._layers, self._weights)
-        self._known = KnownModel(
+        in_row = {id(tensors[name]): name for name in weights}
+        rows = TensorRows(
             {name: tuple(tensors[name].shape) for name in weights},
-            tuple(weights[k] for k in last),
-            self._examples.batch,
+            {name: (in_row.get(id(w)), w) for name, w in self._model.named_parameters()},
         )
+        self._known = KnownModel(rows, tuple(weights[k] for k in last), self._examples.batch)
+        self._code.warn_of_slips(rows)
         jvm.write(last)
 
     def _partition(self, name: str, n: int, seed: int) -> list[list[int]]:
@@ -236,16 +258,23 @@ class SimulatedWorkers:
 
     def _gradient(self, jvm: Connection, offsets: int = 0) -> None:
         inputs, targets = self._prepare(jvm, training=True, offsets=offsets)
-        outputs = forward(self._model, inputs)
-        if offsets:
-            outputs = self._objective.shifted(outputs, self._offsets)
-        loss = self._objective.loss(outputs, targets)
-        for weight in self._weights:
-            weight.grad = None
-        loss.backward()
+
+        def compute_loss() -> Any:
+            outputs = forward(self._model, inputs)
+            if offsets:
+                outputs = self._objective.shifted(outputs, self._offsets)
+            return self._objective.loss(outputs, targets)
+
+        loss = compute_loss()
+        lost = self._code.copy.backward(loss)
         self._warn_of_missing()
         parts = [torch.zeros_like(w) if w.grad is None else w.grad for w in self._weights]
-        jvm.write(rows=map(_array, [*parts, *self._state(), loss]))
+        results = [*parts, *self._state(), loss]
+        if lost:
+            # The check computes again, which changes the running statistics
+            results = [tensor.detach().clone() for tensor in results]
+            self._code.copy.check_lost(lost, self._seeded(0)(compute_loss))
+        jvm.write(rows=map(_array, results))
 
     def _warn_of_missing(self) -> None:
         named = zip(self._names, self._weights, strict=True)
@@ -272,12 +301,13 @@ class SimulatedWorkers:
 
     def _prepare(self, jvm: Connection, training: bool, offsets: int = 0) -> Any:
         """Loads a request's model, and returns its batch as the attacks want it."""
-        seed, loads, poison = jvm.read_ints()
+        seed, loads, poison, has_start = jvm.read_ints()
         indices, triggered = np.array(jvm.read_ints()), jvm.read_ints()
         self._count = len(indices)
         size = loads * self._dimension + self._state_size
-        values = jvm.read_array(size + offsets + self._count + 1)
+        values = jvm.read_array(size + offsets + has_start * self._dimension + self._count + 1)
         self._offsets = values[size : size + offsets].copy()
+        self._loss.set_start(self._weights, values[size + offsets : -1 - self._count])
         asked, factor = values[-1 - self._count : -1], float(values[-1])
         _load(loads * self._weights + self._state(), values)
         if training != self._is_training:
@@ -299,7 +329,7 @@ class SimulatedWorkers:
             trigger = partial(self._arrays.stamp, number)
             own = self._trigger if number == USERS_FUNCTION else None
             chosen = torch.tensor(triggered, device="cpu") == number
-            inputs = _stamp(own or trigger, inputs, chosen, self._tuples_as)
+            inputs = stamp_chosen(own or trigger, inputs, chosen, self._tuples_as)
         if not poison:
             return self._on_device((inputs, targets))
         name = list(self._functions)[poison - 1]
@@ -343,21 +373,3 @@ def _load(tensors: Sequence[Any], values: NDArray[np.float32]) -> None:
 
 def _array(tensor: Any) -> Any:
     return (tensor.to_dense() if tensor.is_sparse else tensor).float().numpy(force=True)
-
-
-def _stamp(trigger: Callable[[Any], Any], inputs: Any, chosen: Any, tuples_as: type) -> Any:
-    def mix(clean: Any, stamped: Any) -> Any:
-        if clean.shape[:1] != chosen.shape:
-            raise GarrisonError("trigger: needs inputs with one row for each example; pad them")
-        clean[chosen] = stamped[chosen].to(clean)
-        return clean
-
-    def shapes(tree: Any) -> list[Any]:
-        return [getattr(leaf, "shape", None) for leaf in leaves(tree)]
-
-    stamped = trigger(each_tensor(torch.clone, inputs, tuples_as=tuples_as))
-    if shapes(stamped) != shapes(inputs) or None in shapes(inputs):
-        raise GarrisonError(
-            "trigger: expected tensors of the inputs' shapes; return the changed inputs"
-        )
-    return each_tensor(mix, inputs, stamped, tuples_as=tuples_as)

@@ -3,14 +3,16 @@
 import inspect
 import itertools
 import random
+import re
+import shutil
 import sys
 import tempfile
 from collections.abc import Callable
+from numbers import Real
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any
 
-from garrison._bridge.fingerprints import settings_hash
-from garrison._bridge.functions import Functions, colludes
+from garrison._bridge.functions import Functions
 from garrison._bridge.program import Program
 from garrison._bridge.records import as_given
 from garrison._errors import GarrisonError, check_optional_bool, extra
@@ -18,32 +20,25 @@ from garrison._simulations import options as cli
 from garrison._simulations import reports
 from garrison._simulations.outcome import Outcome, read_outcome
 from garrison._simulations.reports import Advice, RedTeam, Simulation
+from garrison._simulations.task import Function, Task
 from garrison._sites.model.description import refuse_sharded
 
-_Function = Callable[..., Any]
 # Without test examples, at most so many training examples are scored
 _SCORED = 5000
-
-
-class _Task(NamedTuple):
-    model: Any
-    datasets: Any
-    loss: _Function
-    test: Any
-    trigger: _Function | None
-    collate_fn: _Function | None
-    keep_tuples: bool | None
+# From the refusal of CodeChanges.java
+_OUTDATED = re.compile("the run there was finished before .* changed")
 
 
 def simulate(
     model: Any,
     datasets: Any,
-    loss: _Function,
+    loss: Function,
     *,
     test: Any = None,
-    trigger: _Function | None = None,
-    collate_fn: _Function | None = None,
+    trigger: Function | None = None,
+    collate_fn: Function | None = None,
     keep_tuples: bool | None = None,
+    model_fn: Function | None = None,
     update_objects: bool | None = None,
     **options: Any,
 ) -> Simulation:
@@ -54,12 +49,16 @@ def simulate(
         datasets: A list with one data set per worker, or one data set that `nb_workers` workers
             share by a `partition`. An example is a pair of input and target, or a dictionary with
             the target under `"labels"`.
-        loss: Takes a batch's outputs and targets, and returns their mean loss.
+        loss: Takes a batch's outputs and targets, and returns their mean loss. By further
+            parameters without defaults, it gets the `model` that trains, and as `start` a list
+            with the values that its `parameters()` had when the round of local steps began.
         test: The data set for the scores. Without it, they come from training examples.
         trigger: Takes a batch's inputs, and returns them with the mark of a backdoor.
         collate_fn: Joins a list of examples into a batch, as for a `DataLoader`.
         keep_tuples: Whether plain tuples within a batch stay tuples, or become lists. None gives
             lists unless the model fails on them, and warns.
+        model_fn: Builds a module like `model`. Each run then begins with the trained weights that
+            it returns after `torch.manual_seed(seed)`, and with the rest of `model`.
         update_objects: Whether a rule or attack object ends with the attributes of the last step.
             None is like True, but a `Rule`, `PreAggregator` or `Attack` then warns of the object.
         **options: Those of `garrison train`, with underscores, and `eval_batch_size`.
@@ -67,7 +66,8 @@ def simulate(
             `aggregator` takes what `Rule` takes. `attack` may be a function that takes and returns
             a batch's inputs and targets, or an object whose `forge` takes an `AdversaryView`. By
             default f workers run it. `partition` may be a function that returns each worker's
-            indices, with any of the parameters `seed`, `n` and `targets`.
+            indices, with any of the parameters `seed`, `n` and `targets`. `trusted_examples` may
+            be the server's own data set.
 
     Raises:
         GarrisonError: If an option or the data cannot work.
@@ -83,10 +83,10 @@ def simulate(
     if (export := options.get("export_dir")) and Path(export).exists():
         raise GarrisonError(f"export_dir: {export} exists; name a new folder")
     check_optional_bool("update_objects", update_objects)
-    task = _Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples)
+    task = Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn)
     functions = Functions()
     try:
-        _, text, workers, outcome = _run("train", task, options, functions)
+        _, text, workers, outcome = _train(task, options, functions)
     finally:
         if update_objects is not False:
             for name in functions:
@@ -101,12 +101,13 @@ def simulate(
 def redteam(
     model: Any,
     datasets: Any,
-    loss: _Function,
+    loss: Function,
     *,
     test: Any = None,
-    trigger: _Function | None = None,
-    collate_fn: _Function | None = None,
+    trigger: Function | None = None,
+    collate_fn: Function | None = None,
     keep_tuples: bool | None = None,
+    model_fn: Function | None = None,
     **options: Any,
 ) -> RedTeam:
     """Runs every attack against one defence, prints the tables, and writes the report.
@@ -120,23 +121,25 @@ def redteam(
     if options.get("report_dir") is None:
         options["report_dir"] = new_folder("redteam")
     folder = Path(options["report_dir"]).absolute()
-    task = _Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples)
+    task = Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn)
     passed, text, *_ = _run("redteam", task, options, Functions())
     attacks = reports.csv_rows(folder / "redteam-attacks.csv")
     scores = reports.csv_rows(folder / "redteam-scores.csv", texts=("worst_class", "worst_site"))
     result = reports.result_line(text)[0]
-    return RedTeam(passed, result, attacks, folder / "redteam.html", text, scores)
+    history = reports.kept_rows(folder, lambda run: reports.evaluations(run / "eval"))
+    return RedTeam(passed, result, attacks, folder / "redteam.html", text, scores, history)
 
 
 def advise(
     model: Any,
     datasets: Any,
-    loss: _Function,
+    loss: Function,
     *,
     test: Any = None,
-    trigger: _Function | None = None,
-    collate_fn: _Function | None = None,
+    trigger: Function | None = None,
+    collate_fn: Function | None = None,
     keep_tuples: bool | None = None,
+    model_fn: Function | None = None,
     **options: Any,
 ) -> Advice:
     """Ranks defences on held-out training examples, and prints the call for the best one.
@@ -145,17 +148,33 @@ def advise(
     list of what `Rule` takes.
     """
     functions, best = Functions(), dict[str, Any]()
+    # The command line cannot express these
+    given: dict[str, Any] = {"model_fn": model_fn} if model_fn else {}
+    if _is_data_set(options.get("trusted_examples")):
+        given["trusted_examples"] = options["trusted_examples"]
 
     def translate(line: str) -> str:
         if not line.startswith("garrison train "):
             return line.replace("garrison redteam", "garrison.redteam")
         best.update(cli.keywords(line.removeprefix("garrison train "), functions))
-        listed = (f"{k}={getattr(value, '__name__', repr(value))}" for k, value in best.items())
+        best.update(given)
+        listed = (f"{k}={k if k in given else _named(value)}" for k, value in best.items())
         return f"garrison.simulate(model, datasets, loss, {', '.join(listed)})\n"
 
-    task = _Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples)
+    task = Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn)
     _, text, *_ = _run("advise", task, options, functions, translate)
     return Advice(best or None, reports.first_table(text), text)
+
+
+def _named(value: Any) -> str:
+    return getattr(value, "__name__", repr(value))
+
+
+def _is_data_set(value: Any) -> bool:
+    """A count may also come as text, or within a list."""
+    if isinstance(value, list | tuple) and len(value) == 1:
+        value = value[0] if isinstance(value[0], str | Real) else value
+    return not (value is None or isinstance(value, str | Real) or getattr(value, "ndim", 1) == 0)
 
 
 def _is_backdoor(attack: Any) -> bool:
@@ -168,9 +187,26 @@ def new_folder(stem: str) -> str:
     return next(name for name in names if not Path(name).exists())
 
 
+def _train(
+    task: Task, options: dict[str, Any], functions: Functions
+) -> tuple[bool, str, Any, Outcome | None]:
+    """Trains again if the folder has the finished run of code that was edited since."""
+    try:
+        return _run("train", task, dict(options), functions)
+    except GarrisonError as error:
+        if not (outdated := _OUTDATED.search(str(error))):
+            raise
+    folder = Path(options["checkpoint_dir"]).expanduser()
+    names = (folder / f"earlier-{k}" for k in itertools.count(1))
+    earlier = next(name for name in names if not name.exists())
+    shutil.copytree(folder, earlier, symlinks=True, ignore=shutil.ignore_patterns("earlier-*"))
+    print(f"warn: {outdated[0]}; training again, and keeping it in {earlier}", file=sys.stderr)
+    return _run("train", task, options | {"overwrite": True}, functions)
+
+
 def _run(
     verb: str,
-    task: _Task,
+    task: Task,
     options: dict[str, Any],
     functions: Functions,
     translate: Callable[[str], str] = str,
@@ -179,6 +215,7 @@ def _run(
     with extra("torch"):
         from garrison._simulations.examples import Examples
         from garrison._simulations.simulated_workers import SimulatedWorkers, own_randomness
+        from garrison._simulations.task_code import TaskCode
     _check(task)
     folder = options.get("checkpoint_dir") or options.get("report_dir")
     stored = Path(str(folder)).expanduser() if folder else None
@@ -195,16 +232,8 @@ def _run(
         own_randomness(),
         as_given(functions.values()),
     ):
-        workers = SimulatedWorkers(
-            task.model,
-            examples,
-            task.loss,
-            task.trigger,
-            functions,
-            Path(scratch),
-            task.keep_tuples,
-        )
-        workers.settings = _settings(options, functions)
+        code = TaskCode(task, options, functions, resumes=verb == "train")
+        workers = SimulatedWorkers(task, code, examples, functions, Path(scratch))
         workers.exports = bool(options.get("export_dir"))
         if verb != "train":
             words += ["--processes", "1"]
@@ -212,26 +241,19 @@ def _run(
             # The trained model comes back as the run's export
             words += ["--export-dir", f"{scratch}/export"]
         program = Program(words, translate)
+        if verb == "advise":
+            # The ranking is read from the text, and has the specs
+            program.shown = cli.with_own_names
         file = Path(scratch, "outcome.json")
         program.variables["GARRISON_PYTHON_OUTCOME"] = str(file)
-        passed = program.run(workers.answer)
+        try:
+            passed = program.run(workers.answer)
+        finally:
+            code.accept_own_changes()
         return passed, program.text, workers, read_outcome(file) if file.exists() else None
 
 
-def _settings(options: dict[str, Any], functions: Functions) -> list[str]:
-    """Hashes of whole objects. Stored runs know rules and poisons by `code_hash` alone."""
-    from garrison._batches import leaves
-
-    chain = options.get("aggregator")
-    rule = chain[-1] if isinstance(chain, list | tuple) and chain else chain
-    attacks = list(leaves([options.get(name) for name in cli.ATTACKS]))
-    older = [rule, *(attack for attack in attacks if not colludes(attack))]
-    return [
-        settings_hash(part).hex() for part in functions.values() if id(part) not in map(id, older)
-    ]
-
-
-def _check(task: _Task) -> None:
+def _check(task: Task) -> None:
     if not isinstance(task.model, sys.modules["torch"].nn.Module):
         raise GarrisonError(f"model: expected a torch.nn.Module, got {type(task.model).__name__}")
     refuse_sharded(task.model)
@@ -242,12 +264,15 @@ def _check(task: _Task) -> None:
         given = getattr(task, name)
         if isinstance(given, type) or not (callable(given) or (given is None and name != "loss")):
             raise GarrisonError(f"{name}: expected a function or a callable object, got {given!r}")
+    is_module = isinstance(task.model_fn, sys.modules["torch"].nn.Module)
+    if task.model_fn is not None and (is_module or not callable(task.model_fn)):
+        raise GarrisonError("model_fn: expected a function or a class that builds the model")
     if getattr(task.loss, "reduction", "mean") in ("sum", "none"):
         raise GarrisonError('loss: expected the mean over a batch; give it reduction="mean"')
 
 
-def _data_sets(task: _Task, options: dict[str, Any]) -> dict[str, Any]:
-    """All of them by name, with the test's last. Adds the options that follow from them."""
+def _data_sets(task: Task, options: dict[str, Any]) -> dict[str, Any]:
+    """All of them by name, in their examples' order. Adds the options that follow from them."""
     from torch.utils.data import ConcatDataset, Subset
 
     from garrison._simulations.examples import check_data_set
@@ -266,7 +291,13 @@ def _data_sets(task: _Task, options: dict[str, Any]) -> dict[str, Any]:
         check_data_set(name, data)
     if task.test is not None:
         check_data_set("test", task.test)
-        return named | {"test": task.test}
-    pooled = ConcatDataset(named.values())
-    drawn = random.Random(0).sample(range(len(pooled)), min(len(pooled), _SCORED))
-    return named | {"test": Subset(pooled, sorted(drawn))}
+        named["test"] = task.test
+    else:
+        pooled = ConcatDataset(named.values())
+        drawn = random.Random(0).sample(range(len(pooled)), min(len(pooled), _SCORED))
+        named["test"] = Subset(pooled, sorted(drawn))
+    if _is_data_set(options.get("trusted_examples")):
+        trusted = options["trusted_examples"]
+        check_data_set("trusted_examples", trusted)
+        named["trusted_examples"], options["trusted_examples"] = trusted, len(trusted)
+    return named

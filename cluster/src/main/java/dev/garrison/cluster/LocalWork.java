@@ -8,10 +8,16 @@ package dev.garrison.cluster;
  * @param rate learning rate of the local steps; 0 if there are none
  * @param shift 0 for the worker's own batch; s for an audit, in which worker w computes that of
  *     worker w + s modulo n
+ * @param momentum β of the local steps, in [0, 1); only workers in this process get it
  */
-public record LocalWork(int steps, float rate, int shift) {
+public record LocalWork(int steps, float rate, int shift, float momentum) {
   /** One gradient. */
   public static final LocalWork GRADIENT = new LocalWork(0, 0);
+
+  /** Without local momentum. */
+  public LocalWork(int steps, float rate, int shift) {
+    this(steps, rate, shift, 0);
+  }
 
   /** On the worker's own batch. */
   public LocalWork(int steps, float rate) {
@@ -20,7 +26,7 @@ public record LocalWork(int steps, float rate, int shift) {
 
   /** The same work as an audit. */
   public LocalWork shifted(int by) {
-    return new LocalWork(steps, rate, by);
+    return new LocalWork(steps, rate, by, momentum);
   }
 
   /** Whether workers compute the batches of others. */
@@ -34,6 +40,9 @@ public record LocalWork(int steps, float rate, int shift) {
       throw new IllegalArgumentException(
           "expected steps, shift and a finite rate of at least 0, got %d, %d and %s"
               .formatted(steps, shift, rate));
+    }
+    if (!(momentum >= 0 && momentum < 1)) {
+      throw new IllegalArgumentException("momentum: expected a number in [0, 1), got " + momentum);
     }
   }
 

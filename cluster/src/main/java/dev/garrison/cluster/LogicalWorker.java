@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.ProtocolFault;
 import dev.garrison.cluster.internal.update.GradientSource;
+import dev.garrison.cluster.internal.update.LocalMomentum;
 import dev.garrison.cluster.internal.update.Transforms;
 import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
@@ -195,17 +196,20 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
       float[] row,
       float[] averages) {
     bench.model().start(parameters);
+    LocalMomentum momentum = new LocalMomentum(work.momentum(), row.length);
     double weight = 0;
     double losses = 0;
     float[] ofBatch = new float[averages.length];
     for (int k = 0; k < work.steps(); k++) {
-      try (Parameters now = k == 0 ? parameters.retain() : bench.model().now()) {
+      try (Parameters now =
+          k == 0 ? parameters.retain() : bench.model().now().inRoundFrom(parameters)) {
         losses += gradient(source, step * work.steps() + k, now, bench, row, ofBatch);
       }
       weight = stateDecay * weight + 1;
       for (int i = 0; i < averages.length; i++) {
         averages[i] += (float) ((ofBatch[i] - (double) averages[i]) / weight);
       }
+      momentum.applyTo(row);
       bench.model().descend(row, work.rate());
     }
     bench.model().difference(parameters, row);

@@ -71,7 +71,8 @@ final class UnequalComputing implements Computing {
   public WorkerOutcome compute(
       LogicalWorker worker, long step, LocalWork work, Parameters parameters, Payload row) {
     Work own = byWorker.get(worker.id());
-    LocalWork adjusted = new LocalWork(own.steps().orElse(work.steps()), work.rate(), work.shift());
+    LocalWork adjusted =
+        new LocalWork(own.steps().orElse(work.steps()), work.rate(), work.shift(), work.momentum());
     return byBatchSize.get(own.batchSize()).compute(worker, step, adjusted, parameters, row);
   }
 

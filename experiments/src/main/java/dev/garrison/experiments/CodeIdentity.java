@@ -8,6 +8,7 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.Version;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserCode;
+import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.WrappedModel;
 import java.util.List;
@@ -39,7 +40,9 @@ public final class CodeIdentity {
   public static ImmutableMap<String, String> ofModel(
       PluginRegistry registry, PluginSpec spec, Experiment experiment) {
     ImmutableMap.Builder<String, String> parts = ImmutableMap.builder();
-    if (hasUsersModel(registry, spec, experiment)) {
+    if (experiment.model() instanceof ComputedInPython python) {
+      parts.putAll(python.codeHashes());
+    } else if (hasUsersModel(registry, spec, experiment)) {
       graph(experiment).ifPresent(hash -> parts.put(GRAPH, hash));
       repeatable(() -> ModelHash.ofInitializers(experiment.model(), experiment.train().shape()))
           .ifPresent(hash -> parts.put(INITIALIZERS, hash));

@@ -1,5 +1,6 @@
 package dev.garrison.experiments;
 
+import dev.garrison.core.internal.Internal;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.tensorflow.ndarray.Shape;
@@ -17,6 +18,7 @@ public final class Parameters implements AutoCloseable {
   private final ByteDataBuffer bytes;
   private final Runnable release;
   private final Optional<Parameters> state;
+  private final Optional<Parameters> roundStart;
   private final AtomicInteger owners = new AtomicInteger(1);
 
   /**
@@ -30,11 +32,16 @@ public final class Parameters implements AutoCloseable {
    * @param release what becomes of the tensor after the last owner
    */
   Parameters(TFloat32 tensor, Runnable release) {
-    this(tensor, release, Optional.empty());
+    this(tensor, release, Optional.empty(), Optional.empty());
   }
 
-  private Parameters(TFloat32 tensor, Runnable release, Optional<Parameters> state) {
+  private Parameters(
+      TFloat32 tensor,
+      Runnable release,
+      Optional<Parameters> state,
+      Optional<Parameters> roundStart) {
     this.state = state;
+    this.roundStart = roundStart;
     this.tensor = tensor;
     this.bytes = tensor.asRawTensor().data();
     this.release = release;
@@ -58,7 +65,24 @@ public final class Parameters implements AutoCloseable {
           close();
           averages.close();
         },
-        Optional.of(averages));
+        Optional.of(averages),
+        roundStart);
+  }
+
+  /**
+   * Returns the same parameters as a point within a round of local steps. Closing the result closes
+   * these.
+   *
+   * @param start what the round began with; must outlive the result
+   */
+  @Internal
+  public Parameters inRoundFrom(Parameters start) {
+    return new Parameters(tensor, this::close, state, Optional.of(start));
+  }
+
+  /** Returns the parameters that the round began with; empty if it begins with these. */
+  Optional<Parameters> roundStart() {
+    return roundStart;
   }
 
   /** As {@link #withState}, with the running averages of other parameters, if they have any. */

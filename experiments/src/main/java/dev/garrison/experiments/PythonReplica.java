@@ -6,6 +6,7 @@ import dev.garrison.aggregators.internal.python.PythonConnection;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.internal.ComputedInPython;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Optional;
@@ -23,13 +24,17 @@ final class PythonReplica {
   /** Used only during a call. */
   private final float[] weights;
 
+  /** Likewise; empty unless the loss takes the parameters that a round began with. */
+  private final float[] roundStart;
+
   private volatile double maxNorm = Double.POSITIVE_INFINITY;
 
-  PythonReplica(DataShape data, boolean hasOutputs, int dimension, float[] initialState) {
+  PythonReplica(DataShape data, ComputedInPython model, int dimension, float[] initialState) {
     this.data = data;
     this.initialState = initialState;
-    width = hasOutputs ? Math.max(1, data.classes()) : 0;
+    width = model.hasOutputs() ? Math.max(1, data.classes()) : 0;
     weights = new float[dimension];
+    roundStart = model.usesRoundStart() ? new float[dimension] : NONE;
   }
 
   /**
@@ -153,10 +158,20 @@ final class PythonReplica {
     if (loads) {
       parameters.copyTo(weights);
     }
+    boolean sendsStart = roundStart.length > 0 && parameters.roundStart().isPresent();
+    if (sendsStart) {
+      parameters.roundStart().get().copyTo(roundStart);
+    }
     python.writeText(request);
-    python.writeList((int) seed.value(), loads ? 1 : 0, poison);
+    python.writeList((int) seed.value(), loads ? 1 : 0, poison, sendsStart ? 1 : 0);
     python.writeList(indices);
     python.writeList(triggered);
-    python.writeRows(loads ? weights : NONE, state, offsets, batch.targets(), factor);
+    python.writeRows(
+        loads ? weights : NONE,
+        state,
+        offsets,
+        sendsStart ? roundStart : NONE,
+        batch.targets(),
+        factor);
   }
 }

@@ -91,7 +91,7 @@ public final class Replica implements AutoCloseable, LaneSource {
     stateSize = model.state(data).stream().mapToInt(Weight::size).sum();
     python =
         model instanceof ComputedInPython own
-            ? new PythonReplica(data, own.hasOutputs(), dimension, initialState())
+            ? new PythonReplica(data, own, dimension, initialState())
             : null;
   }
 
@@ -225,7 +225,9 @@ public final class Replica implements AutoCloseable, LaneSource {
    * @return length d
    */
   public float[] initialParameters(Seed seed) {
-    return Initializers.parameters(model.weights(data), seed);
+    Optional<float[]> drawn =
+        model instanceof ComputedInPython own ? own.drawWeights(seed, dimension) : Optional.empty();
+    return drawn.orElseGet(() -> Initializers.parameters(model.weights(data), seed));
   }
 
   /**

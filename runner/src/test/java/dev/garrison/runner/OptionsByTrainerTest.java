@@ -80,6 +80,7 @@ class OptionsByTrainerTest {
       --trusted-workers 0,1,2,3,4,5,6,7 | --attack reverse --nb-real-byz-workers 1 --trusted-workers 8
       --trusted-examples 5 | --aggregator fltrust
       --local-steps 3 | --local-steps 2 --local-learning-rate 0.1
+      --local-momentum 0.5 | --local-steps 2 --local-learning-rate 0.1
       --local-learning-rate 0.2 | --local-steps 2 --local-learning-rate 0.1
       --participation 5
       --buffer 7

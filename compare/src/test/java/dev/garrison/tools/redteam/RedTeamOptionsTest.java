@@ -94,6 +94,7 @@ class RedTeamOptionsTest {
                 --trusted-examples 5
                 --local-steps 3 | --local-learning-rate fixed
                 --local-learning-rate fixed | --local-steps 3
+                --local-momentum 0.5 | --local-steps 3 --local-learning-rate fixed
                 --local-learning-rate-args initial-rate:1 | --local-steps 3 --local-learning-rate fixed
                 --participation 3
                 --buffer 6 | --trainer asynchronous

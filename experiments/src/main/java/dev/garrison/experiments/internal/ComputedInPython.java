@@ -1,5 +1,9 @@
 package dev.garrison.experiments.internal;
 
+import dev.garrison.core.Seed;
+import java.util.Map;
+import java.util.Optional;
+
 /** A model whose gradients and outputs come from the Python program that started this process. */
 public interface ComputedInPython extends Graphless {
   /** Why no other process can compute with it. */
@@ -8,4 +12,13 @@ public interface ComputedInPython extends Graphless {
 
   /** Whether it gives class scores or one value for each example, and not only a loss. */
   boolean hasOutputs();
+
+  /** Whether its loss takes the parameters that a round of local steps began with. */
+  boolean usesRoundStart();
+
+  /** Returns the initial weights of a seed; empty if all seeds have those of the model's file. */
+  Optional<float[]> drawWeights(Seed seed, int dimension);
+
+  /** Returns a hash for each of the user's functions and objects, by its name in messages. */
+  Map<String, String> codeHashes();
 }

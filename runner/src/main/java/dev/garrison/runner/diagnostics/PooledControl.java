@@ -38,6 +38,7 @@ final class PooledControl {
           Flags.LEARNING_RATE,
           Flags.LOCAL_STEPS,
           Flags.LOCAL_LEARNING_RATE,
+          Flags.LOCAL_MOMENTUM,
           Flags.WORKER_MOMENTUM,
           Flags.LOOK_AHEAD,
           Flags.WORKER_CLIP,

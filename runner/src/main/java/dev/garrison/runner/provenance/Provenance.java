@@ -153,6 +153,7 @@ public final class Provenance {
       raiseFormat(run, 5);
     }
     if (Flags.LOOK_AHEAD.isGiven(config.options())
+        || Flags.LOCAL_MOMENTUM.isGiven(config.options())
         || Flags.ATTACKER_DATA.isGiven(config.options())) {
       raiseFormat(run, 7);
     }

@@ -126,6 +126,7 @@ class RunnerOptionsTest {
             --trusted-workers 0,3
             --trusted-examples 5
             --local-steps 3 | --local-learning-rate fixed
+            --local-momentum 0.5 | --local-steps 3 --local-learning-rate fixed
             --local-learning-rate fixed | --local-steps 3
             --local-learning-rate-args initial-rate:1 | --local-steps 3 --local-learning-rate fixed
             --participation 3
@@ -197,6 +198,7 @@ class RunnerOptionsTest {
             + Flags.LOGIT_OFFSET.find(run.config().options())
             + Flags.FLUSH_MOMENTUM.find(run.config().options())
             + Flags.LOOK_AHEAD.find(run.config().options())
+            + Flags.LOCAL_MOMENTUM.find(run.config().options())
             + Flags.ATTACKER_DATA.find(run.config().options())
             + Flags.NO_PLUGIN_CHECKS.find(run.config().options())
             + Flags.PERSONAL.find(run.config().options())

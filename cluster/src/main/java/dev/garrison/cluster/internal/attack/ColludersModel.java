@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Suppliers;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.KnownModel;
+import dev.garrison.cluster.internal.update.LocalMomentum;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
@@ -44,7 +45,12 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
       Supplier<IntFunction<int[]>> shards) {}
 
   private record Moment(
-      long step, Parameters parameters, int localSteps, float localRate, Set<Integer> colluders) {}
+      long step,
+      Parameters parameters,
+      int localSteps,
+      float localRate,
+      float localMomentum,
+      Set<Integer> colluders) {}
 
   private final Experiment experiment;
   private final Supplier<List<Tensor>> layout = Suppliers.memoize(this::placeWeights);
@@ -86,7 +92,19 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
       float localRate,
       Set<Integer> colluders,
       Supplier<T> forging) {
-    moment = Optional.of(new Moment(step, now, localSteps, localRate, colluders));
+    return during(step, now, localSteps, localRate, 0, colluders, forging);
+  }
+
+  /** The same for local steps with momentum. */
+  public <T> T during(
+      long step,
+      Parameters now,
+      int localSteps,
+      float localRate,
+      float localMomentum,
+      Set<Integer> colluders,
+      Supplier<T> forging) {
+    moment = Optional.of(new Moment(step, now, localSteps, localRate, localMomentum, colluders));
     copied = false;
     try {
       return forging.get();
@@ -188,7 +206,8 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
   @Override
   public float gradient(float[] at, Batch batch, float[] out) {
     GradientComputer lane = lanes.computeIfAbsent(batch.size(), run().replica::lane);
-    try (Parameters there = Parameters.copyOf(at).withStateOf(moment().parameters)) {
+    Parameters start = moment().parameters;
+    try (Parameters there = Parameters.copyOf(at).withStateOf(start).inRoundFrom(start)) {
       return lane.gradient(there, batch, seed().derive("draws", moment().step), out);
     }
   }
@@ -201,8 +220,10 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
       return;
     }
     float[] reached = parameters().clone();
+    LocalMomentum momentum = new LocalMomentum(moment().localMomentum, out.length);
     for (int k = 0; k < steps; k++) {
       gradient(reached, batch(worker, number * steps + k), out);
+      momentum.applyTo(out);
       Vectors.axpy(-moment().localRate, out, reached);
     }
     System.arraycopy(parameters, 0, out, 0, out.length);

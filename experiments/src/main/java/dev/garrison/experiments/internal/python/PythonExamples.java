@@ -20,7 +20,7 @@ final class PythonExamples implements Dataset {
   private final float[] targets;
 
   /**
-   * Asks for the data sets of a part, {@code train} or {@code test}.
+   * Asks for the data sets of a part, {@code train}, {@code test} or {@code trusted}.
    *
    * @param first the index of its first example among all
    */

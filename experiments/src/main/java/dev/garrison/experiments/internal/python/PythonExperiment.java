@@ -51,6 +51,12 @@ public final class PythonExperiment implements Experiment {
     function = PythonPartition.functionIn(partition);
   }
 
+  /** Returns the server's own examples, if a model is Python's and its program gave some. */
+  @Internal
+  public static Optional<Dataset> trustedExamples(Model model) {
+    return model instanceof PythonModel ? PythonTask.get().trusted() : Optional.empty();
+  }
+
   /** Whether each of so many workers has its own data set, which no other one may take over. */
   public boolean hasDataSetForEach(int workers) {
     return function.isPresent() || (perWorker && task.train().owners() == workers);

@@ -3,6 +3,7 @@ package dev.garrison.experiments.internal.python;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.internal.python.PythonCaller;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Pass;
@@ -11,6 +12,8 @@ import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.tensors.NamedTensors;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
@@ -18,8 +21,32 @@ import org.tensorflow.types.TFloat32;
  * A PyTorch module. Immutable, any thread.
  *
  * @param tensors its initial file, read as the server of real sites would
+ * @param drawsWeights whether a function builds the module anew for each seed
  */
-record PythonModel(NamedTensors tensors, boolean hasOutputs) implements Model, ComputedInPython {
+record PythonModel(
+    NamedTensors tensors,
+    boolean hasOutputs,
+    boolean usesRoundStart,
+    boolean drawsWeights,
+    Map<String, String> codeHashes)
+    implements Model, ComputedInPython {
+  @Override
+  public Optional<float[]> drawWeights(Seed seed, int dimension) {
+    if (!drawsWeights) {
+      return Optional.empty();
+    }
+    return PythonCaller.current()
+        .call(
+            python -> {
+              python.writeText("initial-weights");
+              python.writeLong(seed.value());
+              python.flush();
+              float[] weights = new float[dimension];
+              python.readRows(weights);
+              return Optional.of(weights);
+            });
+  }
+
   @Override
   public boolean fits(DataShape data) {
     return true;

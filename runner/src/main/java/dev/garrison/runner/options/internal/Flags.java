@@ -514,6 +514,22 @@ public final class Flags {
           .schedule("local-learning-rate", "learning rate of --local-steps")
           .goesWith(LOCAL_STEPS)
           .recorded(Recorded.IF_GIVEN);
+
+  @Internal
+  public static final RunOption<Double> LOCAL_MOMENTUM =
+      WORKERS
+          .one(
+              "local-momentum",
+              "BETA",
+              Parsers.real(beta -> beta >= 0 && (float) beta < 1, "a number in [0, 1)"),
+              "momentum of --local-steps, as in PyTorch's SGD; it begins at zero in each round")
+          .orElse(0)
+          .goesWith(LOCAL_STEPS)
+          .needs(Feature.ONE_SERVER)
+          .recorded(Recorded.UNLESS_DEFAULT)
+          .refusedWith(
+              Circumstance.REMOTE_WORKERS, "is about workers in one process; leave it out");
+
   public static final RunOption<String> PARTICIPATION =
       WORKERS
           .text(

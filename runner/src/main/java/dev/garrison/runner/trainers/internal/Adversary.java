@@ -89,6 +89,7 @@ public final class Adversary implements Stateful {
                     request.parameters(),
                     request.work().steps(),
                     request.work().rate(),
+                    request.work().momentum(),
                     colluders.at(honest.step()),
                     forging))
         .orElseGet(forging);

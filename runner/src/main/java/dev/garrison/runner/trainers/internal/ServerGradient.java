@@ -5,6 +5,7 @@ import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.LocalWork;
+import dev.garrison.cluster.internal.update.LocalMomentum;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
@@ -14,6 +15,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.internal.python.PythonExperiment;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.RunConfig;
@@ -25,10 +27,10 @@ import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
 
 /**
- * The server's own gradient, on a few trusted examples. The seed draws them from the training data;
- * they form one batch, the same at every step. The gradient is computed once per step, however
- * often the rule asks for it. It depends only on the seed, the step and the parameters, so
- * checkpoints need not store it. Only the training loop calls this.
+ * The server's own gradient, on a few trusted examples. The seed draws them from the training data,
+ * unless a Python program gives its own; they form one batch, the same at every step. The gradient
+ * is computed once per step, however often the rule asks for it. It depends only on the seed, the
+ * step and the parameters, so checkpoints need not store it. Only the training loop calls this.
  *
  * <p>Rules take its length for that of an honest proposal, so the server makes the workers' local
  * steps, and clips as they do.
@@ -85,14 +87,17 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
     RunConfig config = parts.config();
     if (RunRules.asks(parts.registry(), config.aggregator(), TrustedGradient.class)) {
       ReproducibilityOptions numerics = config.numerics();
+      Optional<Dataset> given = PythonExperiment.trustedExamples(parts.experiment().model());
+      // Balancing would repeat some of the given examples, and leave out others
+      boolean balances = given.isEmpty() && ClassBalance.inModel(parts);
       return Optional.of(
           new ServerGradient(
               parts.replica(),
-              trustedData(parts),
+              given.orElseGet(() -> trustedData(parts)),
               numerics.trustedExamples(),
               numerics.workerClip(),
               numerics.seed().derive("trusted-examples"),
-              ClassBalance.inModel(parts) ? BatchOrder.BALANCED : BatchOrder.SHUFFLED));
+              balances ? BatchOrder.BALANCED : BatchOrder.SHUFFLED));
     }
     if (Flags.TRUSTED_EXAMPLES.isGiven(config.options())) {
       LogManager.getLogger()
@@ -150,11 +155,13 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
   private float descend(long now, Parameters start, LocalWork work) {
     model = model.length == 0 ? new float[gradient.length] : model;
     start.copyTo(model);
+    LocalMomentum momentum = new LocalMomentum(work.momentum(), gradient.length);
     float loss = Float.NaN;
     for (int k = 0; k < work.steps(); k++) {
-      try (Parameters reached = Parameters.copyOf(model)) {
+      try (Parameters reached = Parameters.copyOf(model).inRoundFrom(start)) {
         loss = gradient(now * work.steps() + k, reached);
       }
+      momentum.applyTo(gradient);
       Vectors.axpy(-work.rate(), gradient, model);
     }
     start.copyTo(gradient);
@@ -188,7 +195,7 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
    */
   private synchronized float evaluate(float[] at, float[] out) {
     checkLength("at", at);
-    try (Parameters there = Parameters.copyOf(at).withStateOf(current)) {
+    try (Parameters there = Parameters.copyOf(at).withStateOf(current).inRoundFrom(current)) {
       return lane.gradient(there, batch, draws.derive("step", step), out);
     }
   }

@@ -29,6 +29,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.config.AttackerData;
 import dev.garrison.runner.config.Participation;
@@ -136,6 +137,7 @@ public final class WorkerPlan implements StepsPerEpoch {
             AttackerData.copying(config),
             AttackerData.OWN.isAskedFor(config.options()));
     ShardConditions.check(parts);
+    refuseRoundStartAmongPeers();
     update = updateOfOptions();
     update.checkClasses(parts.experiment().train().shape(), parts.experiment().model());
     if (update.privacy().isPresent()) {
@@ -143,6 +145,16 @@ public final class WorkerPlan implements StepsPerEpoch {
     }
     if (local.filter(TargetedAttack.class::isInstance).isPresent()) {
       checkTargeted(attackIsLocal ? Flags.ATTACK : Flags.LOCAL_ATTACK);
+    }
+  }
+
+  /** Peers mix their models on timetables of their own, so no step marks a round's start. */
+  private void refuseRoundStartAmongPeers() {
+    if (parts.experiment().model() instanceof ComputedInPython python
+        && python.usesRoundStart()
+        && !config.hasOneServer()) {
+      throw new UserException(
+          "loss: takes `start`, which only the rounds of a single server have; leave out that parameter, or the trainer");
     }
   }
 

@@ -15,6 +15,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.optimizers.Snapshot;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.records.RecordedStep;
 import dev.garrison.runner.records.internal.ProposalStats;
@@ -103,7 +104,11 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
         config.arrivals().filter(some -> !some.equals(some.beforeTheRule(config)));
     return new ParameterServer(
             parts.pool,
-            new RoundPlan(parts.participation, parts.rounds.localSteps(), parts.plan.localRate()),
+            new RoundPlan(
+                parts.participation,
+                parts.rounds.localSteps(),
+                parts.plan.localRate(),
+                Flags.LOCAL_MOMENTUM.get(config.options()).floatValue()),
             parts.audit,
             () ->
                 damping

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 class ParameterServerTest {
   private static final int WORKERS = 4;
   private static final RoundPlan GRADIENTS =
-      new RoundPlan(new DrawnWorkers(WORKERS, WORKERS, new Seed(1)), 0, Optional.empty());
+      new RoundPlan(new DrawnWorkers(WORKERS, WORKERS, new Seed(1)), 0, Optional.empty(), 0);
 
   private final ServerGraph graph = new ServerGraph(new Sgd(), 2, 1);
   private final StopSignal stop = new StopSignal();
@@ -141,7 +141,7 @@ class ParameterServerTest {
   @Test
   void workersThatWereNotDrawnAreNotMissed() {
     Participation two = new DrawnWorkers(WORKERS, 2, new Seed(1));
-    RoundPlan rounds = new RoundPlan(two, 3, Optional.of(new Fixed(0.25f)));
+    RoundPlan rounds = new RoundPlan(two, 3, Optional.of(new Fixed(0.25f)), 0);
     try (ParameterServer server = server(rounds, average())) {
       for (long step = 0; step < 20; step++) {
         ImmutableSet<Integer> drawn = two.at(step).orElseThrow();

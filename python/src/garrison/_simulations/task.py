@@ -1,0 +1,17 @@
+"""What the user gives a simulation, apart from its options."""
+
+from collections.abc import Callable
+from typing import Any, NamedTuple
+
+Function = Callable[..., Any]
+
+
+class Task(NamedTuple):
+    model: Any
+    datasets: Any
+    loss: Function
+    test: Any
+    trigger: Function | None
+    collate_fn: Function | None
+    keep_tuples: bool | None
+    model_fn: Function | None
