@@ -8,11 +8,11 @@ import java.util.Optional;
  * Searches for the gap between requests that makes steps shortest, by timing real steps.
  *
  * <p>Suppose that m nodes share a link on which one download takes d and one upload u. Asked at
- * once, each answers after m(d + u), plus its computing. With the link to itself, it needs d + u,
- * and so saves (m − 1)(d + u). One step with a generous gap measures that saving. The first
- * candidate spreads the requests over half of it, which is the gap (d + u) / 2. The search then
- * moves to shorter or longer gaps while they are better. If the nodes share nothing, they save
- * nothing, and the trial ends after that one step.
+ * once, they need up to m(d + u). With the gap (d + u) / 2, both directions stay busy. One step
+ * with a gap shows whether the nodes answer sooner, and so share a link; if not, the trial ends.
+ * Another with twice that gap shows how long a node needs alone, which is d + u and its computing.
+ * The first candidate is half of that. The search then moves to shorter or longer gaps while they
+ * are better.
  *
  * <p>A longer gap replaces a shorter one only if it improves both the step's real length and its
  * {@linkplain GapResult#majorityEnd length for the majority}. A minority of the nodes controls only
@@ -27,6 +27,9 @@ final class GapTrial {
   /** Nodes count as sharing a link if a gap cuts their response to less than this share. */
   private static final double MAX_PROBE_RESPONSE = 0.9;
 
+  /** The share of a node's saving that the first candidate may spend on waiting. */
+  private static final double MAX_FIRST_SPAN = 0.75;
+
   /** The ratio between neighbouring candidates. */
   private static final double FACTOR = 1.2;
 
@@ -35,6 +38,7 @@ final class GapTrial {
   private enum Phase {
     BASELINE,
     PROBE,
+    WIDE_PROBE,
     FIRST_CANDIDATE,
     SHORTER,
     LONGER,
@@ -68,7 +72,8 @@ final class GapTrial {
   Optional<Choice> add(StepTiming step) {
     history.add(step);
     samples.add(step);
-    if (phase != Phase.PROBE && samples.size() < STEPS) {
+    boolean isProbe = phase == Phase.PROBE || phase == Phase.WIDE_PROBE;
+    if (!isProbe && samples.size() < STEPS) {
       return Optional.empty();
     }
     return switch (phase) {
@@ -78,9 +83,11 @@ final class GapTrial {
       }
       case PROBE -> {
         boolean sharesLink = step.medianResponse() < MAX_PROBE_RESPONSE * baseline.response();
-        long saving = baseline.majorityEnd() - step.medianResponse();
-        long firstGap = saving / 2 / (step.nodes() - 1);
-        yield sharesLink && firstGap > 0 ? next(Phase.FIRST_CANDIDATE, firstGap) : choose(baseline);
+        yield sharesLink ? next(Phase.WIDE_PROBE, 2 * gap) : choose(baseline);
+      }
+      case WIDE_PROBE -> {
+        long firstGap = firstGap(step);
+        yield firstGap > 0 ? next(Phase.FIRST_CANDIDATE, firstGap) : choose(baseline);
       }
       case FIRST_CANDIDATE -> {
         best = GapResult.staggered(samples);
@@ -94,6 +101,13 @@ final class GapTrial {
         yield choose(best.beats(baseline) ? best : baseline);
       }
     };
+  }
+
+  /** Computing and latency are part of a response too, so the saving limits the estimate. */
+  private long firstGap(StepTiming wideProbe) {
+    long alone = wideProbe.medianResponse();
+    long saving = baseline.majorityEnd() - alone;
+    return Math.min(alone / 2, (long) (MAX_FIRST_SPAN * saving / (wideProbe.nodes() - 1)));
   }
 
   private Optional<Choice> compareWithBest(GapResult measured) {

@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableMap;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.function.IntToLongFunction;
@@ -151,8 +152,7 @@ class TimetableTest {
   @Test
   void twoOfSixNodesCannotStretchTheGapWhateverTheyDo() {
     LongFunction<StepTiming> shared = cached(SHARED);
-    long longestHonestGap =
-        run(new Timetable(), 100, SHARED).stream().mapToLong(StepTiming::gap).max().orElseThrow();
+    List<StepTiming> honest = run(new Timetable(), 300, SHARED);
     for (int seed = 0; seed < 60; seed++) {
       SplittableRandom random = new SplittableRandom(seed);
       int first = random.nextInt(5);
@@ -164,11 +164,15 @@ class TimetableTest {
             return delayed(
                 shared.apply(gap), node -> node == first || node == first + 1 ? delay : 0);
           };
-      for (StepTiming step : run(new Timetable(), 6, 300, network)) {
-        // They can shift a median to another honest node's time, which differs by a tick or two
-        assertTrue(step.gap() <= 1.05 * longestHonestGap, "seed " + seed + ": " + step);
-      }
+      List<StepTiming> attacked = run(new Timetable(), 6, 300, network);
+      // They can shift a median to another honest node's time, which differs by a tick or two
+      assertTrue(gaps(attacked).getMax() <= 1.05 * gaps(honest).getMax(), "seed " + seed);
+      assertTrue(gaps(attacked).getAverage() <= 1.05 * gaps(honest).getAverage(), "seed " + seed);
     }
+  }
+
+  private static LongSummaryStatistics gaps(List<StepTiming> steps) {
+    return steps.stream().mapToLong(StepTiming::gap).summaryStatistics();
   }
 
   @Test
