@@ -23,7 +23,7 @@ from training import grey_images
 
 NODES, WORKERS, F, BATCH = 3, 12, 2, 25
 STEPS = {"mlp": 2000, "cnn": 200}
-OWN_OPTIONS = ("models", "steps", "reference_turns")
+OWN_OPTIONS = ("models", "reference_turns")
 
 
 class Cost(NamedTuple):
@@ -37,21 +37,23 @@ class Cost(NamedTuple):
 def add_options(parser: argparse.ArgumentParser) -> None:
     group = parser.add_argument_group("for the table cluster")
     group.add_argument("--models", nargs="+", choices=STEPS, help="default both")
-    group.add_argument("--steps", type=int, help="default 2000 for mlp, and 200 for cnn")
+    group.add_argument("--steps", type=int, help="default 2000 for mlp, 200 for cnn, and 40 in the table links")
     group.add_argument(
         "--reference-turns", type=int, metavar="N", help="time the limits and the baseline only in the first N turns"
     )
 
 
 def check_options(parser: argparse.ArgumentParser, options: argparse.Namespace) -> None:
+    if options.steps is not None and options.steps < 2:
+        parser.error(f"--steps: expected at least 2, got {options.steps}")
     if options.table != "cluster":
+        if options.steps is not None and options.table != "links":
+            parser.error("--steps goes with the tables cluster and links")
         if any(getattr(options, name) is not None for name in OWN_OPTIONS):
-            parser.error("--models, --steps and --reference-turns go with the table cluster")
+            parser.error("--models and --reference-turns go with the table cluster")
         return
     if sys.platform != "linux":
         parser.error("the table cluster needs Linux")
-    if options.steps is not None and options.steps < 2:
-        parser.error(f"--steps: expected at least 2, got {options.steps}")
     least = 1 if options.baseline else 0
     if options.reference_turns is not None and options.reference_turns < least:
         parser.error(f"--reference-turns: expected at least {least}, got {options.reference_turns}")

@@ -16,7 +16,7 @@ from typing import NamedTuple
 from processes import BIN
 from tables import print_head, print_row, shares
 
-BASELINE_TABLES = ("processes", "redteam", "pytorch", "opacus", "tls", "cluster")
+BASELINE_TABLES = ("processes", "redteam", "pytorch", "opacus", "tls", "cluster", "links")
 FIRST_RUN = (
     "train --dataset digits --model mlp --aggregator caf --worker-momentum 0.9 --nb-workers 11"
     " --f 2 --nb-real-byz-workers 2 --attack random,std:10 --lr 0.3 --max-step 1000"

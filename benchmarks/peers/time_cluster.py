@@ -1,9 +1,11 @@
-"""time_cluster.py MODEL N F BATCH STEPS NODES RANK: one process of a parameter server in plain torch.distributed.
+"""time_cluster.py MODEL N F BATCH STEPS NODES RANK [INTERFACE]: one process of a parameter server in plain torch.distributed.
 
-Gloo carries the vectors on loopback, without encryption. The last rank is the server, and prints
-the milliseconds of a step in the second half of the run. All ranks need the same working folder.
+Gloo carries the vectors without encryption, by default on loopback. The last rank is the server. It prints
+the milliseconds of a step in the second half of the run, and writes when each step ended to ends.json.
+All ranks need the same working folder.
 """
 
+import json
 import os
 import sys
 import time
@@ -27,12 +29,13 @@ def serve(parameters: torch.Tensor, n: int, f: int, steps: int, nodes: int) -> N
             transfer.wait()
         parameters.sub_(aggregate(rows), alpha=0.01)
         ends.append(time.perf_counter())
+    Path("ends.json").write_text(json.dumps(ends))
     print("ms", 1000 * (ends[-1] - ends[-1 - steps // 2]) / (steps // 2))
 
 
 def main() -> None:
-    n, f, batch, steps, nodes, rank = map(int, sys.argv[2:])
-    os.environ["GLOO_SOCKET_IFNAME"] = "lo"
+    n, f, batch, steps, nodes, rank = map(int, sys.argv[2:8])
+    os.environ["GLOO_SOCKET_IFNAME"] = sys.argv[8] if sys.argv[8:] else "lo"
     # A rendezvous over TCP would listen on all interfaces
     distributed.init_process_group("gloo", Path("rendezvous").absolute().as_uri(), world_size=nodes + 1, rank=rank)
     net, shape = build(sys.argv[1])
