@@ -127,6 +127,14 @@ final class Matching {
                       ? ", which are named by their positions, with the header 0,1,2 and so on"
                       : ""));
     }
+    // Rows that lack an earlier cell would be predicted from the wrong columns
+    List<String> unreached =
+        needed.stream().filter(name -> file.isUnreached(positions.get(name))).toList();
+    if (!unreached.isEmpty()) {
+      throw notes.refusal(
+          "its rows end before %s, which the model needs; give each row a cell for each name in the header"
+              .formatted(Notes.some(unreached)));
+    }
     checkOthers(needed.stream().map(positions::get).collect(Collectors.toSet()));
     List<Field> all = new ArrayList<>();
     boolean markers = !labelled || table.missing() != TableInputs.Missing.REFUSE;

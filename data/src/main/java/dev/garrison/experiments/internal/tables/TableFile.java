@@ -45,6 +45,7 @@ final class TableFile implements AutoCloseable {
   private final Iterator<Row> ahead;
   private final Set<Integer> replaced = new HashSet<>();
   private final FileSources sources = new FileSources();
+  private UnreachedColumns unreached = UnreachedColumns.NONE;
   private boolean narrow = true;
   private Row last;
   private boolean differsFromLiteral;
@@ -101,6 +102,10 @@ final class TableFile implements AutoCloseable {
       written = new ColumnNames(Optional.of(padded), padded.width(), notes);
     } else {
       written = new ColumnNames(header, width(top), notes);
+      if (start.header() && !format.literal() && isText() && written.size() == top.width()) {
+        unreached = UnreachedColumns.of(top, sample);
+        unreached.warn(written, notes);
+      }
     }
     mapped = mapping.match(written, notes);
     names = mapped.isEmpty() ? written : renamed();
@@ -147,7 +152,9 @@ final class TableFile implements AutoCloseable {
     return new ColumnNames(Optional.of(new Row(headerLine(), cells)), cells.size(), notes);
   }
 
-  private Row map(Row row) {
+  /** Completes a row as it is written, and applies the mapping. */
+  private Row map(Row read) {
+    Row row = read == null || header.isEmpty() ? read : unreached.pad(read, header.get());
     if (row == null || mapped.isEmpty() || row.width() != written.size()) {
       return row;
     }
@@ -462,9 +469,17 @@ final class TableFile implements AutoCloseable {
       throw new Mistake(
           row,
           () ->
-              "expected %d cells, as in the first line, got %d; correct it (a cell with a separator in it needs quotes)"
-                  .formatted(names.size(), row.width()));
+              "expected %d cells, as in the first %s, got %d; correct it (a cell with a separator in it needs quotes)"
+                  .formatted(
+                      names.size() - unreached.count(),
+                      unreached.count() > 0 ? "rows" : "line",
+                      row.width() - unreached.count()));
     }
+  }
+
+  /** Returns whether the rows end before a column. */
+  boolean isUnreached(int position) {
+    return unreached.includes(position, names);
   }
 
   /** Refuses a row whose used cells are longer than a line of text may be. */

@@ -5,6 +5,7 @@ import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * Follows the CSV parser through the text that it has read, to recover the blanks that it drops
@@ -21,6 +22,11 @@ final class VerbatimText {
       this.tidy = tidy;
       this.verbatim = verbatim;
       this.unquoted = unquoted;
+    }
+
+    /** Returns these cells with the same change to both of their spellings. */
+    Cells map(UnaryOperator<List<String>> change) {
+      return new Cells(change.apply(tidy), change.apply(verbatim), unquoted);
     }
 
     String verbatim(int position) {
