@@ -54,7 +54,7 @@ final class CoRaters {
     // Guessers who answer many items would blur each other's comparisons
     BitSet poor = new BitSet();
     for (int source = 0; source < rows.length; source++) {
-      poor.set(source, skill(distinct(source), -1).filter(this::isPoor).isPresent());
+      poor.set(source, contradict(source));
     }
     Arrays.setAll(
         answers,
@@ -106,6 +106,11 @@ final class CoRaters {
     return byModel.diagnosis().isFault()
         ? evidence(Diagnosis.NOT_JUDGED, "can be neither confirmed nor faulted", skill)
         : byModel;
+  }
+
+  /** Returns whether a source clearly agrees less than half as well as its co-raters do. */
+  boolean contradict(int source) {
+    return skill(distinct(source), -1).filter(this::isPoor).isPresent();
   }
 
   private static Evidence evidence(Diagnosis diagnosis, String verdict, Skill skill) {

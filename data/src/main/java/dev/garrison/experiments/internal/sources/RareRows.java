@@ -69,7 +69,7 @@ record RareRows(Dataset data, NumericColumns numbers, ReferenceModel model, Sour
   }
 
   /** Returns the agreement of each quarter with a fit to the other rows, in standard errors. */
-  private double signal(int[] rows) {
+  double signal(int[] rows) {
     int[] sample = ReferenceModel.sample(rows, NumericColumns.MAX_ROWS);
     // On the table's scale, the model's bounds would hide how far-off values vary
     Map<Integer, Scaling> own = new HashMap<>();

@@ -28,6 +28,7 @@ final class SourceChecks {
   private final ColumnFacts columns;
   private final UnitRepair units;
   private final RareRows rare;
+  private final OwnPatterns patterns;
   private final CoRaters coRaters;
   private final List<Optional<ErrorCheck.Jump>> jumps;
 
@@ -44,6 +45,7 @@ final class SourceChecks {
     this.model = model;
     this.judge = judge;
     rare = new RareRows(data, numbers, model, judge);
+    patterns = new OwnPatterns(data, rows, judge, rare, trusted);
     columns = new ColumnFacts(data, rows, numbers, trusted);
     ErrorCheck errors = new ErrorCheck(data, rows, model, trusted);
     units = new UnitRepair(numbers, columns, model, errors, rows.length);
@@ -65,7 +67,9 @@ final class SourceChecks {
                 part ->
                     unit(part.rows(), numbers.magnitudes(part.rows()), " " + part.where(), facts))
             .or(() -> unit(rows[source], numbers.of(source), "", facts));
-    Evidence labels = unit.orElseGet(() -> aboutLabels(source, facts.keySet()));
+    Evidence labels =
+        unit.orElseGet(
+            () -> patterns.explain(aboutLabels(source, facts.keySet()), source, coRaters));
     List<Evidence> all = new ArrayList<>(facts.values());
     jump.filter(part -> unit.isEmpty())
         .ifPresent(

@@ -43,6 +43,42 @@ class SourceChecksTest {
     }
   }
 
+  /** Eight hotels have a summer season. The ninth has a level, a season or a noise of its own. */
+  @ParameterizedTest
+  @CsvSource({"0, 2, DIFFERS", "100, 2, DIFFERS", "0, 40, RANDOM_LABELS", "300, 40, DIFFERS"})
+  void labelsAreNotRandomIfTheirSourceMakesThemPredictable(
+      double ownSeason, double noise, Diagnosis expected) throws IOException {
+    List<String> rows = new ArrayList<>();
+    for (int row = 0; row < 9 * 200; row++) {
+      double day = 2 * random.nextDouble() - 1;
+      double guests =
+          row % 9 == 0
+              ? 250 + ownSeason * day * day + noise * random.nextGaussian()
+              : 300 + 100 * day + 10 * random.nextGaussian();
+      rows.add("s" + row % 9 + "," + day + "," + guests);
+    }
+    SourceFinding found = audit("source,day,y", rows).findings().get(0);
+    assertEquals(expected, found.diagnosis(), found.evidence());
+    // Stored runs depend on the screening
+    assertTrue(found.setApart());
+  }
+
+  @Test
+  void aRaterWhoNearlyAlwaysGivesOneAnswerStaysASuspect() throws IOException {
+    List<String> rows = new ArrayList<>();
+    for (int item = 0; item < 400; item++) {
+      int truth = item % 4;
+      double hint = truth + 1.5 * random.nextGaussian();
+      for (int rater = 0; rater < 7; rater++) {
+        int answer = random.nextInt(10) == 0 ? random.nextInt(4) : rater == 0 ? 1 : truth;
+        rows.add("s" + rater + "," + hint + ",c" + answer);
+      }
+    }
+    SourceFinding found = audit("source,hint,y", rows).findings().get(0);
+    assertEquals(Diagnosis.CONSTANT_LABELS, found.diagnosis(), found.evidence());
+    assertTrue(found.evidence().contains("nearly constant"), found.evidence());
+  }
+
   /** Returns 150 rows of each of eight stations. The first has some traits, joined by blanks. */
   private List<String> stations(String traits) {
     return IntStream.range(0, 8 * 150)
