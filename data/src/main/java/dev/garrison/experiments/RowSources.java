@@ -113,7 +113,10 @@ public final class RowSources {
     return new RowSources(names, byRow, rejected, Optional.of(origin.orElse(whole)));
   }
 
-  /** Returns the whole data set, if these are the sources of a subset or of relabelled rows. */
+  /**
+   * Returns the rows by which the sources are judged, if these are a subset of them, have other
+   * labels, or have the source as a further input.
+   */
   public Optional<Dataset> origin() {
     return origin;
   }

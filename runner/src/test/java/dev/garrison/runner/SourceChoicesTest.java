@@ -287,6 +287,94 @@ class SourceChoicesTest {
   }
 
   @Test
+  void sourcesThatOnlyDifferInTheirUnitDoNotChooseTheDecay() throws IOException {
+    // Outages keep the checks from confirming the unit of the last three inverters
+    Random random = new Random(1);
+    write(
+        "t.csv",
+        "source,sun,air,y",
+        2500,
+        row -> {
+          boolean tenth = row % 25 >= 22;
+          Random weather = new Random(SEED_SPREAD * (2 * (row / 25) + (tenth ? 1 : 0)));
+          double sun = weather.nextDouble();
+          double air = 20 + 6 * sun + (tenth ? 6 : 0) + weather.nextGaussian();
+          double power = 1000 * sun * (1 + 0.05 * random.nextGaussian());
+          double y = !tenth ? power : random.nextDouble() < sun / 2 ? 0 : power / 10;
+          return String.format(Locale.ROOT, "s%d,%.4f,%.2f,%.1f", row % 25, sun, air, y);
+        });
+    Outcome all = train("--source source --f 3");
+    assertLacks(all.out(), "faulty");
+    String without = choices("exclude-sources:s22+s23+s24 --source source --f 3");
+    // The candidates are about five times apart
+    double expected = number(without, "weight-decay:");
+    assertEquals(expected, number(all.out(), "weight-decay:"), expected / 2, all.out());
+  }
+
+  /** Twelve raters answer pages of ten items, and each page has a key. */
+  private void writePages(String header, IntFunction<String> inputsOfItem) throws IOException {
+    Random random = new Random(1);
+    write(
+        "t.csv",
+        "assignment_id,source," + header + ",y",
+        800,
+        row -> {
+          int page = row / 10;
+          // Each item is on four pages, beside other items each time
+          int item = (row % 200) * new int[] {1, 3, 7, 11}[row / 200] % 200;
+          double mean = new Random(SEED_SPREAD * item + 1).nextGaussian();
+          return String.format(
+              Locale.ROOT,
+              "%016x,r%d,%s,%.3f",
+              SEED_SPREAD * (page + 1),
+              page % 12,
+              inputsOfItem.apply(item),
+              mean + 0.1 * random.nextGaussian());
+        });
+  }
+
+  @Test
+  void textsStayTogetherBesideTheKeyOfAPageAlsoOnResuming() throws IOException {
+    writePages("note", item -> note(5 * item));
+    String options =
+        "text-buckets:512 --source source --f 1 --until-step 100 --checkpoint-dir "
+            + folder.resolve("r");
+    Outcome outcome = train(options);
+    assertHas(outcome.out(), "drop:assignment_id,split-by:note");
+    // The texts say nothing about new items, but their 200 labels could be learnt by heart
+    assertTrue(outcome.result("r2") < 0.1, outcome.out());
+    assertHas(train(options.replace("100", "110")).out(), "drop:assignment_id");
+  }
+
+  @Test
+  void equalInputsAndNamedItemsStayTogetherBesideTheKeyOfAPage() throws IOException {
+    String options = "--source source --f 1 --model linear-regression";
+    IntFunction<String> inputs = item -> numbers(new Random(SEED_SPREAD * item), 3);
+    writePages("a,b,c", inputs);
+    assertHas(choices(options), "drop:assignment_id,split:inputs");
+
+    Random seconds = new Random(2);
+    writePages(
+        "task_id,a,b,c,seconds",
+        item -> "t%x,%s,%s".formatted(SEED_SPREAD * item, inputs.apply(item), numbers(seconds, 1)));
+    assertHas(choices(options), "drop:assignment_id,split-by:task_id");
+  }
+
+  @Test
+  void aPatientsKeyStandsIfOnlyAFewRowsRepeatUnderOtherKeys() throws IOException {
+    write(
+        "t.csv",
+        "patient_id,a,b,c,y",
+        600,
+        row -> {
+          int copied = row % 30 == 0 ? (row + 7) % 600 : row;
+          return "p%d,%s"
+              .formatted(row / 5, rating(row, numbers(new Random(SEED_SPREAD * copied), 3)));
+        });
+    assertHas(choices("--model linear-regression"), "split-by:patient_id,split:inputs");
+  }
+
+  @Test
   void fSourcesCannotTurnTheDefenceOff() throws IOException {
     writeOwnKinds(2);
     assertHas(

@@ -129,6 +129,23 @@ class SourceRunsTest {
 
   @Test
   @Tag("gate")
+  void aSourceWithAFarHigherErrorIsNotCalledConsistent() throws IOException {
+    Random random = new Random(1);
+    List<String> lines = new ArrayList<>(List.of("source,sun,y"));
+    for (int row = 0; row < 1600; row++) {
+      double sun = random.nextDouble();
+      // Three times the noise hardly lowers the agreement
+      double noise = (row % 8 == 2 ? 30 : 10) * random.nextGaussian();
+      lines.add("s" + row % 8 + "," + sun + "," + (1000 * sun + noise));
+    }
+    Files.write(folder.resolve("t.csv"), lines);
+    String output = train("--source source --model linear-regression --f 1 --max-step 600").out();
+    assertHas(output, "of 8 sources, 1 differs, 7 are consistent");
+    assertHas(output, "\"s2\" (160 rows) differs: its held-out rmse is");
+  }
+
+  @Test
+  @Tag("gate")
   void labelsInCentsSteerNeitherTheStoppingNorTheVerdict() throws IOException {
     write(6, 0, rows("bad", 900, 0, "cents"));
     Outcome outcome =
@@ -230,7 +247,8 @@ class SourceRunsTest {
       4 | s0,1,2,0 | --source a                          | names rows and not their sources
       4 | s0,1,2,0 | --source y                          | is the label
       4 | s0,1,2,0 | --source sauce                      | has no column
-      4 | s0,1,2,0 | --source source category:source     | cannot be an input
+      4 | s0,1,2,0 | --source source text:source         | an input only as a category
+      4 | s0,1,2,0 | --source source category:source drop:a+b | is the only input
       4 | s0,1,2,0 | --source source exclude-sources:s9  | has no source "s9"
       4 | s0,1,2,0 | exclude-sources:s0                  | name it with --source
       4 | s0,1,2,0 | --source source --f 2               | give at most 1

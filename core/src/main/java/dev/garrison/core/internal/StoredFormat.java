@@ -65,9 +65,12 @@ public enum StoredFormat {
   @Internal
   REHEARSAL(1),
 
-  /** The file that ties a model without text to the model that it stands in for. */
+  /**
+   * The file that ties a model without text to the model that it stands in for. Version 2 is for a
+   * model without the source.
+   */
   @Internal
-  TEXT_FALLBACK(1),
+  TEXT_FALLBACK(2),
 
   /** A table's summary. One without a text column is written as version 1. */
   @Internal

@@ -45,17 +45,24 @@ final class SourceErrors implements Replica.OutputListener {
     new Scoring(experiment, parts.replica(), experiment.evalBatchSize(), parts.ensemble())
         .of(model, heldOut.get(), tally);
     Map<String, HeldOut> errors = new HashMap<>();
-    tally.losses.forEach(
-        (name, loss) -> {
-          double error =
-              experiment.schema().label() instanceof Label.Value value
-                  ? Math.sqrt(loss.mean()) * value.scaling().deviation()
-                  : loss.mean();
-          // JSON has no infinity, and such a source must still rank as the worst
-          errors.put(
-              name, new HeldOut(loss.count(), Double.isFinite(error) ? error : Double.MAX_VALUE));
-        });
+    Label label = experiment.schema().label();
+    tally.losses.forEach((name, losses) -> errors.put(name, summarize(losses, label)));
     return errors;
+  }
+
+  private static HeldOut summarize(StatsAccumulator losses, Label label) {
+    double error = losses.mean();
+    double standardError = Math.sqrt(losses.populationVariance() / losses.count());
+    if (label instanceof Label.Value value) {
+      double root = Math.sqrt(error);
+      error = root * value.scaling().deviation();
+      // The derivative of the root is 1 / (2 root)
+      standardError *= value.scaling().deviation() / (2 * root);
+    }
+    // JSON has no infinity, and such a source must still rank as the worst
+    return Double.isFinite(error)
+        ? new HeldOut(losses.count(), error, standardError)
+        : new HeldOut(losses.count(), Double.MAX_VALUE, 0);
   }
 
   @Override

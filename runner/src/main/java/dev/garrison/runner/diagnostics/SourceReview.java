@@ -1,21 +1,29 @@
 package dev.garrison.runner.diagnostics;
 
 import com.google.common.collect.Streams;
+import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.internal.ReaderArgument;
+import dev.garrison.experiments.internal.sources.Diagnosis;
 import dev.garrison.experiments.internal.sources.SourceAudit;
 import dev.garrison.experiments.internal.sources.SourceFinding;
+import dev.garrison.runner.internal.Quietly;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.internal.sources.SourceInput;
 import dev.garrison.runner.internal.sources.SourceReport;
 import dev.garrison.runner.internal.sources.TypedCommand;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trials.PooledTraining;
+import dev.garrison.runner.trials.TrialRun;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -37,6 +45,10 @@ public final class SourceReview {
   private final SourceAudit audit;
   private final Metric metric;
   private List<Scores> pooled = List.of();
+
+  /** The column of the sources, if it is an input of the control but not of the run. */
+  private Optional<String> addedInput = Optional.empty();
+
   private Map<String, SourceReport.HeldOut> errors = Map.of();
 
   private SourceReview(TrainerParts parts, Trainer trainer) {
@@ -57,9 +69,18 @@ public final class SourceReview {
   public static Optional<Dataset> unsuspectedTest(Experiment experiment) {
     return Optional.of(experiment.train())
         .filter(SourceAudit::appliesTo)
-        .map(train -> SourceAudit.of(train).unsuspected(experiment.test()))
-        .filter(rows -> rows.length > 0 && rows.length < experiment.test().size())
-        .map(rows -> experiment.test().subset(rows));
+        .flatMap(train -> unsuspected(SourceAudit.of(train), experiment.test()));
+  }
+
+  private static Optional<Dataset> unsuspected(SourceAudit audit, Dataset test) {
+    int[] rows = audit.unsuspected(test);
+    boolean mixed = rows.length > 0 && rows.length < test.size();
+    return mixed ? Optional.of(test.subset(rows)) : Optional.empty();
+  }
+
+  /** Returns whether the model takes the source as an input. */
+  public boolean isInput() {
+    return SourceInput.columnOf(parts.experiment().train()).isPresent();
   }
 
   /** Returns what is known against the run before it trains. */
@@ -83,20 +104,34 @@ public final class SourceReview {
       // The control needs all rows in this process
       return;
     }
-    pooled =
-        PooledControl.scores(
-            parts,
-            card.step(),
-            Stream.concat(Stream.of(experiment.test()), unsuspectedTest(experiment).stream())
-                .toList(),
-            newTrainer);
+    try {
+      pooled = Quietly.get(() -> scoreControl(card.step(), newTrainer));
+    } catch (DivergedException | UserException e) {
+      parts.notes().put("pooled training", "it has no score: " + e.getMessage());
+    }
     Streams.findLast(scores(card).stream()).filter(this::isCostly).ifPresent(this::warnOfCost);
+  }
+
+  private List<Scores> scoreControl(long steps, Function<TrainerParts, Trainer> newTrainer) {
+    Experiment control = PooledTraining.control(parts);
+    if (!isInput()) {
+      addedInput = SourceInput.columnOf(control.train());
+    }
+    List<Dataset> tests =
+        Stream.concat(Stream.of(control.test()), unsuspected(audit, control.test()).stream())
+            .toList();
+    return TrialRun.controlOf(parts.config(), steps).scores(parts, control, tests, newTrainer);
   }
 
   private void warnOfCost(SourceReport.Score score) {
     String line =
-        "plain pooled training scores clearly better, %s against %s; what only a few sources know is outvoted, so if you trust them all, give --partition unsuspected or leave --source out"
-            .formatted(metric.format(score.pooled()), metric.format(score.model()));
+        "plain pooled training scores clearly better, %s against %s; what only a few sources know is outvoted, so if you trust them all, leave --source out, or give --partition unsuspected%s"
+            .formatted(
+                metric.format(score.pooled()),
+                metric.format(score.model()),
+                addedInput
+                    .map(column -> " and " + ReaderArgument.of("category", column))
+                    .orElse(""));
     LogManager.getLogger().warn(line);
     parts.notes().warnUntilResume(line);
   }
@@ -140,28 +175,58 @@ public final class SourceReview {
 
   public SourceReport report(Scorecard card) {
     List<SourceFinding> findings = audit.findings();
-    List<SourceReport.Entry> ranking =
-        IntStream.range(0, findings.size())
-            .boxed()
-            .sorted(Comparator.comparing(findings::get, SourceFinding.RANKING))
-            .map(
-                source ->
-                    SourceReport.Entry.of(
-                        findings.get(source),
-                        protection.workerOf(source),
-                        Optional.ofNullable(errors.get(findings.get(source).name()))))
-            .toList();
+    List<SourceReport.Entry> ranking = rank(findings);
+    Optional<Double> median = SourceReport.medianError(ranking);
+    if (median.isPresent()) {
+      ranking = rank(findings.stream().map(found -> withError(found, median.get())).toList());
+    }
     return new SourceReport(
         protection.tolerated(),
         protection.statement(),
         ranking.stream().filter(SourceReport.Entry::faulty).map(SourceReport.Entry::name).toList(),
         metric.label(),
         scores(card),
-        SourceReport.medianError(ranking)
-            .map(error -> metric == Metric.RMSE ? error : 1 - error)
-            .orElse(null),
+        median.map(error -> metric == Metric.RMSE ? error : 1 - error).orElse(null),
         command().orElse(null),
         ranking);
+  }
+
+  private List<SourceReport.Entry> rank(List<SourceFinding> findings) {
+    return IntStream.range(0, findings.size())
+        .boxed()
+        .sorted(Comparator.comparing(findings::get, SourceFinding.RANKING))
+        .map(
+            source ->
+                SourceReport.Entry.of(
+                    findings.get(source),
+                    protection.workerOf(source),
+                    Optional.ofNullable(errors.get(findings.get(source).name()))))
+        .toList();
+  }
+
+  /**
+   * Agreement hardly changes with a low yield or an outage, so it clears no source with large
+   * errors.
+   */
+  private SourceFinding withError(SourceFinding found, double median) {
+    SourceReport.HeldOut own = errors.get(found.name());
+    if (found.diagnosis() != Diagnosis.CONSISTENT || own == null || !own.isFarAbove(median)) {
+      return found;
+    }
+    boolean clear = own.isClearlyAbove(median);
+    // Twice as many wrong classes are often just one or two more
+    if (!clear && metric == Metric.ACCURACY) {
+      return found;
+    }
+    return found.revised(
+        clear ? Diagnosis.DIFFERS : Diagnosis.NOT_JUDGED,
+        "its held-out %s is %s, and the median source's %s%s; %s"
+            .formatted(
+                metric == Metric.ACCURACY ? "error rate" : metric.label(),
+                metric.format(own.error()),
+                metric.format(median),
+                clear ? "" : ", though a few rows could explain that",
+                found.evidence()));
   }
 
   private Optional<String> command() {

@@ -11,14 +11,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Marks a subfolder of a run or an export as the model that answers where text is missing. It is
- * written once that model is complete.
+ * Marks a subfolder of a run or an export as the model that answers where text or the source is
+ * missing. It is written once that model is complete.
  *
- * @param schemaDigest of the model with text
- * @param takesEmptyRows whether it also answers rows whose text is empty
+ * @param schemaDigest of the model with that input
+ * @param takesEmptyRows whether it also answers rows whose text is empty, or whose source is
+ *     unknown
+ * @param omitsSource whether it does without the source, instead of text
  */
 @Internal
-public record FallbackFile(String schemaDigest, boolean takesEmptyRows) {
+public record FallbackFile(String schemaDigest, boolean takesEmptyRows, boolean omitsSource) {
   /** The subfolder, which is an ordinary run or export. */
   public static final String FOLDER = "text-fallback";
 
@@ -32,15 +34,22 @@ public record FallbackFile(String schemaDigest, boolean takesEmptyRows) {
 
   /** Reads the file of a run or an export; empty if there is none for a model of this schema. */
   public static Optional<FallbackFile> read(Path dir, Schema schema) {
+    return read(dir).filter(found -> found.schemaDigest.equals(schema.digest()));
+  }
+
+  /** Reads the file of a run or an export, if there is any. */
+  public static Optional<FallbackFile> read(Path dir) {
     Path file = dir.resolve(PATH);
     if (!Files.exists(file)) {
       return Optional.empty();
     }
     UserJson json = UserJson.read(file);
     StoredFormat.TEXT_FALLBACK.check(file, json.get(StoredFormat.KEY).word());
-    FallbackFile found =
-        new FallbackFile(json.get("for-schema").text(), json.get("empty-rows").bool());
-    return found.schemaDigest.equals(schema.digest()) ? Optional.of(found) : Optional.empty();
+    return Optional.of(
+        new FallbackFile(
+            json.get("for-schema").text(),
+            json.get("empty-rows").bool(),
+            json.find("omits-source").map(UserJson::bool).orElse(false)));
   }
 
   /** Writes the file of a run or an export. */
@@ -48,6 +57,12 @@ public record FallbackFile(String schemaDigest, boolean takesEmptyRows) {
     JsonObject json = StoredFormat.TEXT_FALLBACK.newObject();
     json.addProperty("for-schema", schemaDigest);
     json.addProperty("empty-rows", takesEmptyRows);
+    if (omitsSource) {
+      json.addProperty("omits-source", true);
+    } else {
+      // Release 0.7.0 can read it
+      json.addProperty(StoredFormat.KEY, 1);
+    }
     DurableFiles.write(dir.resolve(PATH), json + "\n");
   }
 }

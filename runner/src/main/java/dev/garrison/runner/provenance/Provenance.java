@@ -65,6 +65,7 @@ public final class Provenance {
   private Optional<String> initialWeights = Optional.empty();
   private Optional<Map<String, String>> code = Optional.empty();
   private boolean hasRevisedText;
+  private boolean hasSourceInput;
 
   /**
    * @param registry provides the defaults of plugins' arguments
@@ -84,6 +85,7 @@ public final class Provenance {
     Provenance copy = new Provenance(registry, data);
     copy.code = code;
     copy.hasRevisedText = hasRevisedText;
+    copy.hasSourceInput = hasSourceInput;
     copy.initialWeights = hash;
     return copy;
   }
@@ -102,6 +104,14 @@ public final class Provenance {
     Provenance copy = startingFrom(initialWeights);
     copy.hasRevisedText =
         schema.inputs() instanceof TableInputs table && table.hasTextOfRevision(2);
+    return copy;
+  }
+
+  /** Returns a copy that knows whether the source is an input, which release 0.7.0 refuses. */
+  @Internal
+  public Provenance withSourceInput(boolean isInput) {
+    Provenance copy = startingFrom(initialWeights);
+    copy.hasSourceInput = isInput;
     return copy;
   }
 
@@ -152,7 +162,8 @@ public final class Provenance {
         || OneDnnSetting.of(config.options()) == OneDnn.LARGE_TILES) {
       raiseFormat(run, 5);
     }
-    if (Flags.LOOK_AHEAD.isGiven(config.options())
+    if (hasSourceInput
+        || Flags.LOOK_AHEAD.isGiven(config.options())
         || Flags.LOCAL_MOMENTUM.isGiven(config.options())
         || Flags.ATTACKER_DATA.isGiven(config.options())) {
       raiseFormat(run, 7);

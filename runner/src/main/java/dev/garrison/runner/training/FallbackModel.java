@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.logging.log4j.LogManager;
 
-/** The model that answers for a {@link TrainedModel} where its text is missing. Thread-safe. */
+/**
+ * The model that answers for a {@link TrainedModel} where its text or source is missing.
+ * Thread-safe.
+ */
 final class FallbackModel implements AutoCloseable {
   private final TrainedModel model;
   private final FallbackFile file;
@@ -28,7 +31,7 @@ final class FallbackModel implements AutoCloseable {
         new TextlessSchema(
             model.schema(),
             model.annotations(),
-            TextlessSchema.omittedColumns(full, model.schema()),
+            TextlessSchema.omittedColumns(full, model.schema(), file.omitsSource()),
             file.takesEmptyRows() && hasSameOutputs(full.label()));
   }
 
@@ -41,10 +44,12 @@ final class FallbackModel implements AutoCloseable {
     Path folder = dir.resolve(FallbackFile.FOLDER);
     TrainedModel model = Quietly.get(() -> ModelFiles.load(folder, trusted));
     if (!(model.schema().inputs() instanceof TableInputs)
-        || TextlessSchema.omittedColumns(full, model.schema()).isEmpty()) {
+        || TextlessSchema.omittedColumns(full, model.schema(), file.get().omitsSource())
+            .isEmpty()) {
       model.close();
       throw new UserException(
-          folder + ": is no model of the table without its text; delete that folder");
+          "%s: is no model of the table without its %s; delete that folder"
+              .formatted(folder, file.get().omitsSource() ? "source" : "text"));
     }
     return Optional.of(
         new FallbackModel(
@@ -68,10 +73,7 @@ final class FallbackModel implements AutoCloseable {
   /** Returns the model, and warns the first time. A table's reader gives its own warning. */
   TrainedModel withWarning() {
     if (!hasWarned.getAndSet(true)) {
-      LogManager.getLogger()
-          .warn(
-              "an example lacks text that the model takes ({}), so the model that was trained without text answers; the run's scores do not hold for it",
-              Escape.oneLine(textless.omittedNames()));
+      LogManager.getLogger().warn("an example {}", Escape.oneLine(textless.lackingClause()));
     }
     return model;
   }

@@ -133,6 +133,7 @@ final class PreparedRun implements AutoCloseable {
         new Provenance(registry, parts.experiment().fingerprint())
             .startingFrom(initialWeights)
             .withSchema(parts.experiment().schema())
+            .withSourceInput(sources.filter(SourceReview::isInput).isPresent())
             .withCode(code.now());
     this.identity = provenance.identity(config);
     if (latest.isPresent()) {

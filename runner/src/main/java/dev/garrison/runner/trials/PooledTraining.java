@@ -4,14 +4,26 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.items.MajorityLabels;
+import dev.garrison.experiments.partitions.AllExamples;
+import dev.garrison.experiments.partitions.ClassBalanced;
 import dev.garrison.experiments.partitions.Unsuspected;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.Quietly;
+import dev.garrison.runner.internal.sources.SourceInput;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trainers.DivergedException;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trials.SourceTrials.Candidate;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import org.apache.logging.log4j.LogManager;
 
 /** Training without a defence, on the pooled rows of all sources but the suspects. */
 @Internal
@@ -67,28 +79,58 @@ public final class PooledTraining {
   }
 
   /**
+   * Returns the experiment of a run's control. One worker draws from all rows, with their own
+   * labels. The source is an input if the model and the test rows allow for that.
+   */
+  public static Experiment control(TrainerParts run) {
+    Experiment data = withSourceInput(run).orElse(run.experiment());
+    Dataset rows = MajorityLabels.undo(data.train());
+    boolean balanced = Flags.CLASS_WEIGHTS.get(run.config().options()).equals("balanced");
+    return Experiment.of(
+        rows,
+        data.test(),
+        data.model(),
+        batchSize(run.config(), data.batchSize()),
+        balanced ? new ClassBalanced(PluginSpec.of("iid"), run.registry()) : new AllExamples());
+  }
+
+  private static Optional<Experiment> withSourceInput(TrainerParts run) {
+    Experiment own = run.experiment();
+    RunConfig config = run.config();
+    try {
+      // The file may have changed during the run
+      return SourceInput.addTo(config.experiment(), own.train())
+          .filter(table -> !HostFlags.INIT_FROM.isGiven(config.options()))
+          .map(
+              table ->
+                  Quietly.get(
+                      () -> Experiment.create(run.registry(), table, config.numerics().seed())))
+          .filter(read -> SourceInput.haveSameLabels(read.train(), own.train()))
+          .filter(read -> SourceInput.haveSameLabels(read.test(), own.test()));
+    } catch (UserException e) {
+      LogManager.getLogger().debug("the control does not get the source as an input", e);
+      return Optional.empty();
+    }
+  }
+
+  /**
    * Returns whether pooled training is clearly better than the defence on held-out rows.
    *
    * @param reasons takes a line that says which won
    */
   public static boolean wins(
-      PluginRegistry registry,
-      Experiment experiment,
-      RunConfig defended,
-      RunConfig pooled,
-      Consumer<String> reasons) {
+      PluginRegistry registry, Candidate defended, Candidate pooled, Consumer<String> reasons) {
+    int f = defended.run().population().declared();
+    Optional<String> source =
+        SourceInput.columnOf(pooled.data().train())
+            .map(column -> " and with the source %s as an input".formatted(Escape.excerpt(column)));
     try {
-      SourceTrials trials = new SourceTrials(registry, experiment);
-      Comparison result = trials.compare(defended, pooled);
-      if (isClear(result)) {
-        // Otherwise a source could hide its poison among the held-out rows
-        result = trials.compareOnAllRows(defended, pooled);
-      }
+      Comparison result = compare(new SourceTrials(registry, defended.data()), defended, pooled, f);
       String errors = result.describe("with the defence", "pooled");
       reasons.accept(
           isClear(result)
-              ? "pooled training without the suspects, since it is clearly better: %s; a new run with --f %d keeps the defence"
-                  .formatted(errors, defended.population().declared())
+              ? "pooled training without the suspects%s, since it is clearly better: %s; a new run with --f %d keeps the defence"
+                  .formatted(source.orElse(""), errors, f)
               : "the defended model, since pooled training is not clearly better: " + errors);
       return isClear(result);
     } catch (UserException | DivergedException e) {
@@ -96,6 +138,27 @@ public final class PooledTraining {
           "the defended model, since pooled training could not be compared: " + e.getMessage());
       return false;
     }
+  }
+
+  /**
+   * Returns whether pooled training is clearly better with the source as an input than without it.
+   *
+   * @param f how many groups of sources cannot decide that
+   */
+  public static boolean needsSource(
+      PluginRegistry registry, Candidate blind, Candidate withSource, int f) {
+    try {
+      return isClear(compare(new SourceTrials(registry, blind.data()), blind, withSource, f));
+    } catch (UserException | DivergedException e) {
+      LogManager.getLogger().debug("the source is no input, since a trial failed", e);
+      return false;
+    }
+  }
+
+  private static Comparison compare(SourceTrials trials, Candidate usual, Candidate other, int f) {
+    Comparison first = trials.compare(usual, other, f);
+    // Otherwise a source could hide its poison among the held-out rows
+    return isClear(first) ? trials.compareOnAllRows(usual, other, f) : first;
   }
 
   private static boolean isClear(Comparison result) {

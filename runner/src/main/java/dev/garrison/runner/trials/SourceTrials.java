@@ -32,6 +32,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntToLongFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
@@ -52,6 +53,14 @@ public final class SourceTrials {
       CacheBuilder.newBuilder().weakKeys().build(CacheLoader.from(() -> new ConcurrentHashMap<>()));
 
   private record Task(TrialRun run, int batchSize, boolean pooled, boolean checked, int fold) {}
+
+  /**
+   * One way to train.
+   *
+   * @param data has the rows of the trials' experiment, perhaps with other inputs and another model
+   */
+  @Internal
+  public record Candidate(RunConfig run, Experiment data) {}
 
   private final PluginRegistry registry;
   private final Experiment experiment;
@@ -81,19 +90,27 @@ public final class SourceTrials {
    * @throws DivergedException if a trial diverges
    */
   public Comparison compare(RunConfig usual, RunConfig other) {
-    return compare(usual, other, experiment.train().size() / FOLDS < ENOUGH_ROWS ? 2 : 1);
+    return compare(
+        new Candidate(usual, experiment),
+        new Candidate(other, experiment),
+        usual.population().declared());
+  }
+
+  /** The same for any candidates, without the f groups of sources that favour either most. */
+  Comparison compare(Candidate usual, Candidate other, int f) {
+    return compare(usual, other, f, experiment.train().size() / FOLDS < ENOUGH_ROWS ? 2 : 1);
   }
 
   /** Compares them on two folds, so that every row has been trained on at least once. */
-  Comparison compareOnAllRows(RunConfig usual, RunConfig other) {
-    return compare(usual, other, 2);
+  Comparison compareOnAllRows(Candidate usual, Candidate other, int f) {
+    return compare(usual, other, f, 2);
   }
 
-  private Comparison compare(RunConfig usual, RunConfig other, int count) {
+  private Comparison compare(Candidate usual, Candidate other, int f, int count) {
     if (folds.count() < FOLDS) {
       throw new UserException("there are too few items to hold some out");
     }
-    List<Dataset> held = IntStream.range(0, count).mapToObj(this::held).toList();
+    List<Dataset> held = IntStream.range(0, count).mapToObj(fold -> held(folds, fold)).toList();
     List<String> names = new ArrayList<>();
     List<Long> items = new ArrayList<>();
     for (Dataset rows : held) {
@@ -107,23 +124,25 @@ public final class SourceTrials {
       }
     }
     RowSources sources = RowSources.of(names);
-    int f = usual.population().declared();
     int unnoticed = SourceAudit.of(experiment.train()).suspects().isEmpty() ? f : f - 1;
     if (sources.count() <= Math.max(2, 2 * unnoticed)) {
       throw new UserException("too few unsuspected sources have held-out rows");
     }
-    List<Task> tasks = new ArrayList<>();
-    for (RunConfig run : List.of(usual, other)) {
-      IntStream.range(0, count).forEach(fold -> tasks.add(task(run, fold)));
+    List<Supplier<Answers>> trials = new ArrayList<>();
+    for (Candidate candidate : List.of(usual, other)) {
+      for (int fold = 0; fold < count; fold++) {
+        Task task = task(candidate, fold);
+        trials.add(() -> answers(task, candidate.data()));
+      }
     }
-    List<Answers> answers = tasks.parallelStream().map(task -> answers(task, held)).toList();
+    List<Answers> answers = trials.parallelStream().map(Supplier::get).toList();
     List<List<Answer>> byRun =
         Lists.partition(answers, count).stream().map(SourceTrials::join).toList();
     return Comparison.of(byRun.get(0), byRun.get(1), sources, items::get, f);
   }
 
-  private Dataset held(int fold) {
-    Dataset rows = folds.validation(fold, MAX_ROWS);
+  private Dataset held(Folds encoded, int fold) {
+    Dataset rows = encoded.validation(fold, MAX_ROWS);
     int[] unsuspected = SourceAudit.of(experiment.train()).unsuspected(rows);
     if (unsuspected.length == 0) {
       throw new UserException("only suspects have held-out rows");
@@ -131,13 +150,14 @@ public final class SourceTrials {
     return rows.subset(unsuspected);
   }
 
-  private Task task(RunConfig run, int fold) {
+  private Task task(Candidate candidate, int fold) {
+    RunConfig run = candidate.run();
     long length = Math.max(run.maxSteps(), run.resuming().untilStep());
     PluginSpec table = run.experiment();
     String batchSize = table.args().get(Flags.BATCH_SIZE.name());
     return new Task(
         TrialRun.of(registry, run.options(), length, MAX_STEPS),
-        batchSize == null ? experiment.batchSize() : Integer.parseInt(batchSize),
+        batchSize == null ? candidate.data().batchSize() : Integer.parseInt(batchSize),
         PooledTraining.isUsedBy(table),
         BySource.isChecked(table.args().getOrDefault(Flags.PARTITION.name(), "")),
         fold);
@@ -150,16 +170,16 @@ public final class SourceTrials {
     return balanced ? ClassBalanced.around(rows) : rows;
   }
 
-  private Answers answers(Task task, List<Dataset> held) {
-    Map<Task, Answers> known = CACHE.getUnchecked(MajorityLabels.undo(experiment.train()));
+  private Answers answers(Task task, Experiment whole) {
+    Map<Task, Answers> known = CACHE.getUnchecked(MajorityLabels.undo(whole.train()));
     if (!known.containsKey(task)) {
-      Dataset train = folds.training(task.fold());
+      Folds encoded = folds.on(whole.train());
+      Dataset train = encoded.training(task.fold());
       Experiment data =
-          Experiment.of(train, train, experiment.model(), task.batchSize(), partition(task));
-      Dataset rows = held.get(task.fold());
+          Experiment.of(train, train, whole.model(), task.batchSize(), partition(task));
+      Dataset rows = held(encoded, task.fold());
       known.put(
-          task,
-          Quietly.get(() -> task.run().answers(registry, data, rows, experiment.evalBatchSize())));
+          task, Quietly.get(() -> task.run().answers(registry, data, rows, whole.evalBatchSize())));
     }
     return known.get(task);
   }

@@ -28,6 +28,8 @@ import dev.garrison.runner.config.AttackerData;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Quietly;
 import dev.garrison.runner.internal.ServerRate;
+import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.internal.scores.Scoring;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
@@ -108,6 +110,20 @@ public record TrialRun(OptionValues options) {
           Flags.STALENESS_POWER,
           Flags.PACE);
 
+  /** The further options that make up a defence, or that rest on one. */
+  private static final Set<String> OF_THE_DEFENCE =
+      Flags.names(
+          Flags.NB_DECL_BYZ_WORKERS,
+          Flags.AGGREGATOR,
+          Flags.PRE_AGGREGATORS,
+          Flags.STATE_AGGREGATOR,
+          Flags.TRUSTED_EXAMPLES,
+          Flags.EXCLUDE_AFTER,
+          Flags.WEIGHTS,
+          Flags.WEIGHT_CAP,
+          Flags.CLASS_WEIGHTS,
+          Flags.LOGIT_OFFSET);
+
   /**
    * Shortens a run. Its rate falls as far as in the whole run, but in fewer steps.
    *
@@ -116,14 +132,8 @@ public record TrialRun(OptionValues options) {
    */
   public static TrialRun of(
       PluginRegistry registry, OptionValues run, long runSteps, long maxSteps) {
-    checkArgument(!Flags.PRIVACY.isGiven(run), "a private run makes no trial");
     long length = runSteps > 0 ? runSteps : Long.MAX_VALUE;
-    Set<String> inherited = Flags.names(TrialRun::isInherited);
-    OptionValues options =
-        withoutOutsideRules(registry, run)
-            .without(Sets.difference(run.given(), inherited))
-            .with(Flags.MAX_STEP.name(), Math.min(length, maxSteps))
-            .with(HostFlags.CHECKPOINT_DIR.name(), "-");
+    OptionValues options = inherit(withoutOutsideRules(registry, run), Math.min(length, maxSteps));
     // Other trainers run the user's code, or have attackers among their arguments
     if (!registry.isOneOf(
         Flags.TRAINER.get(run), ParameterServerTrainer.class, AsynchronousTrainer.class)) {
@@ -137,6 +147,27 @@ public record TrialRun(OptionValues options) {
               .with(Flags.LEARNING_RATE.name(), schedule);
     }
     return new TrialRun(options);
+  }
+
+  /**
+   * Repeats a finished run with one worker and no defence. No choice rests on such a control, so it
+   * keeps the run's seed, first weights and schedule.
+   */
+  public static TrialRun controlOf(RunConfig run, long steps) {
+    OptionValues all = run.options();
+    Set<String> ofStart = Flags.names(Flags.SEED, HostFlags.INIT_FROM);
+    return new TrialRun(
+        inherit(all, steps)
+            .without(Sets.union(ABOUT_WORKERS, OF_THE_DEFENCE))
+            .with(all.without(Sets.difference(all.given(), ofStart)))
+            .with(PooledTraining.undefended(run)));
+  }
+
+  private static OptionValues inherit(OptionValues run, long steps) {
+    checkArgument(!Flags.PRIVACY.isGiven(run), "a private run makes no trial");
+    return run.without(Sets.difference(run.given(), Flags.names(TrialRun::isInherited)))
+        .with(Flags.MAX_STEP.name(), steps)
+        .with(HostFlags.CHECKPOINT_DIR.name(), "-");
   }
 
   private static boolean isInherited(RunOption<?> option) {
@@ -231,16 +262,50 @@ public record TrialRun(OptionValues options) {
     Bindings bindings = Bindings.none().with(TrainerParts.class, parts);
     try (Trainer trainer = parts.registry().create(Trainer.KIND, config.trainer(), bindings)) {
       initialize.accept(trainer);
-      trainer.endsAt(config.maxSteps());
-      while (trainer.step() < config.maxSteps()) {
-        trainer.advance(
-            (report, details) -> {
-              DivergedException.refuse(report);
-              return report.step() < config.maxSteps();
-            });
-      }
+      advance(trainer, config.maxSteps(), new StopSignal());
       return result.apply(trainer);
     }
+  }
+
+  /** Returns false if the signal came before the last step. */
+  private static boolean advance(Trainer trainer, long steps, StopSignal stop) {
+    trainer.endsAt(steps);
+    while (trainer.step() < steps && !stop.isAsked()) {
+      trainer.advance(
+          (report, details) -> {
+            DivergedException.refuse(report);
+            return report.step() < steps && !stop.isAsked();
+          });
+    }
+    return trainer.step() >= steps;
+  }
+
+  /**
+   * Trains a new model on an experiment, and returns its scores on each set, or none if the run is
+   * asked to stop.
+   *
+   * @param newTrainer opens a trainer with its initial weights
+   * @throws DivergedException if the loss overflows
+   */
+  public List<Scores> scores(
+      TrainerParts run,
+      Experiment data,
+      List<Dataset> tests,
+      Function<TrainerParts, Trainer> newTrainer) {
+    RunConfig config = RunConfig.of(options);
+    try (TrainerParts parts = newParts(run.registry(), config, data);
+        Trainer trainer = newTrainer.apply(parts)) {
+      if (!advance(trainer, config.maxSteps(), run.stop())) {
+        return List.of();
+      }
+      // The run's schema has the label's unit
+      Scoring scoring = new Scoring(run.experiment(), parts.replica());
+      return tests.stream().map(test -> scoring.of(trainer.parameters(), test)).toList();
+    }
+  }
+
+  private static TrainerParts newParts(PluginRegistry registry, RunConfig config, Experiment data) {
+    return new TrainerParts(registry, config, new InProcess(config), new StopSignal(), data);
   }
 
   /**
@@ -250,8 +315,7 @@ public record TrialRun(OptionValues options) {
    */
   Answers answers(PluginRegistry registry, Experiment data, Dataset held, int evalBatchSize) {
     RunConfig config = RunConfig.of(options);
-    try (TrainerParts parts =
-        new TrainerParts(registry, config, new InProcess(config), new StopSignal(), data)) {
+    try (TrainerParts parts = newParts(registry, config, data)) {
       return train(
           parts,
           trainer ->

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.training.Kinds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,17 @@ class TrialRunTest {
       })
   void leavesOutAttackersOtherMachinesAndFiles(String more) {
     assertEquals(options(RUN + SHORT), trial(more).options());
+  }
+
+  @Test
+  void aControlKeepsAllButTheDefenceAndTheAttackers() {
+    String kept = " --lr 1 --seed 4 --worker-momentum 0.9 --flush-momentum --codec bfloat16";
+    String dropped =
+        " --nb-workers 9 --f 2 --aggregator median --pre-aggregators nnm --weights examples --attack reverse --nb-real-byz-workers 1";
+    RunConfig run = RunConfig.of(options(kept + dropped));
+    assertEquals(
+        options("--nb-workers 1 --aggregator average" + kept + SHORT),
+        TrialRun.controlOf(run, 10).options());
   }
 
   @Test

@@ -8,6 +8,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,16 +36,21 @@ public final class SourceAudit {
 
   private final List<SourceFinding> findings;
 
-  private SourceAudit(List<SourceFinding> findings) {
+  /** The numbers of the sources that only differ, but in a way that would mislead a pooled fit. */
+  private final Set<Integer> misleading;
+
+  private SourceAudit(List<SourceFinding> findings, Set<Integer> misleading) {
     this.findings = List.copyOf(findings);
+    this.misleading = misleading;
   }
 
   private static SourceAudit compute(Dataset train) {
-    return new SourceAudit(
-        PackedSources.of(train).map(PackedSources::findings).orElseGet(() -> measure(train)));
+    return PackedSources.of(train)
+        .map(packed -> new SourceAudit(packed.findings(), Set.of()))
+        .orElseGet(() -> measure(train));
   }
 
-  private static List<SourceFinding> measure(Dataset data) {
+  private static SourceAudit measure(Dataset data) {
     int[][] rows = data.rowSources().orElseThrow().rows();
     NumericColumns numbers = new NumericColumns(data, rows);
     ReferenceModel model = new ReferenceModel(data, rows, Map.of());
@@ -72,9 +78,24 @@ public final class SourceAudit {
       }
       if (!changed || round == MAX_ROUNDS) {
         SourceChecks checks = new SourceChecks(data, rows, numbers, model, judge, trusted);
-        return judge.findings(checks::about, source -> latest.get(source).isFaulty());
+        List<SourceFinding> checked =
+            judge.findings(checks::about, source -> latest.get(source).isFaulty());
+        return new SourceAudit(checked, misleading(checked, judge));
       }
     }
+  }
+
+  /** Returns none if they and the suspects together are no minority. */
+  private static Set<Integer> misleading(List<SourceFinding> findings, SourceJudge judge) {
+    Set<Integer> sources = new HashSet<>();
+    for (int source = 0; source < findings.size(); source++) {
+      SourceFinding found = findings.get(source);
+      if (found.diagnosis() == Diagnosis.DIFFERS && judge.hasOtherLabelsForUsualInputs(source)) {
+        sources.add(source);
+      }
+    }
+    long suspects = findings.stream().filter(SourceFinding::isFaulty).count();
+    return 2 * (suspects + sources.size()) < findings.size() ? Set.copyOf(sources) : Set.of();
   }
 
   /**
@@ -130,6 +151,11 @@ public final class SourceAudit {
    */
   public boolean isSetApart(int source) {
     return findings.get(source).setApart();
+  }
+
+  /** Returns whether a source is no suspect, but gives usual inputs labels of another size. */
+  boolean misleadsTrials(int source) {
+    return misleading.contains(source);
   }
 
   /** Selects the sources of the suspects' worker, by the checked findings or by the screening. */

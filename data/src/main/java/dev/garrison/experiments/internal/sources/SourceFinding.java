@@ -28,6 +28,11 @@ public record SourceFinding(
           .thenComparing(source -> source.diagnosis() != Diagnosis.DIFFERS)
           .thenComparingDouble(source -> -source.strength());
 
+  /** Returns this finding with another diagnosis and its evidence. */
+  public SourceFinding revised(Diagnosis other, String reason) {
+    return new SourceFinding(name, rows, other, strength, agreement, reason, setApart);
+  }
+
   /** Returns whether the source is a suspect. */
   public boolean isFaulty() {
     return diagnosis.isFault();

@@ -169,7 +169,7 @@ final class SourceJudge {
               classes.swap(own).ifPresent(found::add);
               found.add(confirm.apply(classes.refine(own, agreement.about(own))));
             });
-    if (regression && isOffset(own) && Math.abs(own.offset()) > noise) {
+    if (hasOtherLevel(own)) {
       found.add(
           Evidence.of(
               Diagnosis.DIFFERS,
@@ -178,6 +178,29 @@ final class SourceJudge {
               own.offset() > 0 ? "higher" : "lower"));
     }
     return Collections.min(found, Evidence.GRAVEST_FIRST);
+  }
+
+  /**
+   * Returns whether a source's real labels have another level or unit. A large store, whose inputs
+   * are large too, does not count.
+   */
+  boolean hasOtherLabelsForUsualInputs(int source) {
+    boolean otherLabels = hasOtherLevel(labels(source));
+    for (int column = 0; column < numbers.quantities().size(); column++) {
+      UnitCheck check = numbers.check(column);
+      Magnitude own = numbers.of(source).get(column);
+      if (numbers.quantities().get(column).isLabel()) {
+        otherLabels |= check.isGross(own);
+      } else if (check.differs(own)) {
+        return false;
+      }
+    }
+    return otherLabels;
+  }
+
+  /** Returns whether real labels are clearly higher or lower than their predictions. */
+  private boolean hasOtherLevel(LabelStatistics own) {
+    return regression && isOffset(own) && Math.abs(own.offset()) > noise;
   }
 
   private double offsetErrors(LabelStatistics own) {

@@ -5,12 +5,14 @@ import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import java.util.Arrays;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Selects the rows on which a task and a model are chosen. It leaves out the suspects and the rows
- * with a huge value, and samples large sources, so that each source's influence is bounded.
+ * Selects the rows on which a task and a model are chosen. It leaves out the suspects, the sources
+ * with another unit or level, and the rows with a huge value, and samples large sources, so that
+ * each source's influence is bounded.
  */
 @Internal
 public final class TrialRows {
@@ -23,15 +25,21 @@ public final class TrialRows {
 
   /** Returns a subset of training rows that have sources. */
   public static Dataset of(Dataset train) {
-    return of(train, train);
+    return of(train, train, false);
   }
 
-  /** Makes the same selection from another encoding of the same rows. */
-  public static Dataset of(Dataset train, Dataset encoding) {
+  /**
+   * Makes the same selection from another encoding of the same rows.
+   *
+   * @param knowsSource whether the source is an input, so that a model can learn each one's level
+   */
+  public static Dataset of(Dataset train, Dataset encoding, boolean knowsSource) {
     RowSources sources = train.rowSources().orElseThrow();
     SourceAudit audit = SourceAudit.of(train);
     long[] sizes = sources.sizes();
-    Arrays.setAll(sizes, source -> audit.isSuspect(source) ? 0 : sizes[source]);
+    IntPredicate leftOut =
+        source -> audit.isSuspect(source) || (!knowsSource && audit.misleadsTrials(source));
+    Arrays.setAll(sizes, source -> leftOut.test(source) ? 0 : sizes[source]);
     int[][] groups = sources.rowsByGroup(SourcePacking.bySize(sizes, MAX_GROUPS), MAX_GROUPS);
     long limit =
         Math.max(

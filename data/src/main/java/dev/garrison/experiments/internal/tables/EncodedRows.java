@@ -1,5 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.hash.Hasher;
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 import java.util.stream.DoubleStream;
 
 /**
@@ -43,6 +45,8 @@ final class EncodedRows implements Dataset {
   /** The inputs of all rows; empty if they are too many. */
   private final float[] stored;
 
+  private final Supplier<Optional<RowSources>> sources;
+
   /** Takes the rows of {@link RawRows} over, with words numbered as in the schema. */
   EncodedRows(Rows examples, Schema schema, SchemaAnnotations annotations, Notes notes) {
     this.annotations = annotations;
@@ -53,6 +57,7 @@ final class EncodedRows implements Dataset {
     label = schema.label();
     this.schema = schema;
     encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, notes));
+    sources = findSources();
     long inputs = (long) rows.size() * encoder.width();
     stored = new float[inputs <= MOST_STORED_INPUTS ? (int) inputs : 0];
     for (int i = 0; i < rows.size(); i++) {
@@ -66,11 +71,29 @@ final class EncodedRows implements Dataset {
     }
   }
 
-  /** Returns the same rows and split keys without a text column, which is not the only input. */
-  EncodedRows withoutText(Column text) {
+  /**
+   * If the source is an input, names the rows without it as the origin, so that those are judged. A
+   * model that knows the source would learn its faults.
+   */
+  private Supplier<Optional<RowSources>> findSources() {
+    TableInputs table = Matching.table(schema, notes);
+    Optional<Column> input =
+        table.columns().stream()
+            .filter(column -> notes.findings().sourceInput().equals(Optional.of(column.name())))
+            .findFirst();
+    // Only a trial without a table's text can leave the source as the only input
+    if (input.isEmpty() || input.get().width() == table.width()) {
+      return examples::sources;
+    }
+    return Suppliers.memoize(
+        () -> examples.sources().map(all -> all.takenFrom(withoutColumn(input.get()))));
+  }
+
+  /** Returns the same rows and split keys without a column, which is not the only input. */
+  EncodedRows withoutColumn(Column column) {
     TableInputs table = (TableInputs) schema.inputs();
-    int position = table.columns().indexOf(text);
-    int cell = table.textColumns().indexOf(text);
+    int position = table.columns().indexOf(column);
+    int cell = table.textColumns().indexOf(column);
     Rows narrow =
         new Rows(
             rows.stream()
@@ -81,7 +104,7 @@ final class EncodedRows implements Dataset {
             examples.times(),
             examples.sources(),
             examples.sparse().stream()
-                .<List<SparseCell>>map(cells -> without(cells, cell))
+                .<List<SparseCell>>map(cells -> cell < 0 ? cells : without(cells, cell))
                 .toList());
     TableInputs inputs =
         new TableInputs(
@@ -167,7 +190,7 @@ final class EncodedRows implements Dataset {
 
   @Override
   public Optional<RowSources> rowSources() {
-    return examples.sources();
+    return sources.get();
   }
 
   private double rawTarget(int index) {

@@ -113,7 +113,7 @@ final class Inference {
             file,
             likelyLabel,
             IntStream.range(0, names.size())
-                .filter(k -> source.isEmpty() || source.get().position() != k)
+                .filter(k -> !isSource(k))
                 .filter(k -> declared.getOrDefault(k, Kind.DROP) == Kind.DROP));
     vote = source.map(column -> new SourceVote(column.position(), likelyLabel));
     survey(search);
@@ -168,7 +168,7 @@ final class Inference {
     }
     Map<Boolean, List<Integer>> byProse =
         IntStream.range(0, names.size())
-            .filter(k -> k != label && declared.get(k) != Kind.DROP)
+            .filter(k -> k != label && declared.get(k) != Kind.DROP && !isSource(k))
             .boxed()
             .collect(Collectors.partitioningBy(this::isProse));
     byProse.get(true).forEach(k -> notes.findings().addProse(names.get(k)));
@@ -178,6 +178,10 @@ final class Inference {
         notes.info("column " + names.get(k) + " is read as text, since there is no other input");
       }
     }
+  }
+
+  private boolean isSource(int k) {
+    return source.isPresent() && source.get().position() == k;
   }
 
   private boolean isProse(int k) {
@@ -192,7 +196,10 @@ final class Inference {
   }
 
   private void follow(SourceVote votes, int label) {
-    notes.findings().leaveOut(names.get(source.orElseThrow().position()), "the rows' source");
+    int ofSources = source.orElseThrow().position();
+    if (declared.get(ofSources) != Kind.CATEGORY) {
+      notes.findings().leaveOut(names.get(ofSources), "the rows' source");
+    }
     for (int k = 0; k < names.size(); k++) {
       int column = k;
       if (!declared.containsKey(k) && (k != label || request.classes().isEmpty())) {
@@ -301,7 +308,7 @@ final class Inference {
               names.get(names.resolve("split-by", options.splitBy().get(), names.size() - 1)),
               "the key by which the rows are split");
     } else if (request.testFile().isEmpty()) {
-      keys.filter(KeyColumn::repeats).findFirst().ifPresent(key -> search.warn(key, options));
+      search.tell(keys.filter(KeyColumn::repeats).toList(), options);
     } else if (source.isPresent() && options.identifiers() == TableOptions.Identifiers.DROP) {
       keys.filter(key -> key.name() != KeyName.NONE && !declared.containsKey(key.position()))
           .forEach(key -> leaveOutItem(key.position()));

@@ -53,10 +53,19 @@ final class KeySearch {
         .toList();
   }
 
-  /** Warns that a split which ignores this key flatters the model. */
-  void warn(KeyColumn key, TableOptions options) {
+  /** Records keys, and warns that a split which ignores the first flatters the model. */
+  void tell(List<KeyColumn> keys, TableOptions options) {
+    for (KeyColumn key : keys) {
+      String name = file.names().get(key.position());
+      file.notes().findings().addKey(new TableFindings.Key(name, key.groups()));
+    }
+    if (!keys.isEmpty()) {
+      warn(keys.get(0), options);
+    }
+  }
+
+  private void warn(KeyColumn key, TableOptions options) {
     String name = file.names().get(key.position());
-    file.notes().findings().key(new TableFindings.Key(name, key.groups()));
     file.notes()
         .doubt(
             "column %s looks like the key of a person or device (%d values in %d rows), and the scores are too good if one is among both training and test rows; %skeep their rows together with %s%s%s"

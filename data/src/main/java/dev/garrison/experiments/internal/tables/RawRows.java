@@ -78,7 +78,7 @@ final class RawRows {
       Optional<SplitKeys> hashes,
       Optional<SourceColumn> source,
       Consumer<Row> examples) {
-    source.ifPresent(column -> column.checkUnused(fields));
+    source.ifPresent(column -> column.checkUse(fields));
     RawRows reader = new RawRows(file, fields, missing, hashes);
     reader.source = source;
     return reader.all(examples);

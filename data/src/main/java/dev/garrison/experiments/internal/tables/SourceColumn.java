@@ -61,8 +61,7 @@ public final class SourceColumn {
   static Optional<SourceColumn> of(
       TableFile file, TableOptions options, Predicate<Row> strayLabel) {
     Set<String> excluded = SourceList.parse(options.excludeSources().orElse(""));
-    Optional<Integer> found =
-        options.source().map(name -> file.names().resolve("source", name, file.names().size() - 1));
+    Optional<Integer> found = position(file, options);
     if (options.readsBySource()) {
       found.ifPresent(file.sources()::readFrom);
     }
@@ -98,14 +97,27 @@ public final class SourceColumn {
     return excluded.contains(row.cell(position));
   }
 
-  /** Refuses a model that sees the source, since it would learn each source's faults. */
-  void checkUnused(Fields fields) {
+  /** Returns the input that holds the sources, if a table has one. */
+  static Optional<Field> inputIn(Fields fields, TableFile file, TableOptions options) {
+    return position(file, options)
+        .flatMap(k -> fields.inputs().stream().filter(input -> input.position() == k).findFirst());
+  }
+
+  private static Optional<Integer> position(TableFile file, TableOptions options) {
+    return options
+        .source()
+        .map(name -> file.names().resolve("source", name, file.names().size() - 1));
+  }
+
+  /** Refuses any use of the column but as a category. */
+  void checkUse(Fields fields) {
     file.checkFlat(position);
     if (fields.label().position() == position) {
       throw refusal("is the label; give --source the column that says who supplied each row");
-    } else if (fields.inputs().stream().anyMatch(input -> input.position() == position)) {
+    } else if (fields.inputs().stream()
+        .anyMatch(input -> input.position() == position && input.kind() != Kind.CATEGORY)) {
       throw refusal(
-          "names the sources, so it cannot be an input; take it out of category, number, date or the schema");
+          "names the sources, so it can be an input only as a category; take it out of number, date, text or the schema");
     }
   }
 

@@ -33,7 +33,7 @@ public final class TableFindings {
   public record Key(String column, int groups) {
     /** Whether its name says so. By their cells alone, keys cannot be told from codes like E108. */
     public boolean isNamed() {
-      return KeyName.of(column) != KeyName.NONE;
+      return isNamedAsKey(column);
     }
   }
 
@@ -43,7 +43,8 @@ public final class TableFindings {
   private final Set<String> prose = new LinkedHashSet<>();
   private final LeakReview review = new LeakReview();
   private final Map<SharedChoice, Integer> margins = new EnumMap<>(SharedChoice.class);
-  private Optional<Key> key = Optional.empty();
+  private final List<Key> keys = new ArrayList<>();
+  private Optional<String> sourceInput = Optional.empty();
 
   TableFindings() {}
 
@@ -110,13 +111,39 @@ public final class TableFindings {
     return name == KeyName.CATEGORY || name == KeyName.IDENTIFIER;
   }
 
-  /** A key that the split ignores. */
-  public Optional<Key> key() {
-    return key;
+  /** Returns whether a column's name allows for a key. */
+  public static boolean isNamedAsKey(String column) {
+    return KeyName.of(column) != KeyName.NONE;
   }
 
-  void key(Key found) {
-    key = Optional.of(found);
+  /** A key that the split ignores. */
+  public Optional<Key> key() {
+    return keys.stream().findFirst();
+  }
+
+  /** Returns all keys that the split ignores, the likeliest first. */
+  public List<Key> keys() {
+    return List.copyOf(keys);
+  }
+
+  void addKey(Key found) {
+    keys.add(found);
+  }
+
+  /**
+   * Returns the column of the sources, if it is an input too. The split, the checks for leaks and
+   * the findings about sources ignore that input, so they are the same with and without it.
+   */
+  public Optional<String> sourceInput() {
+    return sourceInput;
+  }
+
+  void setSourceInput(Optional<String> column) {
+    sourceInput = column;
+  }
+
+  boolean isSourceInput(Field field) {
+    return sourceInput.equals(Optional.of(field.name()));
   }
 
   void add(TableNote note) {

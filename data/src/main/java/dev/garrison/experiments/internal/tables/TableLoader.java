@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
+import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.internal.splits.HeldOut;
 import dev.garrison.experiments.schema.Label;
@@ -200,6 +201,7 @@ final class TableLoader {
       SchemaAnnotations annotations = withSource(given);
       Fields fields = new Matching(file, schema, annotations).fields(true);
       ImposedSchema.checkColumns(request, file, fields);
+      noteSourceInput(file, fields);
       TableSplit split = new TableSplit(request, options, file, fields);
       Rows rows = read(file, fields, Matching.table(schema, notes).missing(), source, split::add);
       fields.compareUnits(annotations);
@@ -225,6 +227,7 @@ final class TableLoader {
       guesses = Optional.of(new OtherReadings(request, file, inference, fields));
     }
     try (TableFile file = open()) {
+      noteSourceInput(file, fields);
       TableSplit split = new TableSplit(request, options, file, fields);
       source = SourceColumn.of(file, options, guesses.orElseThrow().inference()::hasStrayLabel);
       Rows rows = read(file, fields, request.missing(), source, split::add);
@@ -249,6 +252,10 @@ final class TableLoader {
       Schema schema = fit.schema();
       return table(schema, withSource(fit.annotations()), parts);
     }
+  }
+
+  private void noteSourceInput(TableFile file, Fields fields) {
+    notes.findings().setSourceInput(SourceColumn.inputIn(fields, file, options).map(Field::name));
   }
 
   /** Records the sources' column, so that test files and predictions are read by source too. */
@@ -359,7 +366,7 @@ final class TableLoader {
 
   private Table table(Schema schema, SchemaAnnotations annotations, Parts parts) {
     TableInputs inputs = Matching.table(schema, notes);
-
+    notes.findings().sourceInput().ifPresent(column -> checkOtherInputs(inputs, column));
     Rows test = parts.test();
     if (request.testFile().isPresent()) {
       try (TableFile file =
@@ -395,6 +402,15 @@ final class TableLoader {
         new EncodedRows(parts.train(), schema, annotations, notes),
         new EncodedRows(test, schema, annotations, testNotes),
         ImmutableList.copyOf(Iterables.concat(notes.all(), testNotes.all())));
+  }
+
+  private void checkOtherInputs(TableInputs inputs, String source) {
+    if (inputs.columns().stream()
+        .allMatch(input -> input.name().equals(source) || input.width() == 0)) {
+      throw notes.refusal(
+          "column %s names the sources, and is the only input; add one by which they can be judged, or leave --source out"
+              .formatted(Escape.excerpt(source)));
+    }
   }
 
   private static String describe(Label label) {

@@ -72,7 +72,7 @@ public record TableOptions(
         @Arg(
             name = "source",
             help =
-                "column that says who supplied each row, and is no input; see --source; unset: none")
+                "column that says who supplied each row, and is no input unless category lists it; see --source; unset: none")
         Optional<String> source,
     @Internal
         @Arg(

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -107,15 +108,16 @@ public final class TableReader implements AutoCloseable {
     if (textless.answers(file.names())) {
       TableReader reader = reading(file, textless.schema(), textless.annotations());
       reader.lacksText = true;
-      file.notes()
-          .warn(
-              "lacks text that the model takes (%s), so the model that was trained without text answers; the run's scores do not hold for it"
-                  .formatted(textless.omittedNames()));
+      file.notes().warn(textless.lackingClause());
       return reader;
     }
     TableReader reader = reading(file, schema, annotations);
     Supplier<TableReader> second =
         () -> new TableReader(file, textless.schema(), textless.annotations());
+    if (textless.omitsSource() && textless.takesEmptyRows()) {
+      // The second model answers for an unknown source, with a warning of its own
+      reader.fields.allowAnyWord(Set.of(textless.omitted().get(0).name()));
+    }
     reader.textlessRows = Optional.of(new TextlessRows(textless, reader.fields, second));
     return reader;
   }
@@ -211,7 +213,7 @@ public final class TableReader implements AutoCloseable {
       }
       parseOrRefuse(row);
       if (textlessRows.isPresent()) {
-        textlessRows.get().add(count, row);
+        textlessRows.get().add(count, row, raw);
       }
       advice.check(row, raw);
       if (!kept.isEmpty()) {

@@ -66,6 +66,7 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
         rows.lines(),
         IntStream.range(0, inputs)
             .filter(k -> !fields.all().get(k).isComputed())
+            .filter(k -> !notes.findings().isSourceInput(fields.all().get(k)))
             .mapToObj(k -> column(k, rows))
             .toList(),
         column(inputs, rows));

@@ -56,7 +56,7 @@ final class TableSplit {
     InputKeys keys = new InputKeys(rows.values());
     for (int k = 0; k < fields.inputs().size(); k++) {
       Field input = fields.inputs().get(k);
-      if (!input.isComputed()) {
+      if (!input.isComputed() && !notes.findings().isSourceInput(input)) {
         keys.add(input.name(), k, input.vocabulary().words());
       }
     }

@@ -13,7 +13,7 @@ import dev.garrison.experiments.schema.Schema;
 public record TextAblation(Schema schema, Dataset rows) {
   /** Takes the rows of one table in memory, which have further inputs. */
   public static TextAblation of(Dataset table, Column text) {
-    EncodedRows narrow = ((EncodedRows) table).withoutText(text);
+    EncodedRows narrow = ((EncodedRows) table).withoutColumn(text);
     return new TextAblation(narrow.tableSchema(), narrow);
   }
 }

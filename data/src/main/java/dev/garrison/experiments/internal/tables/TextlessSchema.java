@@ -14,25 +14,41 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The schema of a model that stands in where a table lacks another model's text.
+ * The schema of a model that stands in where a table lacks another model's text, or its source.
  *
- * @param omitted the other model's columns of text that this one does not need
- * @param takesEmptyRows whether it also answers a row that has no word in any of them
+ * @param omitted the other model's columns that this one does not need: those of text, or the
+ *     category of the source
+ * @param takesEmptyRows whether it also answers a row that has no word in any of them, or an
+ *     unknown source
  */
 @Internal
 public record TextlessSchema(
-    Schema schema,
-    SchemaAnnotations annotations,
-    List<Column.Text> omitted,
-    boolean takesEmptyRows) {
-  /** Returns the columns of text that are inputs of one schema, but not of another. */
-  public static List<Column.Text> omittedColumns(Schema full, Schema textless) {
-    Set<String> needed = columns(textless).map(Column::name).collect(Collectors.toSet());
+    Schema schema, SchemaAnnotations annotations, List<Column> omitted, boolean takesEmptyRows) {
+  /**
+   * Returns the columns that are inputs of one schema, but not of another.
+   *
+   * @param ofSource whether to look for the source's category, instead of text
+   */
+  public static List<Column> omittedColumns(Schema full, Schema other, boolean ofSource) {
+    Set<String> needed = columns(other).map(Column::name).collect(Collectors.toSet());
+    Class<?> kind = ofSource ? Column.Categorical.class : Column.Text.class;
     return columns(full)
-        .filter(Column.Text.class::isInstance)
-        .map(Column.Text.class::cast)
-        .filter(text -> !needed.contains(text.name()))
+        .filter(column -> kind.isInstance(column) && !needed.contains(column.name()))
         .toList();
+  }
+
+  /** Returns whether it stands in for a model that takes the source. */
+  boolean omitsSource() {
+    return omitted.get(0) instanceof Column.Categorical;
+  }
+
+  /** Returns a clause on an example or a table that lacks the omitted columns. */
+  public String lackingClause() {
+    return "lacks %s that the model takes (%s), so the model that was trained without %s answers; the run's scores do not hold for it"
+        .formatted(
+            omitsSource() ? "a source" : "text",
+            omittedNames(),
+            omitsSource() ? "sources" : "text");
   }
 
   private static Stream<Column> columns(Schema schema) {
@@ -47,7 +63,7 @@ public record TextlessSchema(
   /** Returns whether this model answers a row that is given by its columns' names. */
   public boolean answers(Map<String, ?> row) {
     return omitted.stream().anyMatch(text -> !row.containsKey(text.name()))
-        || (takesEmptyRows && omitted.stream().allMatch(text -> hasNoWord(text, row)));
+        || (takesEmptyRows && omitted.stream().allMatch(column -> isBlank(column, row)));
   }
 
   /** Returns whether this model answers all rows of a file with these columns. */
@@ -59,8 +75,10 @@ public record TextlessSchema(
     return names.size() == columns(schema).filter(column -> column.name().matches("\\d+")).count();
   }
 
-  private static boolean hasNoWord(Column.Text column, Map<String, ?> row) {
+  private static boolean isBlank(Column column, Map<String, ?> row) {
     String cell = Objects.toString(row.get(column.name()), "");
-    return TextHashing.encode(cell, column.width(), column.revision()).indices().length == 0;
+    return column instanceof Column.Text text
+        ? TextHashing.encode(cell, text.width(), text.revision()).indices().length == 0
+        : !((Column.Categorical) column).categories().contains(cell);
   }
 }

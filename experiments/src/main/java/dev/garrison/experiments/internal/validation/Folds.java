@@ -81,6 +81,11 @@ public final class Folds {
     return new Folds(data, IntStream.range(0, order.length).toArray(), folds);
   }
 
+  /** Returns the same folds of another encoding of the same rows. */
+  public Folds on(Dataset encoding) {
+    return new Folds(encoding, order, folds);
+  }
+
   /** Fewer than were wanted if there are too few groups or times. */
   public int count() {
     return IntStream.of(folds).max().orElseThrow() + 1;

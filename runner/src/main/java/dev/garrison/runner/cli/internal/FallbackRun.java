@@ -15,9 +15,11 @@ import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.FallbackFile;
 import dev.garrison.runner.internal.Quietly;
+import dev.garrison.runner.internal.sources.SourceInput;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.state.internal.StoredModel;
@@ -41,9 +43,9 @@ import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
 /**
- * Trains a second model after a short form that chose columns of text by itself, since new tables
- * may lack a column that the user never asked for. It is a whole run under the defence, because a
- * trial's model would learn from every bad source.
+ * Trains a second model after a short form that chose columns of text or the source as inputs by
+ * itself, since new tables may lack a column that the user never asked for. It is a whole run under
+ * the defence, because a trial's model would learn from every bad source.
  *
  * @param form empty for a full command, which gets such a model only if it repeats a run with one
  * @param words the command line as it was typed
@@ -55,7 +57,8 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
       PluginRegistry registry, Training finished, RunResult result, RunConfig config) {
     Experiment full = finished.experiment();
     // A second private run would spend the budget twice, and a peer cannot train alone
-    if (!hasTextAndOtherInputs(full.schema())
+    if ((!SourceInput.hasTextAndOtherInputs(full.train(), full.schema())
+            && SourceInput.columnOf(full.train()).isEmpty())
         || finished.outcome().degradation().isPresent()
         || Flags.PRIVACY.isGiven(config.options())
         || config.peers().isPresent()) {
@@ -66,20 +69,28 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
           new FallbackCommand(
               result.dir(), config.outputs().exportDir().filter(dir -> holdsModelOf(full, dir)));
       if (command.runDir().isPresent() || command.exportDir().isPresent()) {
-        trainIfTextWasChosen(registry, config.experiment(), command, full);
+        trainIfInputWasChosen(registry, config.experiment(), command, full);
       }
     } catch (UserException | DivergedException e) {
       LogManager.getLogger()
-          .warn("the model for tables without text was not trained: {}", e.getMessage());
+          .warn(
+              "the model for tables without {} was not trained: {}",
+              omitsSource(full) ? "the source" : "text",
+              e.getMessage());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static boolean hasTextAndOtherInputs(Schema schema) {
-    return schema.inputs() instanceof TableInputs table
-        && !table.textColumns().isEmpty()
-        && table.textColumns().size() < table.columns().size();
+  /** Returns whether the second model, if there is one, does without the source instead of text. */
+  private boolean omitsSource(Experiment full) {
+    if (form.isPresent()) {
+      return SourceInput.columnOf(full.train()).filter(form.get()::choosesCategory).isPresent();
+    }
+    return Request.arguments(words.toArray(String[]::new))
+        .text(ConfigFile.OPTION)
+        .flatMap(SourceInput::runWithoutIt)
+        .isPresent();
   }
 
   private static boolean holdsModelOf(Experiment experiment, Path dir) {
@@ -89,11 +100,19 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
         .isPresent();
   }
 
-  private void trainIfTextWasChosen(
+  private void trainIfInputWasChosen(
       PluginRegistry registry, PluginSpec table, FallbackCommand command, Experiment full)
       throws IOException {
-    if (form.filter(ShortForm::choosesText).isPresent()) {
-      announce();
+    if (form.isPresent() && omitsSource(full)) {
+      announce(full);
+      ShortForm blind =
+          form.get()
+              .withoutColumn(command::adapt, SourceInput.columnOf(full.train()).orElseThrow());
+      List<String> expanded = Quietly.get(blind::expand);
+      train(expanded, blind.readings(), command, full);
+    } else if (form.filter(ShortForm::choosesText).isPresent()
+        && SourceInput.hasTextAndOtherInputs(full.train(), full.schema())) {
+      announce(full);
       ShortForm textless =
           form.get().withoutText(command::adapt, columnsToDrop(registry, table, full.schema()));
       List<String> expanded = Quietly.get(textless::expand);
@@ -102,7 +121,7 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
       Optional<OptionValues> repeated =
           command.repeating(Request.arguments(words.toArray(String[]::new)));
       if (repeated.isPresent()) {
-        announce();
+        announce(full);
         train(repeated.get().words(), Bindings.none(), command, full);
       }
     }
@@ -122,14 +141,16 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
     texts.forEach(name -> args.remove("split-by", name));
     PluginSpec plain = new PluginSpec(table.name(), ImmutableMap.copyOf(args));
     Schema read = Quietly.get(() -> Experiment.create(registry, plain, new Seed(0)).schema());
-    return TextlessSchema.omittedColumns(full, read).isEmpty() ? texts : List.of();
+    return TextlessSchema.omittedColumns(full, read, false).isEmpty() ? texts : List.of();
   }
 
-  private void announce() {
+  private void announce(Experiment full) {
     checkNotStopped();
     LogManager.getLogger()
         .info(
-            "training a second model, for tables without the text; text:NAME after the label skips this");
+            omitsSource(full)
+                ? "training a second model, for new rows without a known source"
+                : "training a second model, for tables without the text; text:NAME after the label skips this");
   }
 
   private void checkNotStopped() {
@@ -147,8 +168,9 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
             PluginRegistry.load(Kinds.ALL, request.plugins()).providing(readings);
         Training training =
             Quietly.get(() -> Training.observed(registry, config, stop, new RunObserver() {}))) {
-      List<Column.Text> omitted =
-          TextlessSchema.omittedColumns(full.schema(), training.experiment().schema());
+      boolean ofSource = omitsSource(full);
+      List<Column> omitted =
+          TextlessSchema.omittedColumns(full.schema(), training.experiment().schema(), ofSource);
       if (omitted.isEmpty()) {
         LogManager.getLogger()
             .info("there is no second model, since it would need the same columns");
@@ -157,18 +179,19 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
       RunResult result = Quietly.get(training::run);
       checkNotStopped();
       training.requireProgress(result);
-      boolean neverEmpty =
-          Stream.of(full.train(), full.test())
-              .noneMatch(rows -> hasEmptyRow(rows, full.schema(), omitted));
+      boolean takesEmptyRows =
+          ofSource
+              || Stream.of(full.train(), full.test())
+                  .noneMatch(rows -> hasEmptyRow(rows, full.schema(), omitted));
       for (Path dir :
           Stream.concat(command.runDir().stream(), command.exportDir().stream()).toList()) {
-        new FallbackFile(full.schema().digest(), neverEmpty).write(dir);
+        new FallbackFile(full.schema().digest(), takesEmptyRows, ofSource).write(dir);
       }
-      logScore(training.scores(result));
+      logScore(training.scores(result), ofSource ? "source" : "text");
     }
   }
 
-  private static void logScore(Map<String, Double> scores) {
+  private static void logScore(Map<String, Double> scores, String omitted) {
     boolean regression = scores.containsKey("r2");
     double score = scores.getOrDefault(regression ? "r2" : EvaluationLine.ACCURACY, Double.NaN);
     if (!Double.isNaN(score)) {
@@ -176,13 +199,14 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
           .info(
               String.format(
                   Locale.ROOT,
-                  "the model without the text scores %.3f in %s on its test rows",
+                  "the model without the %s scores %.3f in %s on its test rows",
+                  omitted,
                   score,
                   regression ? "r2" : "accuracy"));
     }
   }
 
-  private static boolean hasEmptyRow(Dataset rows, Schema schema, List<Column.Text> texts) {
+  private static boolean hasEmptyRow(Dataset rows, Schema schema, List<Column> texts) {
     int[] positions =
         texts.stream().mapToInt(((TableInputs) schema.inputs()).columns()::indexOf).toArray();
     return IntStream.range(0, rows.size())

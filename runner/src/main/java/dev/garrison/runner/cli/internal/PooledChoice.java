@@ -11,15 +11,20 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.runner.recommendation.Recommendation;
+import dev.garrison.runner.recommendation.task.TaskChoice;
 import dev.garrison.runner.trials.PooledTraining;
+import dev.garrison.runner.trials.SourceTrials.Candidate;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /**
  * Replaces a short form's defence by pooled training without the suspects, where that is clearly
- * better and the user has said nothing about workers or a defence.
+ * better and the user has said nothing about workers or a defence. The pooled model gets the source
+ * as an input, as it would without {@code --source}, if that clearly helps.
  *
  * @param given the user's options
  * @param recommended the defence that the command has so far
@@ -43,13 +48,16 @@ record PooledChoice(PluginRegistry registry, OptionValues given, Recommendation 
           Flags.WORKER_THREADS,
           Flags.ONEDNN);
 
+  /** The options of pooled training, with the task that they complete. */
+  record Pooled(OptionValues options, TaskChoice task) {}
+
   /**
-   * Returns the options of pooled training if it is to replace the defended run.
+   * Returns pooled training if it is to replace the defended run.
    *
-   * @param settled whether a resumed run is pooled; empty for a new run
+   * @param task that of the defended run
    */
-  Optional<OptionValues> insteadOf(
-      OptionValues defended, Optional<Boolean> settled, Consumer<String> reasons) {
+  Optional<Pooled> insteadOf(OptionValues defended, TaskChoice task, Consumer<String> reasons) {
+    Optional<Boolean> settled = task.resumesPooled();
     RunConfig config = parse(defended);
     boolean open = leavesDefenceOpen(config);
     if (!open && settled.equals(Optional.of(true)) && !Flags.PARTITION.isGiven(given)) {
@@ -60,11 +68,47 @@ record PooledChoice(PluginRegistry registry, OptionValues given, Recommendation 
       return Optional.empty();
     }
     Experiment experiment = Recommendation.readQuietly(registry, config);
-    OptionValues pooled = pooled(defended, config, experiment.batchSize());
-    boolean chosen =
-        settled.isPresent()
-            || PooledTraining.wins(registry, experiment, config, parse(pooled), reasons);
-    return chosen ? Optional.of(pooled) : Optional.empty();
+    Pooled blind = new Pooled(pooled(defended, recommended, experiment.batchSize()), task);
+    if (settled.isPresent()) {
+      return Optional.of(blind);
+    }
+    Candidate blindTrial = new Candidate(parse(blind.options()), experiment);
+    Candidate defendedTrial = new Candidate(config, experiment);
+    Optional<Pooled> withSource = task.withSourceInput().get().map(this::complete);
+    if (withSource.isPresent()) {
+      Candidate trial = candidate(withSource.get());
+      List<String> verdict = new ArrayList<>();
+      if (PooledTraining.needsSource(registry, blindTrial, trial, config.population().declared())
+          && PooledTraining.wins(registry, defendedTrial, trial, verdict::add)) {
+        verdict.forEach(reasons);
+        withSource
+            .get()
+            .task()
+            .reasons()
+            .forEach(line -> reasons.accept("with that input, " + line));
+        return withSource;
+      }
+    }
+    boolean wins = PooledTraining.wins(registry, defendedTrial, blindTrial, reasons);
+    return wins ? Optional.of(blind) : Optional.empty();
+  }
+
+  /** Makes the pooled run of another task on the same rows. */
+  private Pooled complete(TaskChoice task) {
+    OptionValues open = ShortFormDefence.withRequiredRule(task.options());
+    // Of all that pooling keeps of a recommendation, only a rate depends on the model
+    Recommendation own =
+        recommended.chosen().has(Flags.LEARNING_RATE.name())
+            ? ShortFormDefence.of(task.registry(), given, open.words()).orElseThrow()
+            : recommended;
+    OptionValues defended = ShortFormDefence.add(own, open);
+    int batchSize = Recommendation.readQuietly(task.registry(), parse(defended)).batchSize();
+    return new Pooled(pooled(defended, own, batchSize), task);
+  }
+
+  private static Candidate candidate(Pooled pooled) {
+    RunConfig config = parse(pooled.options());
+    return new Candidate(config, Recommendation.readQuietly(pooled.task().registry(), config));
   }
 
   private boolean leavesDefenceOpen(RunConfig config) {
@@ -78,12 +122,13 @@ record PooledChoice(PluginRegistry registry, OptionValues given, Recommendation 
         && ofDefence.stream().noneMatch(given::has);
   }
 
-  private OptionValues pooled(OptionValues defended, RunConfig config, int batchSize) {
+  private OptionValues pooled(OptionValues defended, Recommendation defence, int batchSize) {
+    RunConfig config = parse(defended);
     Set<String> dropped = new HashSet<>(Flags.names(Flags.NB_DECL_BYZ_WORKERS));
     dropped.add(Flags.NB_DECL_BYZ_WORKERS.alias().orElseThrow());
     dropped.addAll(
         Sets.intersection(
-            recommended.chosen().given(),
+            defence.chosen().given(),
             Flags.names(Flags.PRE_AGGREGATORS, Flags.CLASS_WEIGHTS, Flags.LOGIT_OFFSET)));
     OptionValues options =
         defended

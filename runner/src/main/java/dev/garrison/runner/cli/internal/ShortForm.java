@@ -27,6 +27,7 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.recommendation.Recommendation;
+import dev.garrison.runner.recommendation.task.ChosenColumns;
 import dev.garrison.runner.recommendation.task.TaskChoice;
 import dev.garrison.runner.training.Kinds;
 import java.nio.file.Files;
@@ -134,23 +135,30 @@ public final class ShortForm {
       choices.addAll(task.reasons());
       warnOfSubmittedText(task.options());
       readings = readings.with(TypedCommand.class, new TypedCommand(List.of(path), given));
-      task.latestScore().ifPresent(score -> readings = readings.with(LatestScore.class, score));
       OptionValues open = ShortFormDefence.withRequiredRule(task.options());
       defence = ShortFormDefence.of(registry, options, open.words());
       if (defence.isEmpty()) {
+        keepFindingsOf(task);
         return open.words();
       }
       OptionValues defended = ShortFormDefence.add(defence.get(), open);
-      Optional<OptionValues> pooled =
+      Optional<PooledChoice.Pooled> pooled =
           mayPool && !typed.args().containsKey(Flags.PARTITION.name())
               ? new PooledChoice(registry, options, defence.get())
-                  .insteadOf(defended, task.resumesPooled(), choices::add)
+                  .insteadOf(defended, task, choices::add)
               : Optional.empty();
+      keepFindingsOf(pooled.map(PooledChoice.Pooled::task).orElse(task));
       if (pooled.isEmpty()) {
         readings = readings.with(Recommendation.class, defence.get());
       }
-      return pooled.orElse(defended).words();
+      return pooled.map(PooledChoice.Pooled::options).orElse(defended).words();
     }
+  }
+
+  private void keepFindingsOf(TaskChoice task) {
+    readings =
+        Bindings.none().with(TableCache.class, TableCache.of(task.registry())).over(readings);
+    task.latestScore().ifPresent(score -> readings = readings.with(LatestScore.class, score));
   }
 
   /** Warns that chosen text becomes a required input, since a node trains no second model. */
@@ -173,6 +181,25 @@ public final class ShortForm {
   boolean choosesText() {
     Set<String> keys = withArguments(PluginSpec.of("csv")).args().keySet();
     return !keys.contains("text") && !keys.contains("schema");
+  }
+
+  /** Returns whether a column that is read as a category was not the user's choice. */
+  boolean choosesCategory(String column) {
+    Map<String, String> args = withArguments(PluginSpec.of("csv")).args();
+    String source = given.text(Flags.SOURCE.name()).orElse(args.get(Flags.SOURCE.name()));
+    return !args.containsKey("schema")
+        && ChosenColumns.listed(args, "category")
+            .noneMatch(name -> name.equalsIgnoreCase(column) || name.equals(source));
+  }
+
+  /** Returns the same command with changed options, and without one column. */
+  ShortForm withoutColumn(UnaryOperator<OptionValues> change, String column) {
+    String name = Flags.EXPERIMENT.argsName();
+    List<String> arguments = new ArrayList<>(given.all(name));
+    arguments.add("drop:(" + column + ")");
+    ShortForm form = new ShortForm(path, change.apply(given).with(name, arguments));
+    form.mayPool = mayPool;
+    return form;
   }
 
   /** Returns the same command with changed options, no text, and further dropped columns. */

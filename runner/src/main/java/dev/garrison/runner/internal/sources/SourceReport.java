@@ -55,9 +55,20 @@ public record SourceReport(
    * The error of the run's model on one source's held-out rows.
    *
    * @param error the RMSE, or the share of wrong classes
+   * @param standardError of that error
    */
   @Internal
-  public record HeldOut(long rows, double error) {}
+  public record HeldOut(long rows, double error, double standardError) {
+    /** Returns whether enough rows have at least twice the median source's error. */
+    public boolean isFarAbove(double median) {
+      return rows >= MIN_ROWS && error > 0 && error >= 2 * median;
+    }
+
+    /** Returns whether chance, like one storm among a dozen days, does not explain the excess. */
+    public boolean isClearlyAbove(double median) {
+      return error - median > 3 * standardError;
+    }
+  }
 
   /**
    * The scores on some test rows, which are null if they are unknown or not finite.

@@ -49,7 +49,7 @@ final class ChosenReading {
       if (earlier.get().resumed() && earlier.get().sourcesTogether()) {
         args.putIfAbsent("notation", "whole-file");
       }
-      return CodeColumns.inherit(
+      return ChosenColumns.inherit(
           new PluginSpec(spec.name(), ImmutableMap.copyOf(args)), earlier.get().data());
     } else if (isFree(given)) {
       args.putIfAbsent("revision", "4");
@@ -129,15 +129,18 @@ final class ChosenReading {
             .filter(name -> isFree(given) && !choosesSplit(data.experiment()));
     Optional<DataSummary> split = column.flatMap(name -> data.with(registry, "split-by", name));
     if (split.isPresent()) {
-      notes.accept(
-          "a split by the column %s, which numbers items that several sources describe; it is no input%s"
-              .formatted(Escape.excerpt(column.orElseThrow()), undoing(data.experiment())));
+      notes.accept(itemReason(column.orElseThrow(), data.experiment()));
     }
     return split.orElse(data);
   }
 
+  static String itemReason(String column, PluginSpec unsplit) {
+    return "a split by the column %s, which numbers items that several sources describe; it is no input%s"
+        .formatted(Escape.excerpt(column), undoing(unsplit));
+  }
+
   /** A few large groups may leave far too few test rows, or too many. */
-  private static boolean hasSimilarTestSize(DataSummary data, DataSummary other) {
+  static boolean hasSimilarTestSize(DataSummary data, DataSummary other) {
     return 2 * other.test().size() >= data.test().size()
         && other.test().size() <= 2 * data.test().size();
   }
@@ -201,7 +204,7 @@ final class ChosenReading {
         : spec;
   }
 
-  private static boolean isLeftOut(DataSummary data, String column) {
+  static boolean isLeftOut(DataSummary data, String column) {
     return data.schema().inputs() instanceof TableInputs table && table.ignored().contains(column);
   }
 }

@@ -19,6 +19,7 @@ import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.internal.Quietly;
+import dev.garrison.runner.internal.sources.SourceInput;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +51,7 @@ record DataSummary(
    */
   record Sample(Dataset train, int classes, int distinct, double rarestShare) {
     static Sample of(Dataset all) {
-      Dataset train = all.rowSources().isPresent() ? TrialRows.of(all) : all;
+      Dataset train = all.rowSources().isPresent() ? trialRows(all, all) : all;
       boolean copies = train.splitKey(0).isPresent() && repeatsInputs(all);
       int[] sizes = new int[train.shape().classes()];
       for (int index = 0; sizes.length > 0 && index < train.size(); index++) {
@@ -63,6 +64,10 @@ record DataSummary(
           copies ? Items.byInputs(train).count() : train.size(),
           IntStream.of(present).min().orElse(train.size()) / (double) train.size());
     }
+  }
+
+  private static Dataset trialRows(Dataset all, Dataset encoding) {
+    return TrialRows.of(all, encoding, SourceInput.columnOf(all).isPresent());
   }
 
   /** Logs nothing, since the run reads the data again and has the same notes. */
@@ -193,7 +198,7 @@ record DataSummary(
     for (Column column : columns) {
       rest = TextAblation.of(rest.rows(), column);
     }
-    Dataset rows = hasSources() ? TrialRows.of(allRows(), rest.rows()) : rest.rows();
+    Dataset rows = hasSources() ? trialRows(allRows(), rest.rows()) : rest.rows();
     Sample narrow = new Sample(rows, classes(), distinct(), rarestShare());
     return Optional.of(new DataSummary(experiment, rest.schema(), rest.rows(), test, () -> narrow));
   }

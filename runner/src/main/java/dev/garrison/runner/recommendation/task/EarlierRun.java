@@ -69,11 +69,14 @@ record EarlierRun(OptionValues options, boolean resumed, boolean sourcesTogether
     if (!resumed) {
       return ImmutableList.of();
     }
-    // A batch size by source follows the findings, which another release may have made otherwise
+    // These follow the findings about sources, which another release may have made otherwise
     boolean bySource =
         data().args().containsKey(Flags.SOURCE.name()) && !PooledTraining.isUsedBy(data());
     return bySource
-        ? ImmutableList.<RunOption<?>>builder().addAll(OF_THE_METHOD).add(Flags.BATCH_SIZE).build()
+        ? ImmutableList.<RunOption<?>>builder()
+            .addAll(OF_THE_METHOD)
+            .add(Flags.BATCH_SIZE, Flags.NB_WORKERS, Flags.NB_DECL_BYZ_WORKERS)
+            .build()
         : OF_THE_METHOD;
   }
 

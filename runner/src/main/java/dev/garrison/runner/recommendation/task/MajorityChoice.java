@@ -7,6 +7,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.items.Items;
 import dev.garrison.experiments.internal.items.MajorityLabels;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.sources.SourceInput;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ record MajorityChoice(PluginRegistry registry, OptionValues given, Consumer<Stri
   DataSummary apply(DataSummary data, Optional<Recipe> recipe) {
     // Under a certificate, no source's labels may reach another worker
     if (!data.hasSources()
+        || SourceInput.columnOf(data.allRows()).isPresent()
         || data.classes() == 0
         || !data.isSplitByItems()
         || data.experiment().args().containsKey(MajorityLabels.ARGUMENT)

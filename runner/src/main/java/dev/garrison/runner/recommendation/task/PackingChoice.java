@@ -18,22 +18,23 @@ final class PackingChoice {
   /** Adds the partition where the two differ, unless the user or a resumed run has settled it. */
   static OptionValues addTo(OptionValues given, DataSummary data, Optional<EarlierRun> earlier) {
     String key = Flags.PARTITION.name();
-    boolean resumesUnchecked =
-        earlier
-            .filter(run -> run.resumed() && !PooledTraining.isUsedBy(run.data()))
-            .filter(run -> !BySource.isChecked(run.data().args().getOrDefault(key, "")))
-            .isPresent();
     if (!data.hasSources()
         || given.has(key)
         || data.experiment().args().containsKey(key)
-        || RunConfig.isEnsemble(given)
-        || resumesUnchecked) {
+        || RunConfig.isEnsemble(given)) {
       return given;
     }
-    boolean differs =
-        SourceAudit.of(data.allRows()).findings().stream()
-            .anyMatch(source -> source.isFaulty() != source.setApart());
-    return differs ? given.with(key, BySource.CHECKED) : given;
+    boolean checked =
+        earlier
+            .filter(run -> run.resumed() && !PooledTraining.isUsedBy(run.data()))
+            .map(run -> BySource.isChecked(run.data().args().getOrDefault(key, "")))
+            .orElseGet(() -> checksChangeSuspects(data));
+    return checked ? given.with(key, BySource.CHECKED) : given;
+  }
+
+  private static boolean checksChangeSuspects(DataSummary data) {
+    return SourceAudit.of(data.allRows()).findings().stream()
+        .anyMatch(source -> source.isFaulty() != source.setApart());
   }
 
   /** Returns whether the options or the table ask for that partition. */

@@ -13,6 +13,7 @@ import dev.garrison.experiments.internal.sources.SourceWorkers;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
+import dev.garrison.runner.internal.sources.SourceInput;
 import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.recommendation.Recommendation;
@@ -55,8 +56,21 @@ public final class ReplacedDefence {
    * Reads the table if it has to restore a defence.
    */
   public static OptionValues complete(OptionValues given) {
+    // Beside a model that takes the source, the run that it replaced is stored
+    OptionValues options =
+        given
+            .text(ConfigFile.OPTION)
+            .filter(from -> asksForDefence(given))
+            .flatMap(SourceInput::runWithoutIt)
+            .map(dir -> given.with(ConfigFile.OPTION, dir))
+            .orElse(given);
+    if (!options.equals(given)) {
+      LogManager.getLogger()
+          .info(
+              "--from: that run is pooled, so your options apply to its run without the source as an input");
+    }
     return ConfigFile.complete(
-        given,
+        options,
         stored -> isPooled(stored) && asksForDefence(given) ? restore(stored, given) : stored);
   }
 

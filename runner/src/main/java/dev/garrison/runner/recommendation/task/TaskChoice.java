@@ -1,13 +1,17 @@
 package dev.garrison.runner.recommendation.task;
 
+import dev.garrison.core.Bindings;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.tables.TableCache;
+import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.Libraries;
+import dev.garrison.runner.internal.scores.Counts;
 import dev.garrison.runner.internal.scores.LatestScore;
+import dev.garrison.runner.internal.sources.SourceInput;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.trials.PooledTraining;
@@ -25,13 +29,18 @@ import java.util.function.Supplier;
  * @param reasons what was chosen by looking at the data, and why; a line each
  * @param resumesPooled whether the resumed run trains on pooled rows; empty for a new run
  * @param latestScore the score on the latest rows, if the table is ordered in time
+ * @param registry has kept the table that the options read
+ * @param withSourceInput tries models anew, as a run without {@code --source} would; empty if the
+ *     source cannot become an input. Its reasons are the further ones.
  */
 @Internal
 public record TaskChoice(
     OptionValues options,
     List<String> reasons,
     Optional<Boolean> resumesPooled,
-    Optional<LatestScore> latestScore) {
+    Optional<LatestScore> latestScore,
+    PluginRegistry registry,
+    Supplier<Optional<TaskChoice>> withSourceInput) {
   /**
    * Reads the data, and tries models on them.
    *
@@ -44,7 +53,12 @@ public record TaskChoice(
         earlier.map(run -> ChosenReading.keepCopiesTogether(completed, run)).orElse(completed);
     if (HostFlags.CHECK_DATA.isGiven(given)) {
       return new TaskChoice(
-          given.with(Flags.EXPERIMENT.name(), spec), List.of(), Optional.empty(), Optional.empty());
+          given.with(Flags.EXPERIMENT.name(), spec),
+          List.of(),
+          Optional.empty(),
+          Optional.empty(),
+          registry,
+          Optional::empty);
     }
     Supplier<DataSummary> reading = () -> ChosenReading.read(registry, spec);
     DataSummary data =
@@ -68,19 +82,9 @@ public record TaskChoice(
             .all(),
         List.copyOf(reasons),
         earlier.filter(EarlierRun::resumed).map(run -> PooledTraining.isUsedBy(run.data())),
-        Optional.empty());
-  }
-
-  private static DataSummary split(
-      PluginRegistry registry, DataSummary read, OptionValues given, Consumer<String> notes) {
-    // Under a certificate, no source's rows may decide how another's are split
-    if (read.hasSources() && RunConfig.isEnsemble(given)) {
-      return read;
-    }
-    DataSummary data = ChosenReading.splitByKey(registry, read, given, notes);
-    data = ChosenReading.splitByItem(registry, data, given, notes);
-    data = ChosenReading.splitByText(registry, data, given, notes);
-    return ChosenReading.keepCopiesTogether(registry, data, given, notes);
+        Optional.empty(),
+        registry,
+        Optional::empty);
   }
 
   /**
@@ -96,7 +100,7 @@ public record TaskChoice(
     List<String> reasons = new ArrayList<>();
     Contests contests = new Contests(registry, given);
     BiFunction<DataSummary, Consumer<String>, DataSummary> split =
-        (whole, notes) -> split(registry, whole, given, notes);
+        new SplitChoice(registry, given)::apply;
     // Under a certificate, no worker's rows may decide which inputs the others get
     DataSummary data =
         ChosenReading.isFree(given) && !RunConfig.isEnsemble(given)
@@ -108,6 +112,16 @@ public record TaskChoice(
       reasons.add("no inputs from text, since the given model does not take them");
       data = split.apply(read, reasons::add);
     }
+    return withModel(registry, data, given, contests, reasons);
+  }
+
+  private static TaskChoice withModel(
+      PluginRegistry registry,
+      DataSummary split,
+      OptionValues given,
+      Contests contests,
+      List<String> reasons) {
+    DataSummary data = split;
     Optional<ModelSearch.Choice> best =
         new ModelSearch(registry, given, contests, reasons::add).choose(data);
     OptionValues adapted = given;
@@ -128,11 +142,34 @@ public record TaskChoice(
     }
     Optional<Recipe> recipe = best.map(ModelSearch.Choice::recipe);
     adapted = PackingChoice.addTo(adapted, data, Optional.empty());
-    data = new MajorityChoice(registry, adapted, reasons::add).apply(data, recipe);
+    DataSummary labelled = new MajorityChoice(registry, adapted, reasons::add).apply(data, recipe);
     return new TaskChoice(
-        new ChosenOptions(registry, adapted, data, recipe, Optional.empty()).all(),
+        new ChosenOptions(registry, adapted, labelled, recipe, Optional.empty()).all(),
         List.copyOf(reasons),
         Optional.empty(),
-        latest);
+        latest,
+        registry,
+        () -> withSourceInput(registry, labelled, given));
+  }
+
+  private static Optional<TaskChoice> withSourceInput(
+      PluginRegistry shared, DataSummary blind, OptionValues given) {
+    // A run has one second model, and that stands in for chosen text
+    if (!blind.findings().map(TableFindings::prose).orElse(List.of()).isEmpty()
+        && SourceInput.hasTextAndOtherInputs(blind.allRows(), blind.schema())) {
+      return Optional.empty();
+    }
+    // The first table stays in its cache, since it usually wins
+    PluginRegistry registry =
+        shared.providing(Bindings.none().with(TableCache.class, new TableCache()));
+    boolean mayBecomeCount = Counts.of(blind.schema()).isPresent();
+    return SourceInput.addTo(blind.experiment(), blind.allRows())
+        .map(spec -> mayBecomeCount ? spec.set("task", "classification") : spec)
+        .flatMap(spec -> DataSummary.tryRead(registry, spec))
+        .filter(data -> SourceInput.haveSameLabels(data.allRows(), blind.allRows()))
+        .filter(data -> fitsGivenModel(registry, data, given))
+        .map(
+            data ->
+                withModel(registry, data, given, new Contests(registry, given), new ArrayList<>()));
   }
 }

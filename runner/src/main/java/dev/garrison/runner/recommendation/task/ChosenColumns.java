@@ -1,0 +1,55 @@
+package dev.garrison.runner.recommendation.task;
+
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.internal.tables.TableFindings;
+import dev.garrison.runner.options.internal.Flags;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Edits the reader's lists of columns, to which the short form adds its own choices. */
+@Internal
+public final class ChosenColumns {
+  static final String CATEGORY = "category";
+  static final String DROP = "drop";
+  static final CharMatcher BETWEEN_NAMES = CharMatcher.anyOf(",+;|");
+
+  private ChosenColumns() {}
+
+  /** Returns the columns in one of a table's arguments. */
+  public static Stream<String> listed(Map<String, String> args, String key) {
+    return Splitter.on(BETWEEN_NAMES)
+        .trimResults()
+        .omitEmptyStrings()
+        .splitToStream(args.getOrDefault(key, ""));
+  }
+
+  /** Adds columns to those that the user has listed. */
+  static PluginSpec add(PluginSpec spec, String key, List<String> columns) {
+    Stream<String> all = Stream.concat(Stream.ofNullable(spec.args().get(key)), columns.stream());
+    return columns.isEmpty() ? spec : spec.set(key, String.join("+", all.toList()));
+  }
+
+  /** Reads codes, the source and keys as an earlier run did, unless the user now says otherwise. */
+  static PluginSpec inherit(PluginSpec spec, PluginSpec earlier) {
+    List<String> decided =
+        Stream.of(CATEGORY, "number", "date", DROP, "split-by")
+            .flatMap(key -> listed(spec.args(), key))
+            .toList();
+    String source = earlier.args().get(Flags.SOURCE.name());
+    List<String> categories =
+        listed(earlier.args(), CATEGORY)
+            .filter(name -> TableFindings.isNamedAsCode(name) || name.equals(source))
+            .filter(name -> !decided.contains(name))
+            .toList();
+    List<String> keys =
+        listed(earlier.args(), DROP)
+            .filter(name -> TableFindings.isNamedAsKey(name) && !decided.contains(name))
+            .toList();
+    boolean byItems = earlier.args().containsKey("split-by") || earlier.args().containsKey("split");
+    return add(add(spec, CATEGORY, categories), DROP, byItems ? keys : List.of());
+  }
+}
