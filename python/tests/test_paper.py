@@ -49,4 +49,4 @@ def test_the_page_compiles():
     runpy.run_path("paper.py")
     command = ["pdflatex", "-interaction=nonstopmode", "paper.tex"]
     done = subprocess.run(command, capture_output=True, errors="replace", check=False)
-    assert done.returncode == 0 and "curves.pdf" in done.stdout, done.stdout
+    assert done.returncode == 0 and "Overfull" not in done.stdout, done.stdout
