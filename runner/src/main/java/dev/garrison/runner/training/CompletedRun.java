@@ -23,7 +23,7 @@ record CompletedRun(PreparedRun run) {
    * cluster is not woken for that.
    */
   boolean wasKilledAtItsEnd() {
-    return !run.onlyDelivers()
+    return !run.span.onlyDelivers()
         && run.config.cluster().isEmpty()
         && run.config.peers().isEmpty()
         && run.config.outputs().exportDir().isEmpty()
@@ -37,7 +37,7 @@ record CompletedRun(PreparedRun run) {
 
   /** Scores the model again, and writes only missing outputs. */
   RunResult result(ResultModel chosen, Conclusion conclusion) {
-    if (run.onlyDelivers()) {
+    if (run.span.onlyDelivers()) {
       deliver(chosen);
     }
     run.further.endsAt(chosen.step());
@@ -76,7 +76,7 @@ record CompletedRun(PreparedRun run) {
   }
 
   private String summary(ResultModel chosen) {
-    if (run.onlyDelivers()) {
+    if (run.span.onlyDelivers()) {
       return "delivered the model of step " + chosen.step() + "\n";
     }
     return run.selection.stopsAt(run.firstStep)
@@ -91,7 +91,7 @@ record CompletedRun(PreparedRun run) {
     if (Degradations.stored(run.identity, dir, run.firstStep).isPresent()) {
       throw HostFlags.DELIVER_TO.refusal(
           "the run failed, so it has no final model; see its report");
-    } else if (!run.hasReachedItsEnd() && !wasCompletedAtItsCheckpoint(dir)) {
+    } else if (!run.span.hasReachedItsEnd() && !wasCompletedAtItsCheckpoint(dir)) {
       throw HostFlags.DELIVER_TO.refusal(
           "the run is not complete at step %d; resume it without this option"
               .formatted(run.firstStep));

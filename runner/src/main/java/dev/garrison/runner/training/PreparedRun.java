@@ -1,39 +1,19 @@
 package dev.garrison.runner.training;
 
-import com.google.common.collect.Streams;
 import com.google.gson.JsonObject;
-import dev.garrison.core.PluginRegistry;
-import dev.garrison.experiments.ModelExport;
-import dev.garrison.experiments.ModelWithGradient;
-import dev.garrison.experiments.internal.output.OutputEndings;
-import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.SchemaArgument;
-import dev.garrison.runner.diagnostics.Cautions;
-import dev.garrison.runner.diagnostics.ItemWarning;
-import dev.garrison.runner.diagnostics.RareClassWarning;
-import dev.garrison.runner.diagnostics.RowOwners;
 import dev.garrison.runner.diagnostics.RunVerdict;
 import dev.garrison.runner.diagnostics.SourceReview;
 import dev.garrison.runner.internal.KernelFallbacks;
-import dev.garrison.runner.internal.PrivacyClaim;
-import dev.garrison.runner.internal.ResetWarning;
-import dev.garrison.runner.internal.validation.Validations;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.options.internal.RunOption;
 import dev.garrison.runner.provenance.Provenance;
-import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
-import dev.garrison.runner.state.internal.TransposedWeights;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.trainers.internal.ShardConditions;
 import dev.garrison.runner.transport.Evaluator;
-import dev.garrison.runner.transport.internal.SiteTransport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -56,7 +36,7 @@ final class PreparedRun implements AutoCloseable {
   final CodeChanges code;
   final long firstStep;
   final boolean restored;
-  private final boolean restoredResets;
+  final RunSpan span;
   final LocalEvaluator here;
   final Evaluator evaluator;
   final AttackTracker attack;
@@ -69,112 +49,63 @@ final class PreparedRun implements AutoCloseable {
   /** Where a run without a folder writes its evaluations and its plugins' notes. */
   Optional<Path> curvesDir = Optional.empty();
 
-  PreparedRun(
+  /**
+   * Claims the folder, and initializes or restores the trainer.
+   *
+   * @param folder closed with the result, like the parts and the trainer; after a failure, the
+   *     caller closes all three
+   */
+  static PreparedRun open(
       Optional<RunObserver> observer, TrainerParts parts, Trainer trainer, RunFolder folder) {
-    RunConfig config = parts.config();
-    PluginRegistry registry = parts.registry();
-    this.config = config.inStepsBy(trainer.epoch()::stepsFor);
+    RunConfig config = parts.config().inStepsBy(trainer.epoch()::stepsFor);
+    RunScoring scoring = RunScoring.of(parts, trainer);
+    RunPreparation phases = new RunPreparation(parts, trainer, scoring, config);
+    Outputs outputs = parts.config().outputs();
+    Optional<CheckpointStore> store = outputs.isNew() ? Optional.empty() : store(outputs, config);
+
+    Optional<Checkpoint> latest = phases.claim(folder, store);
+    RunSpan span = phases.locate(latest);
+    phases.checkOutputs(span);
+    RunPreparation.Origin origin = phases.initialize(latest);
+    latest.ifPresent(
+        checkpoint -> phases.restore(checkpoint, origin.identity(), observer.isPresent()));
+    RunVerdict verdict = phases.review(span, origin);
+    // Before the folder is written: the options for another machine may be wrong
+    Evaluator evaluator = trainer.evaluator(scoring.here());
+    return new PreparedRun(
+        observer, trainer, folder, store, scoring, span, origin, verdict, evaluator);
+  }
+
+  private PreparedRun(
+      Optional<RunObserver> observer,
+      Trainer trainer,
+      RunFolder folder,
+      Optional<CheckpointStore> store,
+      RunScoring scoring,
+      RunSpan span,
+      RunPreparation.Origin origin,
+      RunVerdict verdict,
+      Evaluator evaluator) {
     this.observer = observer;
-    this.parts = parts;
     this.trainer = trainer;
     this.folder = folder;
-
-    this.attack = new AttackTracker(parts);
-    this.sources = SourceReview.of(parts, trainer);
-    this.correction = ClassCorrection.of(parts, trainer);
-    this.selection = new ModelSelection(config.options(), Validations.of(parts, trainer));
-    this.here = new LocalEvaluator(parts.experiment(), parts.replica(), parts.ensemble());
-    this.further = new FurtherScores(parts, trainer, attack.measured(), here);
-    this.store = config.outputs().isNew() ? Optional.empty() : store(config.outputs());
-    folder.claim();
-    Resumption resumption = new Resumption(registry, this.config, trainer);
-    boolean saving = config.checkpoint().isEnabled();
-    Optional<Checkpoint> latest =
-        config.resuming().overwrite() ? Optional.empty() : store.flatMap(resumption::latest);
-    if (!config.resuming().overwrite() && (latest.isEmpty() || !saving)) {
-      latest.ifPresent(Checkpoint::close);
-      folder.refuseResults(saving);
-    }
-    latest.ifPresent(selection::restore);
-    this.restored = latest.isPresent();
-    this.restoredResets = restored && !latest.get().under(ResetWarning.PART).isEmpty();
-    this.firstStep = latest.map(Checkpoint::step).orElse(0L);
-    if (firstStep > 0) {
-      parts.checks().markResumed();
-    }
-    if (onlyDelivers() && !restored) {
-      throw HostFlags.DELIVER_TO.refusal(
-          "needs a complete run's checkpoint; repeat that run's command with its --checkpoint-dir, and without --overwrite");
-    }
-    if (!isDone()) {
-      config
-          .outputs()
-          .exportDir()
-          .ifPresent(dir -> ModelExport.check(dir, parts.experiment().model()));
-    }
-    if (config.outputs().predictions().isPresent()
-        && ModelWithGradient.lacksOutputs(parts.experiment().model())) {
-      throw HostFlags.PREDICTIONS.refusal("this model tells its loss and no outputs; leave it out");
-    }
-    config
-        .outputs()
-        .predictions()
-        .ifPresent(
-            file ->
-                OutputEndings.warnUnlessCsv(
-                    HostFlags.PREDICTIONS.name(), file, "name a .csv file"));
-    ModelFiles.check(config.outputs(), parts.experiment());
-    Optional<String> initialWeights =
-        restored
-            ? RunStart.recorded(latest.get(), config)
-            : RunStart.initialize(trainer, parts, correction.shift());
-    this.code = CodeChanges.of(parts, restored);
-    this.provenance =
-        new Provenance(registry, parts.experiment().fingerprint())
-            .startingFrom(initialWeights)
-            .withSchema(parts.experiment().schema())
-            .withSourceInput(sources.filter(SourceReview::isInput).isPresent())
-            .withCode(code.now());
-    this.identity = provenance.identity(config);
-    if (latest.isPresent()) {
-      try (Checkpoint checkpoint = latest.get()) {
-        resumption.restore(checkpoint, identity, parts.experiment().schema(), observer.isPresent());
-        if (config.resuming().withChanges()) {
-          TransposedWeights.checkResume(
-              config.outputs().runDir().orElseThrow(), parts.experiment());
-        }
-      }
-    }
-    code.report(parts, isDone());
-    PrivacyClaim.of(identity).ifPresent(claim -> claim.checkLimit(config.options(), lastStep()));
-    this.verdict =
-        new RunVerdict(
-            parts,
-            Streams.concat(
-                    ShardConditions.warnings(parts, trainer::assignments).stream(),
-                    RareClassWarning.of(parts, trainer).stream(),
-                    FallingRate.of(identity)
-                        .filter(rate -> !isDone())
-                        .flatMap(rate -> rate.warning(lastStep()))
-                        .stream(),
-                    selection.warning().stream(),
-                    sources.flatMap(SourceReview::warning).stream(),
-                    ItemWarning.of(parts.experiment()).stream(),
-                    // Federations often have few, long steps
-                    selection
-                        .tooShort(lastStep())
-                        .filter(line -> parts.experiment() instanceof Federated)
-                        .stream())
-                .toList());
-    config.outputs().runDir().filter(dir -> restored).ifPresent(verdict::resume);
-    for (RunOption<?> option : Flags.all().toList()) {
-      option.line(config.options()).ifPresent(line -> parts.notes().put(option.name(), line));
-    }
-    RowOwners.mixedRowsNote(parts, identity).ifPresent(line -> parts.notes().put("defence", line));
-    Cautions.backdoorNote(parts.registry(), config)
-        .ifPresent(line -> parts.notes().put("backdoors", line));
-    // Before the folder is written: the options for another machine may be wrong
-    this.evaluator = trainer.evaluator(here);
+    this.store = store;
+    this.attack = scoring.attack();
+    this.sources = scoring.sources();
+    this.correction = scoring.correction();
+    this.selection = scoring.selection();
+    this.here = scoring.here();
+    this.further = scoring.further();
+    this.span = span;
+    this.config = span.config();
+    this.parts = span.parts();
+    this.firstStep = span.firstStep();
+    this.restored = span.restored();
+    this.code = origin.code();
+    this.provenance = origin.provenance();
+    this.identity = origin.identity();
+    this.verdict = verdict;
+    this.evaluator = evaluator;
   }
 
   ResultModel resultModel() {
@@ -186,7 +117,7 @@ final class PreparedRun implements AutoCloseable {
     parts.export(dir, result.model(), correction.note());
   }
 
-  private Optional<CheckpointStore> store(Outputs outputs) {
+  private static Optional<CheckpointStore> store(Outputs outputs, RunConfig config) {
     return outputs
         .runDir()
         .map(
@@ -195,38 +126,12 @@ final class PreparedRun implements AutoCloseable {
                     dir, outputs.checkpointKeep(), config.numerics().workerThreads()));
   }
 
-  /** Whether the run had all its steps before this command. */
-  boolean isDone() {
-    return onlyDelivers() || hasReachedItsEnd();
-  }
-
-  boolean onlyDelivers() {
-    return HostFlags.DELIVER_TO.isGiven(config.options());
-  }
-
-  boolean hasReachedItsEnd() {
-    long total = config.resuming().untilStep();
-    return (total > 0 && firstStep >= total) || endsEarlyAt(firstStep);
-  }
-
-  /** Whether the run is complete at a step, whatever its last step was to be. */
-  boolean endsEarlyAt(long step) {
-    return selection.stopsAt(step)
-        || (parts.transport() instanceof SiteTransport sites && sites.isSpent());
-  }
-
-  /** Not positive if the run has no end. */
-  long lastStep() {
-    long more = config.from(firstStep).maxSteps();
-    return isDone() ? firstStep : more > 0 ? firstStep + more : 0;
-  }
-
   /** Makes the open folder this run's; returns where its checkpoints go, if it saves any. */
   Optional<CheckpointStore> begin(Outputs outputs) {
     if (config.resuming().overwrite()) {
       outputs.runDir().ifPresent(RunFolder::clear);
     }
-    Optional<CheckpointStore> checkpointStore = store.or(() -> store(outputs));
+    Optional<CheckpointStore> checkpointStore = store.or(() -> store(outputs, config));
     checkpointStore.ifPresent(this::refuseCheckpointsOfAnother);
     observer.ifPresent(looking -> looking.begin(ObservedRun.of(parts, trainer)));
     outputs.runDir().ifPresent(RunFolder::forgetOutcome);
@@ -260,7 +165,7 @@ final class PreparedRun implements AutoCloseable {
             before,
             parts.replica().kernelFallbacks(),
             trainer.kernelFallbacks()));
-    if (restoredResets) {
+    if (span.restoredResets()) {
       RunFolder.markResets(dir);
     }
     ModelFiles.write(dir, parts.experiment());

@@ -91,7 +91,7 @@ final class RunSession {
     this.conclusion = conclusion;
     this.stop = run.parts.stop();
     this.progress = progress;
-    this.last = run.lastStep();
+    this.last = run.span.lastStep();
     this.trainer = run.trainer;
     this.timing = new TimingReport();
     conclusion.trains(outputs.runDir(), timing);
@@ -206,7 +206,7 @@ final class RunSession {
 
   private boolean isComplete() {
     return attempts.failure().isEmpty()
-        && ((last > 0 && trainer.step() >= last) || run.endsEarlyAt(trainer.step()));
+        && ((last > 0 && trainer.step() >= last) || run.span.endsEarlyAt(trainer.step()));
   }
 
   private void deliver(Moment left) {
@@ -232,8 +232,8 @@ final class RunSession {
       more = trainer.advance(this::note);
       if (trainer.step() > before) {
         run.selection.step(trainer.step(), trainer::parameters, !more);
-        more &= !run.endsEarlyAt(trainer.step());
-      } else if (!more && run.endsEarlyAt(before)) {
+        more &= !run.span.endsEarlyAt(trainer.step());
+      } else if (!more && run.span.endsEarlyAt(before)) {
         // The sites' budgets are spent, so the previous step was the last
         run.selection.step(before, trainer::parameters, true);
       }
@@ -263,7 +263,7 @@ final class RunSession {
     slowDefence
         .after(report.times(), last > 0 ? last - report.step() : Long.MAX_VALUE)
         .ifPresent(notice -> LogManager.getLogger().info(notice));
-    boolean mayBeLast = over || run.endsEarlyAt(report.step());
+    boolean mayBeLast = over || run.span.endsEarlyAt(report.step());
     records.step(report, details, mayBeLast);
     proposals.ifPresent(recorder -> recorder.step(report.step(), trainer));
     progress.step(report.step(), report.loss());
@@ -386,7 +386,7 @@ final class RunSession {
   private void export() {
     if (end.isPresent()
         && (end.get().step() >= config.resuming().untilStep()
-            || run.endsEarlyAt(end.get().step()))) {
+            || run.span.endsEarlyAt(end.get().step()))) {
       try (ResultModel chosen = ResultModel.of(end.get(), run.correction.shift())) {
         config.outputs().exportDir().ifPresent(dir -> run.export(dir, chosen));
         config

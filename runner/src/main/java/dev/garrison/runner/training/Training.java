@@ -165,7 +165,7 @@ public final class Training implements AutoCloseable {
     try {
       parts.transport().reportTo(parts.notes());
       trainer = Optional.of(RunPlugins.trainer(parts));
-      return new Training(new PreparedRun(observer, parts, trainer.get(), folder), terminalWidth);
+      return new Training(PreparedRun.open(observer, parts, trainer.get(), folder), terminalWidth);
     } catch (RuntimeException e) {
       folder.close();
       trainer.ifPresent(Trainer::close);
@@ -184,7 +184,7 @@ public final class Training implements AutoCloseable {
    */
   public RunResult run() {
     CompletedRun completed = new CompletedRun(run);
-    if (run.isDone() && !completed.wasKilledAtItsEnd()) {
+    if (run.span.isDone() && !completed.wasKilledAtItsEnd()) {
       try (ResultModel chosen = run.resultModel()) {
         return completed.result(chosen, conclusion);
       }
@@ -210,7 +210,7 @@ public final class Training implements AutoCloseable {
       outputs.runDir().ifPresent(dir -> LOG.info("the run's folder is {}", dir.toAbsolutePath()));
     }
     RunSession session =
-        new RunSession(run, outputs, run.begin(outputs), progress(run.lastStep()), conclusion);
+        new RunSession(run, outputs, run.begin(outputs), progress(run.span.lastStep()), conclusion);
     // The training loop runs in the rule's thread pool: waking another thread at every step would
     // cost more than aggregating a small model.
     ForkJoinPool threads = new ForkJoinPool(run.config.numerics().aggregationThreads());
@@ -312,7 +312,7 @@ public final class Training implements AutoCloseable {
   /** The step at which the run is to end. */
   @Internal
   public long lastStep() {
-    return run.lastStep();
+    return run.span.lastStep();
   }
 
   /** The mean time of the defence in the steps just made; NaN if there were none. */

@@ -1,0 +1,70 @@
+package dev.garrison.runner.trainers.server;
+
+import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.Weights;
+import dev.garrison.cluster.codec.ChosenCodec;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.runner.config.Participation;
+import dev.garrison.runner.config.Rounds;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.RunRules;
+import dev.garrison.runner.trainers.internal.ServerView;
+import java.util.Optional;
+
+/**
+ * The first phase of a parameter server: everything that can be checked without the data, so that a
+ * mistake is found before any are downloaded.
+ *
+ * @param cohort n and f of the rows that reach the defence
+ * @param view what the rules see of the server; it is attached once the server exists
+ * @param unweighted the defence; empty if it takes weights, since those come from the data
+ */
+record CheckedServer(
+    Cohort cohort,
+    ServerView view,
+    Optional<Defence> unweighted,
+    Participation participation,
+    ChosenCodec codec) {
+
+  static CheckedServer check(TrainerParts parts) {
+    PluginRegistry registry = parts.registry();
+    RunConfig config = parts.sending();
+    Rounds rounds = config.rounds();
+    Cohort cohort = new Cohort(rounds.participants(), rounds.declared());
+    ServerView view = new ServerView();
+    Optional<Defence> unweighted =
+        rounds.weighted()
+            ? Optional.empty()
+            : Optional.of(defence(parts, view, cohort, Weights.equal()));
+    Participation participation = Participation.of(config);
+    ChosenCodec codec =
+        RunRules.inOption(Flags.CODEC.name(), () -> ChosenCodec.of(registry, config.codec()));
+    if (config.arrivals().isPresent() && codec.codec().packsSigns()) {
+      throw Flags.CODEC.refusal(
+          config.codec().name()
+              + " does not go with --trainer asynchronous; take float32 or bfloat16");
+    }
+    unweighted.ifPresent(built -> built.check(registry, config));
+    if (!parts.copies().code().isEmpty() && !codec.codec().isPlain()) {
+      throw Flags.CODEC.refusal(
+          "%s would spoil the coded rows of --assignment %s; leave it out"
+              .formatted(config.codec().name(), config.assignment().name()));
+    }
+    return new CheckedServer(cohort, view, unweighted, participation, codec);
+  }
+
+  /** Builds a new defence of the run's rules. */
+  static Defence defence(TrainerParts parts, ServerView view, Cohort cohort, Weights weights) {
+    return Defence.build(
+        parts.registry(),
+        parts.sending(),
+        cohort,
+        parts.copies(),
+        view,
+        view,
+        parts.ranges(),
+        weights);
+  }
+}

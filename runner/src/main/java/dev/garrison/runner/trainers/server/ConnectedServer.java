@@ -1,0 +1,91 @@
+package dev.garrison.runner.trainers.server;
+
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.attacks.Attack;
+import dev.garrison.cluster.RunSetup;
+import dev.garrison.cluster.SharedSetup;
+import dev.garrison.cluster.WorkerPool;
+import dev.garrison.cluster.WorkerSettings;
+import dev.garrison.cluster.codec.ChosenCodec;
+import dev.garrison.cluster.internal.RestoringPool;
+import dev.garrison.cluster.internal.update.SiteTraining;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.Replica;
+import dev.garrison.runner.options.internal.SiteTrainingOption;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.internal.WorkerPlan;
+import dev.garrison.runner.transport.TransportRun;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The last phase of a parameter server: its workers.
+ *
+ * @param run what the transport knows of the run
+ * @param pool the transport's own pool, without any wrapper
+ */
+record ConnectedServer(TransportRun run, WorkerPool pool) {
+
+  /** Opens the transport, which starts the workers or connects to them. */
+  static ConnectedServer connect(TrainerParts parts, ChosenCodec codec, PlannedServer planned) {
+    WorkerPlan plan = planned.plan();
+    RunSetup setup = setup(parts, codec, plan.settings());
+    TransportRun run =
+        new TransportRun(
+            SiteTraining.provide(
+                SiteTrainingOption.read(parts.sending().options(), plan.settings().count()),
+                plan.update().providedBy(parts.registry())),
+            parts.experiment(),
+            parts.replica(),
+            setup,
+            planned.defence().minimum(),
+            parts.stop()::isAsked);
+    WorkerPool pool = parts.transport().open(run);
+    if (pool instanceof RestoringPool remote) {
+      declareAttacks(remote, parts, plan.settings());
+    }
+    return new ConnectedServer(run, pool);
+  }
+
+  private static RunSetup setup(TrainerParts parts, ChosenCodec codec, WorkerSettings settings) {
+    Experiment experiment = parts.experiment();
+    Replica replica = parts.replica();
+    SharedSetup shared =
+        new SharedSetup(
+            experiment.fingerprint(),
+            ImmutableMap.<String, String>builder()
+                .putAll(SharedSetup.code(parts.registry()))
+                .putAll(parts.modelIdentity())
+                .buildOrThrow(),
+            experiment.modelFile());
+    return new RunSetup(
+        parts.sending().experiment(),
+        parts.options(),
+        settings,
+        replica.dimension(),
+        replica.stateSize(),
+        codec,
+        shared);
+  }
+
+  /** Tells a pool of the local attacks, since they decide which state it can restore. */
+  private static void declareAttacks(
+      RestoringPool remote, TrainerParts parts, WorkerSettings settings) {
+    Experiment experiment = parts.experiment();
+    PluginRegistry registry = parts.registry();
+    for (int worker = 0; worker < settings.count(); worker++) {
+      Optional<PluginSpec> given =
+          settings.attacked().contains(worker) ? settings.localAttack() : Optional.empty();
+      List<Class<?>> attacks =
+          Stream.concat(experiment.attackOn(worker).stream(), given.stream())
+              .<Class<?>>map(spec -> registry.describe(Attack.KIND, spec.name()).type())
+              .toList();
+      if (!attacks.isEmpty()) {
+        remote.declareAttacks(worker, attacks);
+      }
+    }
+  }
+}

@@ -1,0 +1,58 @@
+package dev.garrison.runner.training;
+
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.internal.ResetWarning;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.transport.internal.SiteTransport;
+import java.util.Optional;
+
+/**
+ * Where this command begins in a run, and where it ends.
+ *
+ * @param config with its lengths in steps
+ * @param restored whether the run has a checkpoint to resume from
+ * @param restoredResets whether that checkpoint records resets of workers
+ */
+record RunSpan(
+    RunConfig config,
+    TrainerParts parts,
+    ModelSelection selection,
+    long firstStep,
+    boolean restored,
+    boolean restoredResets) {
+
+  static RunSpan from(
+      Optional<Checkpoint> latest, RunConfig config, TrainerParts parts, ModelSelection selection) {
+    long firstStep = latest.map(Checkpoint::step).orElse(0L);
+    boolean hasResets = latest.isPresent() && !latest.get().under(ResetWarning.PART).isEmpty();
+    return new RunSpan(config, parts, selection, firstStep, latest.isPresent(), hasResets);
+  }
+
+  /** Whether the run had all its steps before this command. */
+  boolean isDone() {
+    return onlyDelivers() || hasReachedItsEnd();
+  }
+
+  boolean onlyDelivers() {
+    return HostFlags.DELIVER_TO.isGiven(config.options());
+  }
+
+  boolean hasReachedItsEnd() {
+    long total = config.resuming().untilStep();
+    return (total > 0 && firstStep >= total) || endsEarlyAt(firstStep);
+  }
+
+  /** Whether the run is complete at a step, whatever its last step was to be. */
+  boolean endsEarlyAt(long step) {
+    return selection.stopsAt(step)
+        || (parts.transport() instanceof SiteTransport sites && sites.isSpent());
+  }
+
+  /** Not positive if the run has no end. */
+  long lastStep() {
+    long more = config.from(firstStep).maxSteps();
+    return isDone() ? firstStep : more > 0 ? firstStep + more : 0;
+  }
+}
