@@ -29,6 +29,7 @@
         <include>LICENSE</include>
         <include>components.cdx.json</include>
         <include>cluster/src/main/**/*.proto</include>
+        <include>release/README.md</include>
         <include>release/api.txt</include>
         <include>Dockerfile</include>
       </includes>

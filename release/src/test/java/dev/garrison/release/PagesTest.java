@@ -41,6 +41,7 @@ class PagesTest {
         List.of(
             "CHANGELOG.md",
             "CONTRIBUTING.md",
+            "release/README.md",
             "examples/keras/README.md",
             "examples/published/README.md"));
     return pages;
