@@ -89,10 +89,10 @@ nav:
       - docs/outputs.md
       - docs/python-reference.md
       - docs/compatibility.md
-      - docs/thresholds.md
       - docs/protocol.md
       - docs/architecture.md
       - docs/upgrading.md
       - CHANGELOG.md
       - SECURITY.md
       - CONTRIBUTING.md
+      - release/README.md

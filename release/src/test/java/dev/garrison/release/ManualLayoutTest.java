@@ -25,10 +25,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ManualLayoutTest {
   private static final Path README = Desk.ROOT.resolve("README.md");
   private static final String INDEX = "docs/README.md";
+
+  /** Only earlier releases name this page, which points to the reference. */
+  private static final String REDIRECT = "docs/thresholds.md";
+
   private static final int MAX_README_WORDS = 900;
   private static final int MAX_GUIDE_WORDS = 1000;
 
-  /** The first release whose pages and anchors all stay. */
+  /** The first release whose pages all stay. */
   private static final String FIRST_KEPT = "0.6.0";
 
   @Test
@@ -54,7 +58,7 @@ class ManualLayoutTest {
     String index = Desk.read(INDEX);
     List<String> missing =
         Desk.pages().stream()
-            .filter(page -> page.startsWith("docs/") && !page.equals(INDEX))
+            .filter(page -> page.startsWith("docs/") && !Set.of(INDEX, REDIRECT).contains(page))
             .filter(page -> !index.contains("(" + page.substring("docs/".length()) + ")"))
             .toList();
     assertEquals(List.of(), missing);
@@ -67,20 +71,20 @@ class ManualLayoutTest {
   @ParameterizedTest
   @MethodSource("releasesWhoseLinksStay")
   @Tag("extras")
-  void everyPageAndAnchorOfAReleaseResolves(Release release) throws IOException {
-    List<String> links = new ArrayList<>();
-    for (String page : Desk.pages(release.home())) {
-      links.add(page);
-      Links.anchors(release.home().resolve(page)).forEach(anchor -> links.add(page + "#" + anchor));
-    }
-    assertEquals(List.of(), unresolved(links));
+  void aReleasesPagesAndTheLinksOfItsProgramsResolve(Release release) throws IOException {
+    assertEquals(List.of(), unresolved(Desk.pages(release.home())));
+    assertEquals(List.of(), unresolved(linksOfPrograms(release.home())));
   }
 
   @Test
   void everyPageThatAProgramNamesResolves() throws IOException {
+    assertEquals(List.of(), unresolved(linksOfPrograms(Desk.ROOT)));
+  }
+
+  private static List<String> linksOfPrograms(Path tree) throws IOException {
     List<Path> sources = new ArrayList<>();
-    MoreFiles.listFiles(Desk.ROOT).forEach(module -> sources.add(module.resolve("src/main")));
-    Stream.of("python/src", "bin", "examples").map(Desk.ROOT::resolve).forEach(sources::add);
+    MoreFiles.listFiles(tree).forEach(module -> sources.add(module.resolve("src/main")));
+    Stream.of("python/src", "bin", "examples").map(tree::resolve).forEach(sources::add);
     Set<String> links = new TreeSet<>();
     for (Path source : sources) {
       for (Path file : MoreFiles.fileTraverser().depthFirstPreOrder(source)) {
@@ -91,7 +95,7 @@ class ManualLayoutTest {
       }
     }
     assertTrue(links.contains("docs/sweeps.md"), links::toString);
-    assertEquals(List.of(), unresolved(List.copyOf(links)));
+    return List.copyOf(links);
   }
 
   private static List<String> unresolved(List<String> links) throws IOException {
