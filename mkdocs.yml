@@ -7,6 +7,7 @@ theme:
   font: false
   features: [content.code.copy, navigation.footer, navigation.sections, search.highlight]
 extra_css: [docs/site.css]
+extra_javascript: [docs/site.js]
 plugins: [search]
 markdown_extensions:
   - tables
