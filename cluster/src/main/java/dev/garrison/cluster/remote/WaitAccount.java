@@ -49,8 +49,9 @@ final class WaitAccount {
   void addAsynchronousStep(long waited, Collection<Split> answers) {
     long computing = medianComputing(answers);
     long moving = StepTiming.median(answers.stream().mapToLong(Split::moving));
-    long share = (long) (waited * (computing / Math.max(1.0, computing + moving)));
-    sum = sum.plus(new WaitTimes(share, waited - share, 0));
+    double computingShare = (double) computing / Math.max(1, computing + moving);
+    long computingWait = (long) (waited * computingShare);
+    sum = sum.plus(new WaitTimes(computingWait, waited - computingWait, 0));
   }
 
   private static long medianComputing(Collection<Split> answers) {
