@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
  * Sends copies of one honest row, which then counts for more than its share while nothing about it
  * is unusual.
  *
- * <p>Shapes: h ≥ 1 honest rows, b forged rows of length d, all the same.
+ * <p>Shapes: h ≥ 1 honest rows, b forged rows of length d, all the same unless {@code distinct}.
  *
  * <p>Formula: {@code x_t}, t the worker asked for. {@code target:auto} chooses t at the first
  * attacked step, as the row farthest from the mean along the direction of greatest variance: with v
@@ -51,6 +51,7 @@ public final class Mimic implements ColludingAttack, Stateful {
 
   private final int target;
   private final boolean retarget;
+  private final FixedRowSeparation separation;
   private final PairwiseDistances distances = new PairwiseDistances();
 
   /** The workers that {@code auto} has chosen, earliest first. */
@@ -59,6 +60,7 @@ public final class Mimic implements ColludingAttack, Stateful {
   /**
    * @param target {@code auto} or a worker's id
    * @param retarget whether {@code auto} chooses anew at each step
+   * @param distinct whether the copies may differ
    */
   public Mimic(
       @Arg(
@@ -72,7 +74,10 @@ public final class Mimic implements ColludingAttack, Stateful {
               value = "false",
               earlier = "true",
               help = "whether auto chooses anew at each step, instead of keeping its first choice")
-          boolean retarget) {
+          boolean retarget,
+      @Arg(name = "distinct", value = "false", earlier = "false", help = FixedRowSeparation.HELP)
+          boolean distinct) {
+    this.separation = new FixedRowSeparation(distinct);
     this.target = parse(target);
     this.retarget = retarget;
   }
@@ -85,7 +90,7 @@ public final class Mimic implements ColludingAttack, Stateful {
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public Mimic(String target) {
-    this(target, true);
+    this(target, true, false);
   }
 
   private static int parse(String target) {
@@ -103,9 +108,8 @@ public final class Mimic implements ColludingAttack, Stateful {
   public void forge(AdversaryView view, float[][] forged) {
     Proposals honest = view.honest();
     float[] row = honest.row(copiedRow(honest));
-    for (float[] copy : forged) {
-      System.arraycopy(row, 0, copy, 0, row.length);
-    }
+    System.arraycopy(row, 0, forged[0], 0, row.length);
+    separation.fill(view, forged);
   }
 
   @Override

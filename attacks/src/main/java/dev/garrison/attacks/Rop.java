@@ -12,8 +12,8 @@ import java.util.OptionalDouble;
  *
  * <p>Formula, with the honest mean μ and deviation σ: r = λa + (1 − λ)μ, and p is the part of the
  * vector of ones that is orthogonal to r, or else of the first axis. The row is πa + (1 − π)μ +
- * z(p̂ sin φ + r̂ cos φ). At first, a = 0 and r = μ. All forged rows are the same. One call at a
- * time.
+ * z(p̂ sin φ + r̂ cos φ). At first, a = 0 and r = μ. All forged rows are the same, unless {@code
+ * distinct}. One call at a time.
  *
  * <p>Paper: Özfatura et al. 2023, Byzantines Can Also Learn from History, IEEE TIFS.
  */
@@ -29,6 +29,7 @@ public final class Rop implements ColludingAttack, AggregateWatcher, Stateful {
   private final double angle;
   private final OptionalDouble z;
   private final HonestSpread spread = new HonestSpread();
+  private final FixedRowSeparation separation;
   private float[] last = {};
 
   /** Unlike in {@link Little}, z is an absolute length. */
@@ -49,12 +50,25 @@ public final class Rop implements ColludingAttack, AggregateWatcher, Stateful {
           double lambda,
       @Arg(name = "angle", value = "270", help = "degrees between the push and the reference")
           double angle,
-      @Arg(name = "z", help = "length of the push; unset: little's z for n and b")
-          OptionalDouble z) {
+      @Arg(name = "z", help = "length of the push; unset: little's z for n and b") OptionalDouble z,
+      @Arg(name = "distinct", value = "false", earlier = "false", help = FixedRowSeparation.HELP)
+          boolean distinct) {
+    this.separation = new FixedRowSeparation(distinct);
     this.pi = pi;
     this.lambda = lambda;
     this.angle = Math.toRadians(angle);
     this.z = z;
+  }
+
+  /**
+   * Creates an attack whose rows are all the same.
+   *
+   * @deprecated use the constructor that takes {@code distinct}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public Rop(double pi, double lambda, double angle, OptionalDouble z) {
+    this(pi, lambda, angle, z, false);
   }
 
   @Override
@@ -82,7 +96,7 @@ public final class Rop implements ColludingAttack, AggregateWatcher, Stateful {
           (float)
               ((last.length == 0 ? 0 : pi * last[c]) + (1 - pi) * spread.mean()[c] + length * push);
     }
-    HonestSpread.copyFirst(forged);
+    separation.fill(view, forged);
   }
 
   private double reference(int c) {

@@ -65,6 +65,27 @@ class SeparationSearchTest {
     };
   }
 
+  private static float[][] forged(String attack, Aggregator defence) {
+    float[][] forged = new float[B][D];
+    ((ColludingAttack) AttackPlugins.create(attack))
+        .forge(Views.of(honest(1), COHORT, defence), forged);
+    return forged;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"mimic, 0", "mimic, 5", "'rop,z:20', 0", "'rop,z:20', 5"})
+  void anAttackWithoutASearchSeparatesItsRowsOnlyWhereThatPays(String attack, double distance) {
+    float[] equal = forged(attack, ColludingAttackContract::unused)[0];
+    float[][] apart = forged(attack + ",distinct:true", sham(distance, "average"));
+    assertTrue(Vectors.squaredDistance(apart[0], apart[1]) > distance * distance);
+    // The tolerance is for rounding
+    assertArrayEquals(equal, Rules.of("average", B, 0).aggregate(apart), 1e-4f);
+
+    for (float[] row : forged(attack + ",distinct:true", Rules.of("average", COHORT.n(), B))) {
+      assertArrayEquals(equal, row);
+    }
+  }
+
   private static float[][] steered(AdversaryView view, boolean distinct) {
     float[][] forged = new float[B][D];
     new GoalSearch(new Steering(20, true, distinct)).forge(view, GOAL, forged);

@@ -13,7 +13,9 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -36,14 +38,14 @@ public final class StandardAttacks {
 
   private static final String TIMED = "late-resonance";
 
-  /** An argument's value in the versions before one. */
-  private record EarlierValue(int before, String argument, String value) {}
+  /** An argument's value in the versions before one, and from then on. */
+  private record ChangedValue(int since, String argument, String earlier, String later) {}
 
-  private static final ImmutableList<EarlierValue> EARLIER_VALUES =
+  private static final ImmutableList<ChangedValue> CHANGED_VALUES =
       ImmutableList.of(
-          new EarlierValue(FIRST_CLIPPED, "clip", "false"),
-          new EarlierValue(FIRST_DISTINCT, "distinct", "false"),
-          new EarlierValue(FIRST_DISTINCT, "retarget", "true"));
+          new ChangedValue(FIRST_CLIPPED, "clip", "false", "true"),
+          new ChangedValue(FIRST_DISTINCT, "distinct", "false", "true"),
+          new ChangedValue(FIRST_DISTINCT, "retarget", "true", "false"));
 
   /** The attacks on the score in versions 1 and 2. */
   private static final ImmutableList<String> FIRST_UNTARGETED =
@@ -153,16 +155,18 @@ public final class StandardAttacks {
     if (!registry.knows(Attack.KIND, given.name()) || !isBundled(registry, given.name())) {
       return attack;
     }
-    List<String> arguments =
-        registry.describe(Attack.KIND, given.name()).arguments().stream()
-            .map(argument -> argument.name())
-            .toList();
+    Map<String, String> defaults = new HashMap<>();
+    registry
+        .describe(Attack.KIND, given.name())
+        .arguments()
+        .forEach(argument -> defaults.put(argument.name(), argument.defaultValue()));
     PluginSpec spec = given;
-    for (EarlierValue earlier : EARLIER_VALUES) {
+    for (ChangedValue changed : CHANGED_VALUES) {
+      String value = version < changed.since ? changed.earlier : changed.later;
       boolean isOpen =
-          arguments.contains(earlier.argument) && !given.args().containsKey(earlier.argument);
-      if (version < earlier.before && isOpen) {
-        spec = spec.set(earlier.argument, earlier.value);
+          defaults.containsKey(changed.argument) && !given.args().containsKey(changed.argument);
+      if (isOpen && !value.equals(defaults.get(changed.argument))) {
+        spec = spec.set(changed.argument, value);
       }
     }
     return spec.equals(given) ? attack : spec.toString();

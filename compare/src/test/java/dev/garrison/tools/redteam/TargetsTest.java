@@ -151,7 +151,8 @@ class TargetsTest {
           """
           standard | ascent | ascent
           ascent | ascent | ascent
-          standard-5 | mimic | mimic
+          standard-5 | mimic | mimic,distinct:true
+          standard-4 | rop | rop
           standard-4 | mimic | mimic,retarget:true
           standard-4 | optimal-empire | optimal-empire,distinct:false
           standard-3 | ascent | ascent,clip:false,distinct:false

@@ -413,8 +413,8 @@ final class Preset {
 
   private OptionValues attacked(OptionValues run, String attack) {
     String option = Flags.ATTACK.name();
-    return run.with(
-        option, StandardAttacks.timed(registry, attack, () -> steps(run.with(option, attack))));
+    String timed = StandardAttacks.timed(registry, attack, () -> steps(run.with(option, attack)));
+    return run.with(option, StandardAttacks.inVersion(StandardAttacks.VERSION, registry, timed));
   }
 
   /** Returns the length of a defence's runs under attack. */
