@@ -2,7 +2,6 @@ package dev.garrison.cluster;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import dev.garrison.cluster.internal.WaitTimes;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;

@@ -114,7 +114,7 @@ class SourceInputTest {
   private static List<Double> predict(TrainedModel model, String table) throws IOException {
     List<Double> values = new ArrayList<>();
     Path file = Files.writeString(Files.createTempFile(folder, "new", ".csv"), table);
-    model.predict(file, answer -> values.add((double) answer.value()));
+    model.predict(file, answer -> values.add(answer.value()));
     return values;
   }
 

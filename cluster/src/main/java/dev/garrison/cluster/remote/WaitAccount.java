@@ -1,7 +1,7 @@
 package dev.garrison.cluster.remote;
 
 import com.google.common.collect.EvictingQueue;
-import dev.garrison.cluster.internal.WaitTimes;
+import dev.garrison.cluster.WaitTimes;
 import dev.garrison.cluster.remote.ResponseTimer.Split;
 import java.util.Collection;
 import java.util.Collections;

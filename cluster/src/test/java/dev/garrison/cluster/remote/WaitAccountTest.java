@@ -2,7 +2,7 @@ package dev.garrison.cluster.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.garrison.cluster.internal.WaitTimes;
+import dev.garrison.cluster.WaitTimes;
 import dev.garrison.cluster.remote.ResponseTimer.Split;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.cluster.TrafficCounts;
-import dev.garrison.cluster.internal.WaitTimes;
+import dev.garrison.cluster.WaitTimes;
 import dev.garrison.runner.trainers.PhaseTimes;
 import java.util.Locale;
 

@@ -1,7 +1,7 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.cluster.TrafficCounts;
-import dev.garrison.cluster.internal.WaitTimes;
+import dev.garrison.cluster.WaitTimes;
 import dev.garrison.runner.trainers.PhaseTimes;
 import dev.garrison.runner.trainers.StepReport;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.cluster.TrafficCounts;
-import dev.garrison.cluster.internal.WaitTimes;
+import dev.garrison.cluster.WaitTimes;
 import dev.garrison.runner.trainers.PhaseTimes;
 import org.junit.jupiter.api.Test;
 
