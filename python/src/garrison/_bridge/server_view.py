@@ -23,9 +23,17 @@ class ServerView(StepView):
     A rule or pre-aggregator gets it by a parameter `server` that has no default.
     """
 
-    def __init__(self, name: str, jvm: Connection, answer: Answer, step: int, rows: TensorRows):
+    def __init__(
+        self,
+        name: str,
+        jvm: Connection,
+        answer: Answer,
+        step: int,
+        shapes: Shapes,
+        rows: TensorRows | None = None,
+    ):
         super().__init__(name, jvm, answer)
-        self._rows, shapes = rows, rows.shapes
+        self._rows = TensorRows(shapes) if rows is None else rows
         self._length = sum(map(math.prod, shapes.values()))
         self.step = step
         """The number of the step, from 0."""
@@ -108,7 +116,7 @@ class ServerViews:
     def during_call(self, name: str, jvm: Connection, step: int) -> Iterator[dict[str, Any]]:
         """Yields the views by the names of their parameters."""
         rows = self.rows() if self.rows else TensorRows(self.shapes())
-        server = ServerView(name, jvm, self.answer, step, rows)
+        server = ServerView(name, jvm, self.answer, step, rows.shapes, rows)
         try:
             yield {"server": server, "trusted": TrustedExamples(server)}
             # Raise any failure of a question that the rule caught, since the JVM still waits
