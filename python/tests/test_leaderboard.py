@@ -14,6 +14,10 @@ needs_data = pytest.mark.skipif(
     not ((DATA / "mnist").exists() and (DATA / "spambase").exists()),
     reason="needs MNIST and Spambase in GARRISON_DATA_DIR",
 )
+needs_fashion = pytest.mark.skipif(
+    not any((folder / "fashion-mnist").exists() for folder in (DATA, Path("/usr/share/datasets"))),
+    reason="needs Fashion-MNIST in GARRISON_DATA_DIR, or Debian's dataset-fashion-mnist",
+)
 pytestmark = pytest.mark.usefixtures("simulations")
 
 
@@ -55,3 +59,33 @@ def test_the_exception_of_a_rule_reaches_the_caller():
 def test_an_empty_chain_is_refused():
     with pytest.raises(garrison.GarrisonError, match="aggregator: expected a function or a name"):
         garrison.leaderboard([])
+
+
+@needs_data
+@needs_fashion
+def test_a_rule_gets_version_2_by_name():
+    def broken(rows, f):
+        raise ZeroDivisionError(f"{len(rows)} rows, f={f}")
+
+    with pytest.raises(ZeroDivisionError, match="17 rows, f=3"):
+        garrison.leaderboard(broken, benchmark=2, quick=True)
+
+
+@needs_data
+@needs_fashion
+def test_an_attack_sees_rows_and_the_defence_but_not_the_tensors():
+    seen = []
+
+    def probe(view):
+        forged = view.search(-view.parameters)
+        seen.append((view.n, len(view.attackers), view.defence(forged).shape, view.update().shape))
+        return view.batch()
+
+    with pytest.raises(garrison.GarrisonError, match="probe: asks for the tensors or the examples"):
+        garrison.leaderboard(attack=probe, quick=True)
+    assert seen == [(17, 3, (12730,), (12730,))]
+
+
+def test_a_function_on_batches_is_refused_as_an_attack():
+    with pytest.raises(garrison.GarrisonError, match="run a backdoor or a function on batches"):
+        garrison.leaderboard(attack=lambda inputs, targets: (inputs, targets))

@@ -28,6 +28,10 @@ class KnownModel:
     """Takes the place of the JVM's batch while an attack asks for a gradient."""
 
 
+class ModelInJvm:
+    """Stands for a model of Garrison's own, whose tensors and examples Python cannot reach."""
+
+
 class AdversaryView(StepView):
     """What a colluding attack knows at one step. It is valid until the attack returns.
 
@@ -37,7 +41,9 @@ class AdversaryView(StepView):
     In an `Attack`, there is no model, and the members from `parameters` on are refused.
     """
 
-    def __init__(self, name: str, jvm: Connection, answer: Answer, model: KnownModel | None):
+    def __init__(
+        self, name: str, jvm: Connection, answer: Answer, model: KnownModel | ModelInJvm | None
+    ):
         super().__init__(name, jvm, answer)
         self._known = model
         self.step = jvm.read_int()
@@ -89,7 +95,7 @@ class AdversaryView(StepView):
     @property
     def shapes(self) -> dict[str, tuple[int, ...]]:
         """The shape of each trained tensor, by its name in the `state_dict`."""
-        return dict(self._model().rows.shapes)
+        return dict(self._torch_model().rows.shapes)
 
     @cached_property
     def layout(self) -> dict[str, slice]:
@@ -101,19 +107,19 @@ class AdversaryView(StepView):
 
         Frozen parameters are left out. `functional_call` and `load_state_dict` take the result.
         """
-        return self._model().rows.to_tensors(self._row("row", row))
+        return self._torch_model().rows.to_tensors(self._row("row", row))
 
     def to_row(self, tensors: Any) -> _Floats:
         """The row of a module's weights, of tensors by name, or of a list of tensors.
 
         A list has the order of `parameters()`, with or without the frozen ones. None counts as 0.
         """
-        return self._model().rows.to_row(tensors)
+        return self._torch_model().rows.to_row(tensors)
 
     @property
     def output_layer(self) -> tuple[str, ...]:
         """The names of the tensors in the last layer that computes with a trained matrix."""
-        return self._model().output_layer
+        return self._torch_model().output_layer
 
     @property
     def worker_momentum(self) -> float:
@@ -139,8 +145,9 @@ class AdversaryView(StepView):
 
     def batch(self, worker: int | None = None, number: int | None = None) -> tuple[Any, Any]:
         """The inputs and targets of an attacker's batch with a number, by default the step's."""
+        model = self._torch_model()
         indices, _ = self._ask("batch", *self._batch_of(worker, number))
-        return self._model().batch(np.array(indices))
+        return model.batch(np.array(indices))
 
     def update(self, worker: int | None = None, number: int | None = None) -> _Floats:
         """That batch's gradient, or the change of local steps, as an honest worker computes it."""
@@ -155,14 +162,23 @@ class AdversaryView(StepView):
         return float(self._gradient_and_loss(inputs, targets, at)[-1])
 
     def _gradient_and_loss(self, inputs: Any, targets: Any, at: Any) -> _Floats:
-        model, there = self._model(), self.parameters if at is None else self._row("at", at)
+        model = self._torch_model()
+        there = self.parameters if at is None else self._row("at", at)
         model.made_batch = inputs, targets
         try:
             return self._ask("gradient", rows=there)[1]
         finally:
             model.made_batch = None
 
-    def _model(self) -> KnownModel:
+    def _torch_model(self) -> KnownModel:
+        if isinstance(model := self._model(), ModelInJvm):
+            raise GarrisonError(
+                f"{self._name}: asks for the tensors or the examples, and the leaderboard's models"
+                " offer only rows, such as `parameters` and `update`; run it with garrison.redteam"
+            )
+        return model
+
+    def _model(self) -> KnownModel | ModelInJvm:
         if self._known is None:
             raise GarrisonError(
                 f"{self._name}: asks for the model or its data, and an Attack has only rows; run it"
@@ -198,7 +214,9 @@ class AdversaryView(StepView):
         return super().__getstate__() | {"_known": None, "_memory": b""}
 
 
-def forge(jvm: Connection, callbacks: Callbacks, answer: Answer, model: KnownModel | None) -> None:
+def forge(
+    jvm: Connection, callbacks: Callbacks, answer: Answer, model: KnownModel | ModelInJvm | None
+) -> None:
     """Answers a request for rows. `answer` serves the JVM's own requests meanwhile."""
     part = callbacks.functions.part(jvm.read_text())
     view = AdversaryView(part.name, jvm, answer, model)

@@ -1,4 +1,4 @@
-"""Ranks a rule in Python on the leaderboard. Leaderboard.java trains the models."""
+"""Enters a rule or an attack in the leaderboard. Leaderboard.java trains the models."""
 
 import random
 import sys
@@ -9,9 +9,10 @@ from typing import Any
 
 import numpy as np
 
+from garrison._bridge.adversary_view import ModelInJvm, forge
 from garrison._bridge.callbacks import Callbacks
 from garrison._bridge.connection import Connection
-from garrison._bridge.functions import Functions
+from garrison._bridge.functions import Functions, colludes
 from garrison._bridge.program import Program
 from garrison._bridge.records import as_given
 from garrison._bridge.server_view import ServerViews
@@ -23,26 +24,44 @@ from garrison._simulations.simulation import new_folder
 
 
 def leaderboard(
-    aggregator: Any, *, results: Any = None, quick: bool = False
+    aggregator: Any = None,
+    *,
+    attack: Any = None,
+    benchmark: int | None = None,
+    results: Any = None,
+    quick: bool = False,
 ) -> list[dict[str, Any]]:
-    """Ranks a rule among the bundled ones, as `garrison reproduce leaderboard` does.
+    """Ranks a rule, or tries an attack on the leaders, as `garrison reproduce leaderboard` does.
 
-    It prints the table, and returns its rows, the best first. It needs no PyTorch.
+    It prints the table, and returns its rows. A ranking has the best first. It needs no PyTorch.
 
     Args:
         aggregator: A function or object, or a list of pre-aggregators and a rule, as for `Rule`.
             It may see the server as in `simulate`. An object is left unchanged.
+        attack: In place of a rule, a name, or a function or object that takes an `AdversaryView`.
+            That view offers rows, such as `parameters` and `update`, but no tensors or batches.
+        benchmark: The leaderboard's version. Give 2, which an attack always gets. Without it, a
+            rule gets version 1 and a warning, since the rows' keys depend on the version.
         results: A new folder for the runs, the table and the picture.
-        quick: Whether to make only a few steps, which shows that the rule runs, and ranks nothing.
+        quick: Whether to make only a few steps, which shows that the rule or attack runs, and
+            ranks nothing. An attack then returns no rows.
     """
     functions = Functions()
-    chain = functions.spec(aggregator).split()
-    if not chain:
-        raise GarrisonError(f"aggregator: expected a function or a name, got {aggregator!r}")
-    *before, rule = chain
+    words = ["reproduce", "leaderboard"]
+    if attack is None or aggregator is not None:
+        words += _rule_words(aggregator, functions)
+    if attack is not None:
+        words += _attack_words(attack, functions)
+    elif benchmark is None:
+        print(
+            "warn: this is version 1 of the leaderboard, which hardly tells defences apart; give"
+            " benchmark=2, or benchmark=1 to keep it",
+            file=sys.stderr,
+        )
+        benchmark = 1
     folder = local_path("results", results or new_folder("leaderboard")).absolute()
-    words = ["reproduce", "leaderboard", "--aggregator", rule, "--results", str(folder)]
-    words += ["--pre-aggregators", *before] if before else []
+    words += ["--results", str(folder)]
+    words += [] if benchmark is None else ["--benchmark", str(benchmark)]
     words += ["--quick"] if quick else []
     # Only the JVM that this process starts can call it back
     words += ["--processes", "1"] if functions else []
@@ -50,14 +69,35 @@ def leaderboard(
         functions.part(name).exposure.serves_several_runs = True
     with as_given(functions.values()):
         Program(words).run(partial(_answer, functions))
-    table = "quick.csv" if quick else "leaderboard.csv"
-    return csv_rows(folder / table, texts=("defence",))
+    ranking = "quick.csv" if quick else "leaderboard.csv"
+    table = ranking if attack is None else "attack.csv"
+    return csv_rows(folder / table, texts=("defence", "ranks"))
+
+
+def _rule_words(aggregator: Any, functions: Functions) -> list[str]:
+    chain = [] if aggregator is None else functions.spec(aggregator).split()
+    if not chain:
+        raise GarrisonError(f"aggregator: expected a function or a name, got {aggregator!r}")
+    *before, rule = chain
+    return ["--aggregator", rule, *(["--pre-aggregators", *before] if before else [])]
+
+
+def _attack_words(attack: Any, functions: Functions) -> list[str]:
+    if hasattr(attack, "target_class") or not (isinstance(attack, str) or colludes(attack)):
+        raise GarrisonError(
+            "attack: expected a name, or an attack on the accuracy that takes a view; run a"
+            " backdoor or a function on batches with garrison.redteam"
+        )
+    return ["--attack", functions.attack_spec(attack)]
 
 
 def _answer(functions: Functions, request: str, jvm: Connection) -> None:
     # The model is in the JVM, which therefore answers a view's questions without calling back
     views = ServerViews(lambda *_: False, partial(_shapes, jvm))
-    if not Callbacks(functions, _seeded, views=views).answer(request, jvm):
+    callbacks = Callbacks(functions, _seeded, views=views)
+    if request == "forge":
+        forge(jvm, callbacks, callbacks.answer, ModelInJvm())
+    elif not callbacks.answer(request, jvm):
         raise GarrisonError("the server is of another version; install both from one place")
 
 

@@ -76,9 +76,9 @@ public enum StoredFormat {
   @Internal
   SUMMARY(2),
 
-  /** The leaderboard's {@code results.json}. */
+  /** The leaderboard's {@code results.json}. Version 1 of the benchmark is written as version 1. */
   @Internal
-  LEADERBOARD(1);
+  LEADERBOARD(2);
 
   /** The property, or the file, that holds the version. */
   public static final String KEY = "format";

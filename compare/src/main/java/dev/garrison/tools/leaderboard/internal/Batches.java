@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
-/** Makes runs and red teams in long-lived processes, and stops at the first failure. */
+/** Makes runs, red teams or cells in long-lived processes, and stops at the first failure. */
 final class Batches {
   private static final String ERROR = "error: ";
 
@@ -39,6 +39,13 @@ final class Batches {
    */
   record Job(String name, String key, Manifest manifest) {}
 
+  /** What the jobs of a batch are. */
+  enum Kind {
+    RUNS,
+    RED_TEAMS,
+    CELLS
+  }
+
   Batches(int processes, StopSignal stop) {
     this.processes = processes;
     this.stop = stop;
@@ -47,17 +54,16 @@ final class Batches {
   /**
    * Returns the finished jobs, in their order.
    *
-   * @param areRedTeams whether the jobs are red teams, of which each gets a line of progress
    * @throws UserException if a job was refused
    * @throws CancellationException if the program was asked to stop
    */
-  List<StoredRun> make(Path store, List<Job> jobs, boolean areRedTeams) throws IOException {
+  List<StoredRun> make(Path store, List<Job> jobs, Kind kind) throws IOException {
     Map<String, Manifest> manifests = new LinkedHashMap<>();
     jobs.forEach(job -> manifests.put(job.key(), job.manifest()));
     Path list = new RunStore(store.toAbsolutePath()).order(manifests);
     List<StoredRun> runs = RunStore.listed(list);
     for (int index = 0; index < runs.size(); index++) {
-      if (runs.get(index).isDone() && !areRedTeams) {
+      if (runs.get(index).isDone() && kind != Kind.RED_TEAMS) {
         warnings
             .addLog(jobs.get(index).name(), runs.get(index))
             .forEach(warning -> System.err.println(warning.line()));
@@ -65,13 +71,14 @@ final class Batches {
     }
     int done = (int) runs.stream().filter(StoredRun::isDone).count();
     BatchProgress progress = new BatchProgress(jobs.size(), done, true);
-    Watcher watcher = new Watcher(jobs, progress, areRedTeams);
+    Watcher watcher = new Watcher(jobs, progress, kind);
     stop.whenAsked(watcher.end::ask);
     Batch batch = new Batch(list, progress, watcher);
     if (processes == 1 || batch.isOver()) {
-      batch.makeHere(Batches::worker, watcher.end);
+      batch.makeHere(kind == Kind.CELLS ? CellProcess::worker : Batches::worker, watcher.end);
     } else {
-      batch.makeOn(Engine.of(OptionValues.none()), Sweep.class, processes, false, watcher.end);
+      Class<?> program = kind == Kind.CELLS ? CellProcess.class : Sweep.class;
+      batch.makeOn(Engine.of(OptionValues.none()), program, processes, false, watcher.end);
     }
     if (stop.isAsked()) {
       throw new CancellationException();
@@ -106,14 +113,14 @@ final class Batches {
   private final class Watcher implements Batch.Listener {
     private final List<Job> jobs;
     private final BatchProgress progress;
-    private final boolean areRedTeams;
+    private final Kind kind;
     private final StopSignal end = new StopSignal();
     private Optional<UserException> failure = Optional.empty();
 
-    Watcher(List<Job> jobs, BatchProgress progress, boolean areRedTeams) {
+    Watcher(List<Job> jobs, BatchProgress progress, Kind kind) {
       this.jobs = jobs;
       this.progress = progress;
-      this.areRedTeams = areRedTeams;
+      this.kind = kind;
     }
 
     @Override
@@ -124,7 +131,7 @@ final class Batches {
     @Override
     public void printed(int index, String line) {
       // A red team also warns of its findings, which the table shows; its runs' warnings are stored
-      if (!areRedTeams) {
+      if (kind != Kind.RED_TEAMS) {
         warnings.addLine(name(index), line).ifPresent(warning -> progress.println(warning.line()));
       }
     }
@@ -137,7 +144,7 @@ final class Batches {
         failure = Optional.of(new UserException(name(index) + ": " + reason.get()));
         end.ask();
       }
-      return areRedTeams && reason.isEmpty() ? "done" : "";
+      return kind != Kind.RUNS && reason.isEmpty() ? "done" : "";
     }
 
     private static Optional<String> commandError(StoredRun run) throws IOException {
@@ -149,7 +156,7 @@ final class Batches {
           .filter(line -> line.startsWith(ERROR))
           .map(line -> line.substring(ERROR.length()))
           .findFirst()
-          .or(() -> Optional.of("the red team ended with status " + status));
+          .or(() -> Optional.of("it ended with status " + status));
     }
   }
 }

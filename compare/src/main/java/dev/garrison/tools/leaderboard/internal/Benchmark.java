@@ -8,15 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * The runs by which every defence is judged. All options are written out, and none comes from the
- * recommended defence, so that a new default does not change the table.
+ * The runs by which version 1 judges every defence. All options are written out, and none comes
+ * from the recommended defence, so that a new default does not change the table.
  *
  * @param attacks the value of a red team's {@code --attacks}
  * @param rates the peak learning rates that tuning chooses from
  * @param seeds those of the red teams; a defence that clearly fails gets only the first
  */
 record Benchmark(List<Setting> settings, String attacks, List<Double> rates, List<Long> seeds) {
-  /** Rises with any change to what {@link #standard} returns, since results are then unrelated. */
   static final int VERSION = 1;
 
   static final int F = 2;
@@ -45,16 +44,11 @@ record Benchmark(List<Setting> settings, String attacks, List<Double> rates, Lis
   record Setting(String name, OptionValues task, int steps) {
     /** Returns the options of a run, without its defence, attack and seed. */
     OptionValues options(double rate) {
-      PluginSpec schedule =
-          PluginSpec.of("polynomial")
-              .set("initial-rate", BigDecimal.valueOf(rate).stripTrailingZeros().toPlainString())
-              .set("end-rate", "0")
-              .set("decay-step", Integer.toString(steps));
       return task.with("nb-workers", WORKERS)
           .with("nb-decl-byz-workers", F)
           .with("worker-momentum", "0.9")
           .with("optimizer", "sgdw,weight-decay:0.002")
-          .with("learning-rate", schedule)
+          .with("learning-rate", fallingRate(rate, steps))
           .with("max-step", steps)
           .with("evaluation-delta", -1)
           .with("evaluation-period", -1);
@@ -80,6 +74,14 @@ record Benchmark(List<Setting> settings, String attacks, List<Double> rates, Lis
         ATTACKS,
         ImmutableList.of(0.003, 0.01, 0.03, 0.1, 0.3, 1.0, 3.0, 10.0, 30.0),
         ImmutableList.of(101L, 102L, 103L));
+  }
+
+  /** Returns the schedule that falls linearly from a peak to zero. */
+  static PluginSpec fallingRate(double peak, int steps) {
+    return PluginSpec.of("polynomial")
+        .set("initial-rate", BigDecimal.valueOf(peak).stripTrailingZeros().toPlainString())
+        .set("end-rate", "0")
+        .set("decay-step", Integer.toString(steps));
   }
 
   static OptionValues task(PluginSpec data, String model, String partition) {

@@ -18,14 +18,14 @@ import java.util.List;
  * @param options those that give a run this defence
  */
 record Entry(String name, String trust, OptionValues options) {
-  /** The chain of {@code --f} alone, at the threshold that it has in the benchmark's settings. */
+  /** The chain of {@code --f} alone, which stands for the default in version 1. */
   static final String DEFAULT = "clipping,threshold:0.2 winsorize caf";
 
-  /** No defence, and the default's clipping without the rest of it. */
+  /** Version 1's controls: no defence, and the default's clipping without the rest of it. */
   static final ImmutableList<String> CONTROLS =
       ImmutableList.of("average", "clipped-average,threshold:0.2");
 
-  /** The controls, the usual chains, and every bundled rule but {@code decode}. */
+  /** The rows of version 1, which no new rule joins. */
   static final ImmutableList<String> BUNDLED =
       ImmutableList.<String>builder()
           .addAll(CONTROLS)
@@ -40,6 +40,42 @@ record Entry(String name, String trust, OptionValues options) {
           .add("robust-learning-rate,theta:" + (Benchmark.F + 1), "scc,tau:auto", "signguard")
           .add("smea", "trimmed-mean", "zeno", "clipping,threshold:0.2 tempered")
           .build();
+
+  /** Version 2's row for what {@code --f} alone gives, with no further option. */
+  static final String F_ALONE = "chosen by --f";
+
+  static final String SHAM = "no-twins clipped-average";
+
+  /** Version 2's controls: no defence, clipping alone, and a sham that must tie with clipping. */
+  static final ImmutableList<String> CURRENT_CONTROLS =
+      ImmutableList.of("average", "clipped-average", SHAM);
+
+  /** Version 2's rows: the default, the controls, usual chains, and nearly all rules. */
+  static final ImmutableList<String> CURRENT =
+      ImmutableList.<String>builder()
+          .add(F_ALONE, SHAM, "clipping,threshold:0.2 caf")
+          .addAll(
+              BUNDLED.stream()
+                  // It tries every subset of the rows, and version 2 has up to 19,448
+                  .filter(chain -> !chain.equals("smea"))
+                  // This threshold has to exceed the number of liars in every setting
+                  .map(chain -> chain.replaceFirst("theta:\\d+", "theta:8"))
+                  .toList())
+          .build();
+
+  static List<Entry> bundled(List<String> names, PluginRegistry registry) {
+    return names.stream().map(name -> bundled(name, registry)).toList();
+  }
+
+  /** Returns the entry of a row that either version ships. */
+  static Entry bundled(String name, PluginRegistry registry) {
+    OptionValues none = OptionValues.none();
+    return switch (name) {
+      case F_ALONE -> new Entry(name, "", none);
+      case SHAM -> new Entry(name, "", none.with("aggregator", NoTwins.class.getName()));
+      default -> of(PluginSpec.splitChain(name), registry, none);
+    };
+  }
 
   /**
    * Returns the entry of a chain.
@@ -60,8 +96,21 @@ record Entry(String name, String trust, OptionValues options) {
     return new Entry(name, needsData ? "trusted data" : "", options);
   }
 
-  /** Returns the name in a form that every file system takes. */
+  boolean isDefault() {
+    return !options.has("aggregator");
+  }
+
+  /** Returns the same defence with further options. */
+  Entry with(OptionValues further) {
+    return new Entry(name, trust, options.with(further));
+  }
+
   String folderName() {
+    return fileName(name);
+  }
+
+  /** Returns a name in a form that every file system takes. */
+  static String fileName(String name) {
     return name.replaceAll("[^\\w.-]+", "_");
   }
 }

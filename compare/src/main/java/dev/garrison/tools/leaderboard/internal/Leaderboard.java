@@ -2,30 +2,25 @@ package dev.garrison.tools.leaderboard.internal;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.aggregators.Aggregator;
-import dev.garrison.core.OptionValues;
+import dev.garrison.attacks.Attack;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Internal;
-import dev.garrison.experiments.datasets.SpambaseFile;
+import dev.garrison.experiments.datasets.MnistFiles;
 import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
-import dev.garrison.tools.common.Chart;
-import dev.garrison.tools.common.TextTable;
-import dev.garrison.tools.internal.batch.RunWarnings;
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
-/** {@code garrison reproduce leaderboard}: ranks the bundled defences, or a user's among them. */
+/** {@code garrison reproduce leaderboard}: ranks defences, or tries an attack on the best. */
 @Internal
 public final class Leaderboard {
   static {
@@ -63,44 +58,33 @@ public final class Leaderboard {
 
   private static void rank(LeaderboardOptions options, PluginRegistry registry, StopSignal stop)
       throws IOException {
-    List<Entry> entries =
-        options.chain().isEmpty()
-            ? bundled(options.quick() ? Entry.CONTROLS : Entry.BUNDLED, registry)
-            : List.of(ownEntry(options, registry));
-    Path spambase = SpambaseArrays.write(SpambaseFile.locate(), options.folder());
-    Benchmark standard = Benchmark.standard(spambase);
-    Benchmark benchmark = options.quick() ? standard.quick() : standard;
+    Optional<Entry> own =
+        options.chain().isEmpty() ? Optional.empty() : Optional.of(ownEntry(options, registry));
+    options.attack().ifPresent(attack -> checkAttack(attack, options, registry));
     Batches batches = new Batches(options.processes(), stop);
-    List<Measurement> measured =
-        new Study(benchmark, registry, batches, options.folder()).measure(entries);
-    Results results = Results.measuredHere(options.quick() ? 0 : Benchmark.VERSION, measured);
-    results.write(options.folder());
-    List<String> notes = new ArrayList<>();
-    List<Standing> ranking = new ArrayList<>();
-    if (options.quick()) {
-      ranking.addAll(Standing.rank(measured));
-      notes.add(
-          "These figures are of the quick form, and rank nothing. Leave out --quick to rank.");
-    } else if (options.chain().isEmpty()) {
-      ranking.addAll(Standing.rank(measured));
-      notes.add("Measured by " + results.origin() + ".");
+    if (VersionChoice.of(options) == Benchmark.VERSION) {
+      VersionOne.rank(options, own, registry, batches);
+      return;
+    }
+    // Without its data, every defence would seem to refuse a setting
+    new MnistFiles().load(Optional.empty());
+    VersionTwo command = new VersionTwo(options, registry, batches);
+    if (options.attack().isPresent()) {
+      command.challenge(options.attack().get());
     } else {
-      Results shipped = Results.shipped();
-      Standing own = new Standing(measured, true);
-      ranking.addAll(Standing.rank(shipped.measurements()));
-      ranking.add(own);
-      ranking.sort(Standing.BEST_FIRST);
-      notes.add(LeaderboardTable.verdict(ranking, own));
-      own.settings().forEach(setting -> notes.add(LeaderboardTable.weakness(own, setting)));
-      notes.add("The other rows are from " + shipped.origin() + ", so times compare only roughly.");
+      command.rank(own);
     }
-    batches.warnings().writeInto(options.folder());
-    if (!batches.warnings().all().isEmpty()) {
-      notes.add(
-          "The runs gave warnings, which are in %s."
-              .formatted(options.folder().resolve(RunWarnings.FILE)));
+  }
+
+  private static void checkAttack(
+      String attack, LeaderboardOptions options, PluginRegistry registry) {
+    try {
+      registry.describe(Attack.KIND, PluginSpec.parse(attack).name());
+    } catch (UserException unknown) {
+      throw options.plugins().has("plugins")
+          ? unknown
+          : unknown.withRemedy("an attack of your own needs --plugins FOLDER");
     }
-    show(ranking, notes, options);
   }
 
   private static Entry ownEntry(LeaderboardOptions options, PluginRegistry registry) {
@@ -113,30 +97,5 @@ public final class Leaderboard {
       }
       throw refused.withRemedy("a rule of your own needs --plugins FOLDER");
     }
-  }
-
-  private static List<Entry> bundled(List<String> chains, PluginRegistry registry) {
-    return chains.stream()
-        .map(chain -> Entry.of(PluginSpec.splitChain(chain), registry, OptionValues.none()))
-        .toList();
-  }
-
-  private static void show(List<Standing> ranking, List<String> notes, LeaderboardOptions options)
-      throws IOException {
-    TextTable table = LeaderboardTable.of(ranking);
-    System.out.println(table.in(TextTable.Format.MARKDOWN));
-    System.out.println(
-        "The column worst is the mean of the settings' accuracies under their worst attacks, in"
-            + " percent, and sd is its standard deviation over the seeds. A row ties with the ranks within"
-            + " that deviation.");
-    notes.forEach(System.out::println);
-    Path folder = options.folder();
-    Path name = folder.resolve(options.quick() ? "quick" : "leaderboard");
-    String title = options.quick() ? "Test accuracy in the quick form, %" : "Test accuracy, %";
-    new Chart("Leaderboard", () -> LeaderboardFigure.draw(title, ranking), table).write(name);
-    System.out.printf(
-        "Each attack's accuracy is in %s, and each red team's report in %s.%n",
-        folder.resolve(Results.FILE), folder.resolve(Study.RED_TEAMS));
-    System.out.printf("The table and its picture are %s.csv and %s.png.%n", name, name);
   }
 }

@@ -9,6 +9,7 @@ import java.awt.Polygon;
 import java.awt.Shape;
 import java.awt.geom.Ellipse2D;
 import java.util.List;
+import java.util.function.Function;
 import org.jfree.chart.JFreeChart;
 import org.jfree.chart.axis.CategoryAxis;
 import org.jfree.chart.axis.NumberAxis;
@@ -22,16 +23,25 @@ import org.jfree.chart.ui.Layer;
 import org.jfree.chart.ui.RectangleInsets;
 import org.jfree.data.category.DefaultCategoryDataset;
 
-/** Draws a ranking as a dot plot, with a panel for each setting. */
-final class LeaderboardFigure {
+/**
+ * Draws a ranking as a dot plot, with a panel for each setting.
+ *
+ * @param naming gives a row its label
+ * @param defaultDefence the row that stands out, beside the user's
+ * @param span the points of accuracy that a panel shows
+ * @param tick those between two grid lines
+ */
+record LeaderboardFigure(
+    List<Standing> ranking,
+    List<String> settings,
+    Function<Standing, String> naming,
+    String defaultDefence,
+    int span,
+    int tick) {
   private static final int WIDTH = 1000;
   private static final int ROW_HEIGHT = 19;
   private static final int FRAME_HEIGHT = 130;
 
-  /** The points of accuracy that a panel shows, so that failures do not squeeze the leaders. */
-  private static final int SPAN = 30;
-
-  private static final int TICK = 5;
   private static final Color DEFAULT_BAND = new Color(0xFFF0C8);
   private static final Color OWN_BAND = new Color(0xCDEBD6);
   private static final Color GRID = new Color(0xE2E2E2);
@@ -43,9 +53,18 @@ final class LeaderboardFigure {
   private static final String WORST = "under the worst attack";
   private static final String BELOW = "worse than the axis shows";
 
-  private LeaderboardFigure() {}
+  static LeaderboardFigure of(Ranking ranking) {
+    return new LeaderboardFigure(
+        ranking.rows(), ranking.settings(), RankingTable::name, Entry.F_ALONE, 100, 25);
+  }
 
-  static Figure draw(String title, List<Standing> ranking) {
+  /** Shows only the top of each axis, since failures would squeeze that version's leaders. */
+  static LeaderboardFigure ofVersionOne(List<Standing> ranking) {
+    return new LeaderboardFigure(
+        ranking, ranking.get(0).settings(), LeaderboardTable::name, Entry.DEFAULT, 30, 5);
+  }
+
+  Figure draw(String title) {
     CategoryAxis names = new CategoryAxis();
     names.setTickLabelFont(TEXT);
     names.setTickLabelPaint(Color.BLACK);
@@ -56,8 +75,8 @@ final class LeaderboardFigure {
     CombinedDomainCategoryPlot panels = new CombinedDomainCategoryPlot(names);
     panels.setOrientation(PlotOrientation.HORIZONTAL);
     panels.setGap(22);
-    for (String setting : ranking.get(0).settings()) {
-      CategoryPlot panel = panel(ranking, setting);
+    for (String setting : settings) {
+      CategoryPlot panel = panel(setting);
       panels.add(panel);
       panels.setFixedLegendItems(panel.getLegendItems());
     }
@@ -69,23 +88,30 @@ final class LeaderboardFigure {
     return new Figure(chart, WIDTH, FRAME_HEIGHT + ROW_HEIGHT * ranking.size());
   }
 
-  private static CategoryPlot panel(List<Standing> ranking, String setting) {
-    double best = ranking.stream().mapToDouble(row -> row.in(setting).clean()).max().orElseThrow();
-    double top = TICK * Math.ceil(100 * best / TICK);
-    double bottom = top - SPAN;
+  private CategoryPlot panel(String setting) {
+    List<Standing> measured =
+        ranking.stream().filter(row -> row.settings().contains(setting)).toList();
+    double best = measured.stream().mapToDouble(row -> row.in(setting).clean()).max().orElse(0);
+    double top = Math.max(span, tick * Math.ceil(100 * best / tick));
+    double bottom = top - span;
     DefaultCategoryDataset dots = new DefaultCategoryDataset();
-    for (Standing row : ranking) {
-      String name = LeaderboardTable.name(row);
+    // A row that refuses the setting keeps its place, and has no dots
+    ranking.forEach(row -> dots.addValue(null, CLEAN, naming.apply(row)));
+    for (Standing row : measured) {
+      String name = naming.apply(row);
       double worst = 100 * row.in(setting).worst();
       dots.addValue(100 * row.in(setting).clean(), CLEAN, name);
       dots.addValue(worst >= bottom ? Double.valueOf(worst) : null, WORST, name);
-      dots.addValue(worst < bottom ? Double.valueOf(bottom) : null, BELOW, name);
+      if (bottom > 0) {
+        dots.addValue(worst < bottom ? Double.valueOf(bottom) : null, BELOW, name);
+      }
     }
     NumberAxis axis = new NumberAxis(setting);
     axis.setLabelFont(TEXT.deriveFont(Font.BOLD, 13));
     axis.setTickLabelFont(TEXT);
-    axis.setTickUnit(new NumberTickUnit(TICK));
-    axis.setRange(bottom - 1, top + 1);
+    axis.setTickUnit(new NumberTickUnit(tick));
+    double margin = span / 30.0;
+    axis.setRange(bottom - margin, top + margin);
     CategoryPlot panel = new CategoryPlot(dots, null, axis, renderer());
     panel.setOutlineVisible(false);
     panel.setDomainGridlinesVisible(true);
@@ -94,8 +120,8 @@ final class LeaderboardFigure {
     panel.setRangeGridlinePaint(GRID);
     panel.setRangeGridlineStroke(new BasicStroke(1));
     for (Standing row : ranking) {
-      if (row.isOwn() || row.defence().equals(Entry.DEFAULT)) {
-        CategoryMarker band = new CategoryMarker(LeaderboardTable.name(row));
+      if (row.isOwn() || row.defence().equals(defaultDefence)) {
+        CategoryMarker band = new CategoryMarker(naming.apply(row));
         band.setPaint(row.isOwn() ? OWN_BAND : DEFAULT_BAND);
         band.setAlpha(1);
         band.setOutlinePaint(null);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-/** Lays out a ranking, in percent and milliseconds. */
+/** Lays out a ranking of version 1, in percent and milliseconds. */
 final class LeaderboardTable {
   private static final String NONE = "";
 
@@ -33,8 +33,12 @@ final class LeaderboardTable {
     cells.add(percent(row.clean()));
     cells.add(
         Double.isNaN(row.backdoor()) ? NONE : Long.toString(Math.round(100 * row.backdoor())));
-    cells.add(String.format(Locale.ROOT, row.millis() < 1 ? "%.2f" : "%.1f", row.millis()));
+    cells.add(millis(row));
     return cells;
+  }
+
+  static String millis(Standing row) {
+    return String.format(Locale.ROOT, row.millis() < 1 ? "%.2f" : "%.1f", row.millis());
   }
 
   /** Returns the range of the ranks that a row ties with. */
@@ -71,7 +75,7 @@ final class LeaderboardTable {
         .formatted(setting, part.measurements().get(0).rate(), part.worstAttack());
   }
 
-  private static String percent(double share) {
+  static String percent(double share) {
     return String.format(Locale.ROOT, "%.1f", 100 * share);
   }
 }

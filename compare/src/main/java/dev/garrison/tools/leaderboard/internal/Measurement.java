@@ -7,14 +7,16 @@ import java.math.MathContext;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one seed's red team found of a defence in one setting.
+ * What one seed's attacks found of a defence in one setting.
  *
  * @param trust see {@link Entry#trust}
- * @param rate the tuned peak of the learning rate
+ * @param rate the tuned peak of the learning rate; null if each run chose its own
+ * @param tuned the worst validation accuracy in tuning; null in version 1, or without tuning
  * @param accuracy the final test accuracy under each attack; 0 if the model diverged
  * @param success that of each backdoor
  * @param millis the defence's time per step, in its fastest run with all proposals; 0 if unknown
@@ -23,18 +25,36 @@ record Measurement(
     String defence,
     String trust,
     String setting,
-    double rate,
+    Double rate,
+    Double tuned,
     long seed,
     Map<String, Double> accuracy,
     Map<String, Double> success,
     double millis) {
-  private static final String CLEAN = "none";
+  static final String CLEAN = "none";
 
   /** These attacks leave a rule fewer proposals, and so less work. */
   private static final ImmutableSet<String> UNTIMED = ImmutableSet.of("silent", "nan");
 
-  /** Summarizes the runs of one seed. */
+  /** Summarizes the runs of one seed in version 1. */
   static Measurement of(Entry entry, String setting, double rate, List<RedTeamResult> runs) {
+    return of(entry.name(), entry.trust(), setting, rate, null, runs);
+  }
+
+  /** Summarizes the runs of one seed in version 2. */
+  static Measurement of(
+      CellJob job, Optional<Double> rate, Optional<Double> tuned, List<RedTeamResult> runs) {
+    Double roundedTuned = tuned.map(Measurement::rounded).orElse(null);
+    return of(job.defence(), job.trust(), job.setting(), rate.orElse(null), roundedTuned, runs);
+  }
+
+  private static Measurement of(
+      String defence,
+      String trust,
+      String setting,
+      Double rate,
+      Double tuned,
+      List<RedTeamResult> runs) {
     SortedMap<String, Double> accuracy = new TreeMap<>();
     SortedMap<String, Double> success = new TreeMap<>();
     for (RedTeamResult run : runs) {
@@ -52,7 +72,7 @@ record Measurement(
             .orElse(0);
     long seed = runs.get(0).seed();
     return new Measurement(
-        entry.name(), entry.trust(), setting, rate, seed, accuracy, success, rounded(millis));
+        defence, trust, setting, rate, tuned, seed, accuracy, success, rounded(millis));
   }
 
   private static double rounded(double value) {

@@ -24,9 +24,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Chooses a learning rate for each defence and setting, on held-out training examples and on a seed
- * of its own. Clean runs alone would pick the rates that an attack breaks, so the best of them are
- * repeated under two attacks, and a rate's worst score decides.
+ * Chooses version 1's rate for each defence and setting, on held-out training examples and on a
+ * seed of its own. Clean runs alone would pick the rates that an attack breaks, so the best of them
+ * are repeated under two attacks, and a rate's worst score decides.
  */
 final class RateTuning {
   private static final int FINALISTS = 3;
@@ -96,7 +96,7 @@ final class RateTuning {
     String phase = attack.map(name -> "under " + name).orElse("without an attack");
     System.err.println("tuning the learning rate on validation examples, " + phase);
     List<Job> jobs = cells.stream().map(cell -> job(cell, attack)).toList();
-    List<StoredRun> runs = batches.make(store, jobs, false);
+    List<StoredRun> runs = batches.make(store, jobs, Batches.Kind.RUNS);
     Map<Cell, Double> accuracies = new LinkedHashMap<>();
     String key = EvaluationLine.VALIDATION + EvaluationLine.ACCURACY;
     for (int i = 0; i < cells.size(); i++) {

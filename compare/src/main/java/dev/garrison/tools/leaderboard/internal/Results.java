@@ -12,14 +12,15 @@ import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.Processor;
 import dev.garrison.tools.internal.EarlierResults;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
 /**
  * {@code results.json}: measurements, with the build and the machine that made them.
  *
- * @param benchmark the {@linkplain Benchmark#VERSION version} of the benchmark; 0 for its quick
- *     form
+ * @param benchmark the version of the benchmark; 0 for a quick form
+ * @param refusals null in format 1, which version 1 still writes
  */
 record Results(
     int format,
@@ -27,26 +28,42 @@ record Results(
     String build,
     String java,
     String processor,
+    List<Refusal> refusals,
     List<Measurement> measurements) {
   static final String FILE = "results.json";
 
+  /** A setting in which a defence cannot run. */
+  record Refusal(String defence, String setting, String reason) {}
+
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
 
-  /** Returns measurements that this process has made. */
+  /** Returns measurements that this process has made for version 1. */
   static Results measuredHere(int benchmark, List<Measurement> measurements) {
+    return measuredHere(benchmark, measurements, null);
+  }
+
+  /** Returns measurements that this process has made. */
+  static Results measuredHere(
+      int benchmark, List<Measurement> measurements, List<Refusal> refusals) {
     return new Results(
-        StoredFormat.LEADERBOARD.current(),
+        refusals == null ? 1 : StoredFormat.LEADERBOARD.current(),
         benchmark,
         EarlierResults.thisBuild(),
         System.getProperty("java.version"),
         Processor.describe(),
+        refusals,
         measurements);
   }
 
   /** Returns the results of the bundled defences, which are in the jar. */
-  static Results shipped() throws IOException {
-    String json = Resources.toString(Resources.getResource(Results.class, FILE), UTF_8);
+  static Results shipped(int benchmark) throws IOException {
+    String name = "results-%d.json".formatted(benchmark);
+    String json = Resources.toString(Resources.getResource(Results.class, name), UTF_8);
     return GSON.fromJson(json, Results.class);
+  }
+
+  static Results read(Path folder) throws IOException {
+    return GSON.fromJson(Files.readString(folder.resolve(FILE)), Results.class);
   }
 
   /** Writes each measurement on a line of its own, so that two files can be compared. */

@@ -5,12 +5,17 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import com.google.common.math.Stats;
-import java.util.Collection;
+import com.google.common.primitives.Doubles;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -38,9 +43,14 @@ record Standing(List<Measurement> measurements, boolean isOwn) {
     return measurements.get(0).defence();
   }
 
-  /** Returns what sets this row apart from an ordinary rule, or an empty text. */
+  /** See {@link Entry#trust}. */
+  String trust() {
+    return measurements.get(0).trust();
+  }
+
+  /** Returns what sets a row of version 1 apart from an ordinary rule, or an empty text. */
   String mark() {
-    String trust = measurements.get(0).trust();
+    String trust = trust();
     if (isOwn) {
       return trust.isEmpty() ? "yours" : "yours, " + trust;
     }
@@ -66,10 +76,21 @@ record Standing(List<Measurement> measurements, boolean isOwn) {
     return mean(Measurement::worst);
   }
 
-  /** Returns the attack with the lowest mean accuracy, which may be {@code none}. */
+  /** Returns what tuning promised for {@link #worst}; empty if the rates were not tuned. */
+  OptionalDouble tuned() {
+    return measurements.stream()
+        .map(Measurement::tuned)
+        .filter(Objects::nonNull)
+        .mapToDouble(Double::doubleValue)
+        .average();
+  }
+
+  /** Returns the attack of all seeds with the lowest mean accuracy, which may be {@code none}. */
   String worstAttack() {
+    Set<String> attacks = new LinkedHashSet<>(measurements.get(0).accuracy().keySet());
+    measurements.forEach(measured -> attacks.retainAll(measured.accuracy().keySet()));
     return Collections.min(
-        measurements.get(0).accuracy().keySet(),
+        attacks,
         Comparator.comparingDouble(attack -> mean(measured -> measured.accuracy().get(attack))));
   }
 
@@ -91,18 +112,24 @@ record Standing(List<Measurement> measurements, boolean isOwn) {
     return measurements.stream().mapToDouble(Measurement::millis).min().orElseThrow();
   }
 
+  /** Returns {@link #worst} for each seed, by rising seed. */
+  double[] bySeed() {
+    Map<Long, Double> scores =
+        measurements.stream()
+            .collect(
+                groupingBy(Measurement::seed, TreeMap::new, averagingDouble(Measurement::worst)));
+    return Doubles.toArray(scores.values());
+  }
+
   /** Returns the sample standard deviation of {@link #worst} over the seeds; empty for one seed. */
   OptionalDouble spread() {
-    Collection<Double> bySeed =
-        measurements.stream()
-            .collect(groupingBy(Measurement::seed, averagingDouble(Measurement::worst)))
-            .values();
-    return bySeed.size() > 1
+    double[] bySeed = bySeed();
+    return bySeed.length > 1
         ? OptionalDouble.of(Stats.of(bySeed).sampleStandardDeviation())
         : OptionalDouble.empty();
   }
 
-  /** Returns whether another row's score lies within this row's spread. */
+  /** Returns whether another row's score lies within this row's spread, for version 1. */
   boolean tiesWith(Standing other) {
     return Math.abs(worst() - other.worst()) <= spread().orElse(0);
   }

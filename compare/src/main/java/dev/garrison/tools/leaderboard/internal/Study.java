@@ -12,13 +12,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Measures defences by the benchmark. Tuning runs and red teams stay in the folder, so the same
- * build resumes there.
+ * Measures defences by version 1. Tuning runs and red teams stay in the folder, so the same build
+ * resumes there.
  */
 final class Study {
   /** How far behind the leader a defence has clearly failed, so that one seed is enough. */
   static final double FAILED = 0.10;
 
+  static final String TUNING = "tuning";
   static final String RED_TEAMS = "redteams";
 
   private final Benchmark benchmark;
@@ -36,7 +37,7 @@ final class Study {
   /** Returns all measurements. A single entry is its own leader, and so gets every seed. */
   List<Measurement> measure(List<Entry> entries) throws IOException {
     List<Cell> cells =
-        new RateTuning(registry, batches, folder.resolve("tuning")).tune(benchmark, entries);
+        new RateTuning(registry, batches, folder.resolve(TUNING)).tune(benchmark, entries);
     List<Long> seeds = benchmark.seeds();
     if (entries.size() == 1 || seeds.size() == 1) {
       return attack(cells, seeds);
@@ -59,7 +60,7 @@ final class Study {
     System.err.printf("running %d red teams%n", jobs.size());
     // A red team resumes by itself, so the record of its command need not stay
     try (ScratchFolder commands = ScratchFolder.create()) {
-      batches.make(commands.path(), jobs, true);
+      batches.make(commands.path(), jobs, Batches.Kind.RED_TEAMS);
     }
     List<Measurement> measurements = new ArrayList<>();
     for (Cell cell : cells) {

@@ -1,2 +1,6 @@
-/** {@code garrison reproduce leaderboard}: one fixed benchmark that ranks defences. */
+/**
+ * The fixed benchmark behind {@code garrison reproduce leaderboard}. {@code VersionTwo} leads to
+ * the current one, whose runs {@code Protocol} defines. {@code VersionOne} leads to the first,
+ * whose runs {@code Benchmark} defines.
+ */
 package dev.garrison.tools.leaderboard.internal;

@@ -23,8 +23,11 @@ class LeaderboardTableTest {
     for (int seed = 0; seed < worst.length; seed++) {
       Map<String, Double> easy = Map.of("none", 0.95, "a", worst[seed], "b", 0.94);
       Map<String, Double> hard = Map.of("none", 0.85, "a", 0.84, "b", worst[seed] - 0.1);
-      all.add(new Measurement(defence, trust, "easy", 1, seed, easy, Map.of("b", 0.2), 0.5));
-      all.add(new Measurement(defence, trust, "hard", 1, seed, hard, Map.of("b", 0.4), 2 + seed));
+      all.add(
+          new Measurement(defence, trust, "easy", 1.0, null, seed, easy, Map.of("b", 0.2), 0.5));
+      all.add(
+          new Measurement(
+              defence, trust, "hard", 1.0, null, seed, hard, Map.of("b", 0.4), 2 + seed));
     }
     return all;
   }
@@ -60,7 +63,8 @@ class LeaderboardTableTest {
     assertEquals(
         "median has rank 3 of 5, and ties, within either row's sd, with: median",
         LeaderboardTable.verdict(ranking, own));
-    byte[] svg = FigureFile.svg("leaderboard", () -> LeaderboardFigure.draw("title", ranking));
+    byte[] svg =
+        FigureFile.svg("leaderboard", () -> LeaderboardFigure.ofVersionOne(ranking).draw("title"));
     assertTrue(new String(svg, StandardCharsets.UTF_8).contains("median (yours)"));
   }
 

@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,6 +51,11 @@ class LeaderboardTest {
     "--aggregator mine --plugins @, error: unknown aggregator",
     "--aggregator median --results @, is in use; name a new folder",
     "--aggregator median --processes 0, --processes",
+    "--benchmark 3, expected 1 or 2",
+    "--attack mine, needs --plugins FOLDER",
+    "--attack rop --aggregator median, run garrison redteam",
+    "--attack rop --benchmark 1, needs version 2",
+    "--attack rop --results @, is in use; name a new folder",
     "--seeds 5, --seeds"
   })
   void aMistakeIsRefusedBeforeAnythingIsWritten(String options, String error) throws IOException {
@@ -61,9 +67,9 @@ class LeaderboardTest {
   }
 
   @Test
-  void everyBundledRuleButDecodeIsEntered() {
+  void everyBundledRuleButTwoIsEntered() {
     Set<String> entered =
-        Entry.BUNDLED.stream()
+        Entry.CURRENT.stream()
             .map(chain -> PluginSpec.parse(Iterables.getLast(PluginSpec.splitChain(chain))).name())
             .collect(Collectors.toSet());
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
@@ -73,21 +79,74 @@ class LeaderboardTest {
               .map(PluginDescription::name)
               .filter(name -> !entered.contains(name))
               .toList();
-      assertEquals(List.of("decode"), missing);
+      assertEquals(List.of("decode", "smea"), missing);
     }
   }
 
   @Test
-  void theShippedResultsAreThoseOfThisBenchmarkAndOfTheManual() throws IOException {
-    Results shipped = Results.shipped();
-    assertEquals(StoredFormat.LEADERBOARD.current(), shipped.format());
+  void versionOneKeepsItsShippedResults() throws IOException {
+    Results shipped = Results.shipped(Benchmark.VERSION);
+    assertEquals(1, shipped.format());
     assertEquals(Benchmark.VERSION, shipped.benchmark());
     List<Standing> ranking = Standing.rank(shipped.measurements());
     assertEquals(
         Set.copyOf(Entry.BUNDLED),
         ranking.stream().map(Standing::defence).collect(Collectors.toSet()));
-    String table = LeaderboardTable.of(ranking).in(TextTable.Format.MARKDOWN);
+    String table = LeaderboardTable.of(ranking).in(TextTable.Format.CSV);
+    assertTrue(table.contains("\n1,1–9,geometric-median,91.4,0.4,90.6,90.0,93.5,92.4,100,"), table);
+  }
+
+  @Test
+  void theShippedResultsAreThoseOfTheCurrentRowsAndOfTheManual() throws IOException {
+    Results shipped = Results.shipped(Protocol.VERSION);
+    assertEquals(StoredFormat.LEADERBOARD.current(), shipped.format());
+    assertEquals(Protocol.VERSION, shipped.benchmark());
+    Ranking ranking = Ranking.of(shipped);
+    assertEquals(
+        Set.copyOf(Entry.CURRENT),
+        ranking.rows().stream().map(Standing::defence).collect(Collectors.toSet()));
+    String table = RankingTable.of(ranking).in(TextTable.Format.MARKDOWN);
     assertTrue(Files.readString(Path.of("../docs/leaderboard.md")).contains(table), table);
+  }
+
+  @Test
+  void theShamTiesWithTheRuleBehindIt() throws IOException {
+    Ranking ranking = Ranking.of(Results.shipped(Protocol.VERSION));
+    Standing sham = Iterables.find(ranking.ranked(), row -> row.defence().equals(Entry.SHAM));
+    assertTrue(
+        ranking.ties(sham).stream().anyMatch(row -> row.defence().equals("clipped-average")));
+  }
+
+  /**
+   * Attacks magnify another processor's rounding, so this repeats only the clean runs. They show a
+   * change in the data, the training, a rule or the default.
+   */
+  @ParameterizedTest
+  @CsvSource({"chosen by --f, table", "chosen by --f, mixed", "median, skewed", "caf, table"})
+  @Tag("long")
+  void theShippedResultsAreNotStale(String defence, String settingName) throws IOException {
+    assumeTrue(
+        Files.exists(DATA.resolve("mnist")) && Files.exists(DATA.resolve("spambase")),
+        "GARRISON_DATA_DIR lacks mnist or spambase");
+    Standing shipped =
+        Iterables.find(
+                Standing.rank(Results.shipped(Protocol.VERSION).measurements()),
+                row -> row.defence().equals(defence))
+            .in(settingName);
+    Protocol protocol = Protocol.standard(SpambaseArrays.write(SpambaseFile.locate(), folder));
+    Protocol.Setting setting =
+        Iterables.find(protocol.settings(), each -> each.name().equals(settingName));
+    List<Double> rate = Stream.ofNullable(shipped.measurements().get(0).rate()).toList();
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
+      CellJob job = protocol.job(Entry.bundled(defence, registry), setting, rate, List.of());
+      Results repeated = new CellRuns(job, registry, new StopSignal()).measure();
+      // A point allows for rounding, which can tip a rule's choices
+      assertEquals(
+          shipped.clean(),
+          new Standing(repeated.measurements(), false).clean(),
+          0.01,
+          "run garrison reproduce leaderboard, and ship its results.json");
+    }
   }
 
   @ParameterizedTest
@@ -98,12 +157,12 @@ class LeaderboardTest {
     "multi-krum, skewed"
   })
   @Tag("long")
-  void theShippedResultsAreNotStale(String defence, String settingName) throws IOException {
+  void versionOneRepeatsItsResults(String defence, String settingName) throws IOException {
     assumeTrue(
         Files.exists(DATA.resolve("mnist")) && Files.exists(DATA.resolve("spambase")),
         "GARRISON_DATA_DIR lacks mnist or spambase");
     Measurement shipped =
-        Results.shipped().measurements().stream()
+        Results.shipped(Benchmark.VERSION).measurements().stream()
             .filter(run -> run.defence().equals(defence) && run.setting().equals(settingName))
             .findFirst()
             .orElseThrow();
