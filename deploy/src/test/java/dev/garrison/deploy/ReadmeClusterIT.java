@@ -1,6 +1,7 @@
 package dev.garrison.deploy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.testing.FreePorts;
 import dev.garrison.testing.RunningProgram;
@@ -43,26 +44,28 @@ class ReadmeClusterIT {
     String readme = Files.readString(root.resolve("README.md"));
     int[] ports = FreePorts.take(3);
     String section =
-        between(readme, "## A cluster\n", "\n## ")
+        between(readme, "## Deploy it\n", "\n## ")
             .replace("127.0.0.1:7000", "127.0.0.1:" + ports[0])
             .replace("127.0.0.1:7001", "127.0.0.1:" + ports[1])
             .replace("127.0.0.1:7002", "127.0.0.1:" + ports[2])
             .replace("--ssh local", "--ssh local --install-dir nodes");
     List<String> commands = commands(section);
-    assertEquals(3, commands.size(), section);
+    assertEquals(2, commands.size(), section);
+    Files.writeString(folder.resolve("MyMedian.java"), between(readme, "```java\n", "```"));
+    String compile = "javac" + between(readme, "$ javac", "\n");
+    assertEquals(0, run(compile.replace("$GARRISON_HOME", root.toString())).status());
     assertEquals(0, run(commands.get(0)).status());
 
     RunningProgram deploy = run(commands.get(1));
-    deploy.await("cluster is up: 2 nodes; ");
-    String across = numbers(run(commands.get(2)));
-    deploy.terminate();
-    assertEquals(0, deploy.status(), deploy::text);
+    String across = numbers(deploy);
+    assertTrue(deploy.text().contains("cluster is up: 2 nodes"), deploy::text);
 
-    assertEquals(numbers(run(commands(readme).get(0))), across);
+    String options = between(commands.get(1), "--runner \"", "\"");
+    assertEquals(numbers(run("garrison train --plugins my-plugins " + options)), across);
   }
 
   private RunningProgram run(String command) throws IOException {
-    String quicker = command.replace("--max-step 1000", "--max-step " + STEPS);
+    String quicker = command.replace("--max-step 200", "--max-step " + STEPS);
     // The shell becomes the program, and signals are the program's
     RunningProgram run =
         DeployContract.start(List.of("bash", "-c", "PATH=$PWD/bin:$PATH; exec " + quicker), folder);
