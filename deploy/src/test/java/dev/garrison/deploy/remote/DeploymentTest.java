@@ -183,7 +183,9 @@ class DeploymentTest extends ScriptedHosts {
   private void turnAwayOnce(String said) throws IOException {
     String good = Files.readString(ssh).replace("#!/bin/sh\n", "");
     String first = "mkdir '" + folder + "/seen' 2>/dev/null && echo '" + said + "' >&2 && exit 255";
-    ssh = script("ssh", "#!/bin/sh\n" + first + "\n" + good);
+    // Asking for the client's version opens no connection
+    String version = "[ \"$1\" != -V ] || exit 0";
+    ssh = script("ssh", String.join("\n", "#!/bin/sh", version, first, good));
   }
 
   @Test
