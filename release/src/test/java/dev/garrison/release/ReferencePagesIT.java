@@ -70,6 +70,7 @@ class ReferencePagesIT {
                 + Desk.read("examples/pytorch/fine_tune.py")
                 + Desk.read("benchmarks/peers/compare")
                 + Desk.read("benchmarks/peers/cluster_table.py")
+                + Desk.read("benchmarks/peers/link_table.py")
                 + Desk.read("benchmarks/peers/short_runs.py")
                 + Desk.read("benchmarks/peers/steered.py")
                 + Desk.read("benchmarks/peers/short_form.py"));
