@@ -196,7 +196,9 @@ class TriedRatesTest {
       })
   void everyKindOfRunHasATrialThatIgnoresItsSeedAndAttackers(String kind) {
     String command = "--dataset blobs --nb-workers 5 --f 1 --max-step 12 " + kind;
-    String attacked = " --seed 3 --nb-real-byz-workers 1 --byzantine-ids 2 --attack reverse";
+    // Audits refuse colluding attacks
+    String attack = kind.startsWith("--audit") ? "blind-inversion" : "reverse";
+    String attacked = " --seed 3 --nb-real-byz-workers 1 --byzantine-ids 2 --attack " + attack;
 
     assertEquals(
         find("chosen:(.*)", train(command)), find("chosen:(.*)", train(command + attacked)));
