@@ -235,4 +235,21 @@ class UserErrorsTest {
       assertEquals(List.of(), written.toList());
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--aggregator my-median",
+    "--aggregator median --pre-aggregators my-clipping",
+    "--aggregator median --f 1 --nb-real-byz-workers 1 --attack my-little"
+  })
+  void anUnknownRuleOrAttackRemindsOfPluginsUnlessTheyAreGiven(String names) {
+    String command = names + " --dataset blobs --nb-workers 3 --checkpoint-dir -";
+    List<String> words = new ArrayList<>(List.of(command.split(" ")));
+    String without = Runs.run(words).err().strip();
+    words.addAll(List.of("--plugins", folder.toString()));
+    String with = Runs.run(words).err().strip();
+
+    assertTrue(without.endsWith("; one of your own needs --plugins FOLDER"), without);
+    assertTrue(with.contains("available: ") && !with.contains("needs --plugins"), with);
+  }
 }

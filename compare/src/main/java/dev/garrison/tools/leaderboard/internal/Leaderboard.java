@@ -1,11 +1,8 @@
 package dev.garrison.tools.leaderboard.internal;
 
-import com.google.common.collect.Iterables;
-import dev.garrison.aggregators.Aggregator;
 import dev.garrison.attacks.Attack;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Internal;
@@ -50,7 +47,7 @@ public final class Leaderboard {
             rank(options, registry, stop);
             return 0;
           } catch (CancellationException e) {
-            System.err.println("interrupted before there was a ranking");
+            System.err.println("stopped before there was a ranking");
             return Program.INTERRUPTED;
           }
         });
@@ -59,8 +56,13 @@ public final class Leaderboard {
   private static void rank(LeaderboardOptions options, PluginRegistry registry, StopSignal stop)
       throws IOException {
     Optional<Entry> own =
-        options.chain().isEmpty() ? Optional.empty() : Optional.of(ownEntry(options, registry));
-    options.attack().ifPresent(attack -> checkAttack(attack, options, registry));
+        options.chain().isEmpty()
+            ? Optional.empty()
+            : Optional.of(Entry.of(options.chain(), registry, options.plugins()));
+    // Refuses an unknown attack before any data are read
+    options
+        .attack()
+        .ifPresent(attack -> registry.describe(Attack.KIND, PluginSpec.parse(attack).name()));
     Batches batches = new Batches(options.processes(), stop);
     if (VersionChoice.of(options) == Benchmark.VERSION) {
       VersionOne.rank(options, own, registry, batches);
@@ -73,29 +75,6 @@ public final class Leaderboard {
       command.challenge(options.attack().get());
     } else {
       command.rank(own);
-    }
-  }
-
-  private static void checkAttack(
-      String attack, LeaderboardOptions options, PluginRegistry registry) {
-    try {
-      registry.describe(Attack.KIND, PluginSpec.parse(attack).name());
-    } catch (UserException unknown) {
-      throw options.plugins().has("plugins")
-          ? unknown
-          : unknown.withRemedy("an attack of your own needs --plugins FOLDER");
-    }
-  }
-
-  private static Entry ownEntry(LeaderboardOptions options, PluginRegistry registry) {
-    try {
-      return Entry.of(options.chain(), registry, options.plugins());
-    } catch (UserException refused) {
-      String rule = PluginSpec.parse(Iterables.getLast(options.chain())).name();
-      if (options.plugins().has("plugins") || registry.knows(Aggregator.KIND, rule)) {
-        throw refused;
-      }
-      throw refused.withRemedy("a rule of your own needs --plugins FOLDER");
     }
   }
 }

@@ -11,12 +11,17 @@ import java.util.stream.Stream;
 public final class TypedNames {
   private TypedNames() {}
 
-  /** The same error, under the option's alias or shorthand if the command line has that. */
+  /**
+   * The same error, under the option's alias or shorthand if the command line has that. If it lacks
+   * {@code --plugins}, the error may get a {@link PluginsHint}.
+   */
   public static UserException in(UserException error, String... words) {
-    return Stream.concat(shorthands(error, words), aliases(error, words))
-        .findFirst()
-        .map(name -> error.renamed("--" + name))
-        .orElse(error);
+    UserException named =
+        Stream.concat(shorthands(error, words), aliases(error, words))
+            .findFirst()
+            .map(name -> error.renamed("--" + name))
+            .orElse(error);
+    return value(Flags.PLUGINS.name(), words).isPresent() ? named : PluginsHint.addTo(named);
   }
 
   /** The error as one in the value of a deployer's {@code --runner}, which has these words. */
