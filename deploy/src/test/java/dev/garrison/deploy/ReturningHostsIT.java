@@ -4,14 +4,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import dev.garrison.runner.internal.PartitionLimit;
-import dev.garrison.runner.internal.ResetWarning;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.testing.RunningProgram;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,8 +83,22 @@ class ReturningHostsIT extends HostsSuite {
     System.out.println(name + ": differs from step " + step);
     // The state may have been collected just before the fault
     if (step > 0) {
-      assertTrue(outcome.contains(ResetWarning.of(step, "workers 0, 2, 4, 6, 8")), outcome);
+      // A worker that answered just before the fault is reset one step later than the others
+      List<Integer> first = resetWorkers(outcome, step);
+      List<Integer> all = new ArrayList<>(first);
+      all.addAll(resetWorkers(outcome, step + 1));
+      assertFalse(first.isEmpty(), outcome);
+      assertEquals(List.of(0, 2, 4, 6, 8), all.stream().sorted().toList(), outcome);
     }
+  }
+
+  private static List<Integer> resetWorkers(String outcome, int step) {
+    return Pattern.compile("reset at step " + step + ": [^\"]* of workers? ([\\d, ]+), so ")
+        .matcher(outcome)
+        .results()
+        .flatMap(warning -> Splitter.on(", ").splitToStream(warning.group(1)))
+        .map(Integer::valueOf)
+        .toList();
   }
 
   @Test
