@@ -3,14 +3,17 @@ package dev.garrison.deploy.launchers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Splitter;
+import com.google.common.base.Stopwatch;
 import com.google.common.base.Strings;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +23,8 @@ import java.util.concurrent.TimeUnit;
 /** Finds and asks the programs of this machine. Any thread. */
 public final class Programs {
   private static final int ANSWER_SECONDS = 25;
-  private static final int LONGEST_ANSWER = 1 << 16;
+  private static final int LONGEST_ANSWER = 1 << 20;
+  private static final int GLANCE_MILLIS = 10;
 
   private Programs() {}
 
@@ -72,16 +76,22 @@ public final class Programs {
       } catch (IOException e) {
         lost = Reason.of(e);
       }
-      if (!process.waitFor(ANSWER_SECONDS, TimeUnit.SECONDS)) {
-        throw new IOException("no answer for " + ANSWER_SECONDS + " s");
+      ByteArrayOutputStream output = new ByteArrayOutputStream();
+      ByteArrayOutputStream errors = new ByteArrayOutputStream();
+      Stopwatch waited = Stopwatch.createStarted();
+      // Both outputs are read meanwhile, since a program with a full pipe never ends.
+      while (!process.waitFor(GLANCE_MILLIS, TimeUnit.MILLISECONDS)) {
+        if (waited.elapsed(TimeUnit.SECONDS) >= ANSWER_SECONDS) {
+          throw new IOException("no answer for " + ANSWER_SECONDS + " s");
+        }
+        append(output, process.getInputStream(), process.getInputStream().available());
+        append(errors, process.getErrorStream(), process.getErrorStream().available());
       }
-      String out = new String(process.getInputStream().readNBytes(LONGEST_ANSWER), UTF_8);
+      append(output, process.getInputStream(), LONGEST_ANSWER + 1);
+      String out = output.toString(UTF_8);
       if (process.exitValue() != 0) {
-        String all =
-            lost
-                + "\n"
-                + out
-                + new String(process.getErrorStream().readNBytes(LONGEST_ANSWER), UTF_8);
+        append(errors, process.getErrorStream(), LONGEST_ANSWER + 1);
+        String all = lost + "\n" + out + errors.toString(UTF_8);
         throw new IOException(
             PeerText.clean(
                 Iterables.getLast(
@@ -93,6 +103,14 @@ public final class Programs {
       throw new IOException("interrupted", e);
     } finally {
       process.destroyForcibly();
+    }
+  }
+
+  private static void append(ByteArrayOutputStream read, InputStream stream, int mostBytes)
+      throws IOException {
+    read.writeBytes(stream.readNBytes(mostBytes));
+    if (read.size() > LONGEST_ANSWER) {
+      throw new IOException("its answer is longer than " + (LONGEST_ANSWER >> 20) + " MiB");
     }
   }
 }
