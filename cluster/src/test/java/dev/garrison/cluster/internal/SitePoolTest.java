@@ -94,6 +94,7 @@ class SitePoolTest {
       assertTrue(honest.get());
       assertFalse(
           Files.readString(all.dir.resolve("fed/members.json")).contains(invitation.token()));
+      all.hangUp();
     }
   }
 

@@ -54,6 +54,7 @@ class SiteProtocolTest {
 
   @AfterEach
   void close() throws IOException {
+    sites.hangUp();
     pool.close();
     sites.close();
   }
@@ -139,6 +140,7 @@ class SiteProtocolTest {
     assertTrue(first.getRun().matches("[0-9a-f]{32}") && !first.hasPlannedSteps());
     assertEquals(List.of("same-model"), first.getFeaturesList());
     Map<String, float[]> saved = pool.state();
+    sites.hangUp();
     pool.close();
     pool = sites.pool(1, 0);
     pool.restore(saved);
@@ -147,6 +149,7 @@ class SiteProtocolTest {
     assertEquals(
         first.toBuilder().setCurrentStep(20).setPlannedSteps(50).setLocalSteps(3).build(),
         new ScriptedSite(sites.dial(own), hello()).task());
+    sites.hangUp();
     pool.close();
     listen(1, LONG);
     assertNotEquals(first.getRun(), new ScriptedSite(sites.dial(own), hello()).task().getRun());

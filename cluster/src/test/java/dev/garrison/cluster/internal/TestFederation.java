@@ -75,6 +75,7 @@ final class TestFederation implements AutoCloseable {
       new InetSocketAddress(InetAddress.getLoopbackAddress(), address.getPort());
   final List<String> notices = new CopyOnWriteArrayList<>();
   final Closer closer = Closer.create();
+  private final List<ManagedChannel> dialled = new CopyOnWriteArrayList<>();
   private final ExecutorService threads = Executors.newCachedThreadPool();
 
   TestFederation(Path dir) throws IOException {
@@ -174,8 +175,14 @@ final class TestFederation implements AutoCloseable {
         TlsContexts.certificate(Files.readString(dir.resolve("fed/authority.pem")));
     ManagedChannel channel =
         Dialler.forFrames(new Destination(address, TlsContexts.trusting(authority, own)).channel());
+    dialled.add(channel);
     closer.register(channel::shutdownNow);
     return channel;
+  }
+
+  /** Closes the dialled channels, as real sites do. A closing server waits a second for that. */
+  void hangUp() {
+    dialled.forEach(ManagedChannel::shutdownNow);
   }
 
   /** A copy with some bytes changed or cut off. */
