@@ -1,5 +1,6 @@
 package dev.garrison.deploy;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -51,6 +52,16 @@ class ReturningHostsIT extends HostsSuite {
     // The length of the fault is what is tested
     Thread.sleep(length.toMillis());
     hosts("heal");
+  }
+
+  /** Waits until TCP has nothing to retransmit, since a new partition would extend the old one. */
+  private void awaitRecovery(String host) {
+    until(
+        "TCP has recovered on " + host,
+        () -> {
+          String sockets = assertDoesNotThrow(() -> runOn(host, 0, "ss -Htno state established"));
+          return !sockets.contains("timer:(on,");
+        });
   }
 
   /** Trains through a fault; returns the first step that differs from one process, or 0. */
@@ -107,8 +118,8 @@ class ReturningHostsIT extends HostsSuite {
     assertExact("killed", () -> node().destroyForcibly());
     ProcessHandle node = node();
     assertExact("cut", () -> partition(Duration.ofSeconds(45)));
-    // Lets TCP recover, so that the two partitions do not count as one
-    Thread.sleep(Duration.ofSeconds(10).toMillis());
+    awaitRecovery("alpha");
+    awaitRecovery("beta");
     partition(Duration.ofSeconds(60));
     // A node may end long after the partition, while TCP waits to retransmit
     Thread.sleep(PartitionLimit.SILENCE.minusSeconds(40).toMillis());
