@@ -4,8 +4,9 @@
 # A line has a folder, a program, and the words before the folder's path.
 # FOLDER.resumed is the evaluation that the release reached when given the command again, and FOLDER.checksum its last checksum.
 # A run with a searching attack has none, since the processor's rounding decides where a search ends.
-# The run "rewound" loses its later checkpoints and resumes, so it has metric totals. "short" and "fallback" also predict.
-# "leaderboard" needs MNIST and Spambase, and keeps only its results.
+# The run "rewound" loses its later checkpoints and resumes, so it has metric totals. "short" and "fallback" also predict,
+# and so do "table", "windows" and "text" of 14c95fac. The words of "deploy" are those of its run, which has three local nodes.
+# A leaderboard needs MNIST, Fashion-MNIST and Spambase, and keeps only its results.
 # KeyedFixtures.java makes the folders that hold private keys, and takes the keys out; it needs a build of the tests.
 # Two files of 92ac3638 are made apart: keras-export by keras_export.py, and table.predicted by its predict on units.csv.
 set -euo pipefail
@@ -30,7 +31,12 @@ while read -r -u 3 -a words; do
   name=${words[0]}
   [[ ! -e $here/$1/$name ]] || continue
   command=("$home/bin/${words[1]}" "${words[@]:2}")
-  "${command[@]}" "$name"
+  if [[ ${words[1]} == deploy ]]; then
+    nodes='{"ps": ["127.0.0.1:27000"], "workers": ["127.0.0.1:27001", "127.0.0.1:27002", "127.0.0.1:27003"]}'
+    "$home/bin/deploy" --cluster "$nodes" --deploy --id ps:0 --omit --ssh local --install-dir nodes --runner "${words[*]:2} $name"
+  else
+    "${command[@]}" "$name"
+  fi
   if [[ $name == rewound ]]; then
     "${command[@]}" "$name"
     "${command[@]}" "$name"
@@ -41,7 +47,10 @@ while read -r -u 3 -a words; do
   elif [[ $name == fallback ]]; then
     cut -d, -f1,2 "$here/orders.csv" >without-text.csv
     "$home/bin/garrison" predict "$name" --input without-text.csv --output "$here/$1/$name.predicted"
-  elif [[ $name == leaderboard ]]; then
+  elif [[ $1 == 14c95fac && $name =~ ^(table|windows|text)$ ]]; then
+    table=$(grep -oP '(?<=file:)[^,]*' <<<"${words[*]}")
+    "$home/bin/garrison" predict "$name" --input "$table" --output "$here/$1/$name.predicted"
+  elif [[ $name == leaderboard* ]]; then
     find "$name" -type f ! -path "$name/results.json" -delete
   fi
   if [[ ${words[1]} == runner && ${words[*]} != *optimal-* ]]; then
