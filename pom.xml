@@ -710,7 +710,7 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <!-- For .ci/lint and .ci/compatible -->
+            <!-- For .ci/lint -->
             <id>classpath</id>
             <phase>prepare-package</phase>
             <goals>

@@ -1,9 +1,8 @@
 # shellcheck shell=bash
 # What the checks share. They source this in the root of a clone.
 
-# The commits of the releases, whose programs must keep working. The latest has the interfaces of them all
-mapfile -t releases < <(awk '!/^#/ { print $1 }' release/releases.txt)
-released=${releases[-1]}
+# The commit of the latest release, whose manual must keep working
+released=$(awk 'END { print $1 }' release/releases.txt)
 # Files added since this commit are linted. A new release does not move it.
 linted_since=977222c0
 # Tools and engines that are fetched or built once
@@ -24,14 +23,6 @@ done
 # modules TREE: prints the modules that the parent pom lists
 modules() {
   sed -n 's,.*<module>\(.*\)</module>.*,\1,p' "$1/pom.xml"
-}
-
-# product_modules TREE: prints those with classes that users get
-product_modules() {
-  local module
-  for module in $(modules "$1"); do
-    [[ $module = test-fixtures || ! -d $1/$module/src/main/java ]] || echo "$module"
-  done
 }
 
 need_build() {

@@ -5,6 +5,9 @@ from typing import Any
 
 import griffe
 
+# Each has its step in docs/upgrading.md.
+CHANGED_DEFAULTS = {("garrison.leaderboard", "benchmark")}
+
 
 def load(folder: str) -> Any:
     return griffe.load(
@@ -24,9 +27,7 @@ def is_harmless(found: Any) -> bool:
         is_private: bool = base.canonical_path.startswith("garrison._")
         return is_private and str(base) in map(str, found.obj.bases)
     if found.kind is griffe.BreakageKind.PARAMETER_CHANGED_DEFAULT:
-        # 0.4.0's default refused calls that 0.3.0 documented, and None accepts those of both
-        change = found.obj.path, found.new_value.name, str(found.new_value.default)
-        return change == ("garrison.torch.set_tensors", "partial", "None")
+        return (found.obj.path, found.new_value.name) in CHANGED_DEFAULTS
     if found.obj.path == "garrison.__version__":
         return found.kind is griffe.BreakageKind.ATTRIBUTE_CHANGED_VALUE
     # Griffe takes the expression that a constructor assigns to an attribute for a constant

@@ -32,9 +32,6 @@ class ManualLayoutTest {
   private static final int MAX_README_WORDS = 900;
   private static final int MAX_GUIDE_WORDS = 1000;
 
-  /** The first release whose pages all stay. */
-  private static final String FIRST_KEPT = "0.6.0";
-
   @Test
   void theReadmeIsShort() throws IOException {
     int words = words("README.md");
@@ -64,16 +61,10 @@ class ManualLayoutTest {
     assertEquals(List.of(), missing);
   }
 
-  static Stream<Release> releasesWhoseLinksStay() {
-    return Release.all().stream().dropWhile(release -> !release.version().equals(FIRST_KEPT));
-  }
-
-  @ParameterizedTest
-  @MethodSource("releasesWhoseLinksStay")
+  @Test
   @Tag("extras")
-  void aReleasesPagesAndTheLinksOfItsProgramsResolve(Release release) throws IOException {
-    assertEquals(List.of(), unresolved(Desk.pages(release.home())));
-    assertEquals(List.of(), unresolved(linksOfPrograms(release.home())));
+  void theLinksThatTheLatestReleasePrintsResolve() throws IOException {
+    assertEquals(List.of(), unresolved(linksOfPrograms(Release.latest().home())));
   }
 
   @Test

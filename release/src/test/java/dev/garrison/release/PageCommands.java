@@ -1,6 +1,5 @@
 package dev.garrison.release;
 
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.garrison.testing.Outcome;
@@ -12,7 +11,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -49,23 +47,19 @@ record PageCommands(Map<String, String> sources, List<ConsoleCommand> commands) 
    * Runs the commands with today's programs, and compares their output with the page's.
    *
    * @param environment changes the shell of each command
-   * @param differs tells the commands that are expected not to do what the page shows
    */
-  void run(Path folder, Consumer<ProcessBuilder> environment, Predicate<ConsoleCommand> differs)
-      throws Exception {
+  void run(Path folder, Consumer<ProcessBuilder> environment) throws Exception {
     provideFiles(folder);
     if (script().contains("127.0.0.1:")) {
       synchronized (PORTS) {
-        runCommands(folder, environment, differs);
+        runCommands(folder, environment);
       }
     } else {
-      runCommands(folder, environment, differs);
+      runCommands(folder, environment);
     }
   }
 
-  private void runCommands(
-      Path folder, Consumer<ProcessBuilder> environment, Predicate<ConsoleCommand> differs)
-      throws Exception {
+  private void runCommands(Path folder, Consumer<ProcessBuilder> environment) throws Exception {
     List<Process> background = new ArrayList<>();
     try {
       for (ConsoleCommand command : commands) {
@@ -75,9 +69,6 @@ record PageCommands(Map<String, String> sources, List<ConsoleCommand> commands) 
         environment.accept(shell);
         if (command.runsInBackground()) {
           background.add(shell.redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start());
-        } else if (differs.test(command)) {
-          Outcome outcome = Outcome.of(shell);
-          assertThrows(AssertionError.class, () -> command.check(outcome), line);
         } else {
           command.check(Outcome.of(shell));
         }

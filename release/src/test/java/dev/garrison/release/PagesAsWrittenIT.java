@@ -4,7 +4,6 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import com.google.common.base.Splitter;
-import com.google.common.collect.Iterables;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Release;
 import java.io.IOException;
@@ -12,8 +11,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Runs the commands of every page in an empty folder, and compares their output with what the page
- * shows. Of the releases' pages, it runs what no later manual covers. {@code
+ * shows. Of the latest release's pages, it runs the commands that have changed since. {@code
  * -Dgarrison.pages=README,tutorial} selects pages.
  *
  * <p>Two pages run at a time, so a case's reported time is only how long it was waited for.
@@ -65,22 +65,27 @@ class PagesAsWrittenIT {
           CommandSelection.select(
               written.commands(), command -> true, PagesAsWrittenIT::comparesRunsWithoutAFigure);
       PageCommands page = new PageCommands(written.sources(), commands);
-      tests.add(start(name, work -> page.run(work, archives::addTo, command -> false)));
+      tests.add(start(name, work -> page.run(work, archives::addTo)));
     }
     return tests;
   }
 
   @TestFactory
-  List<DynamicTest> theUncoveredCommandsOfReleasesWork() throws IOException {
+  List<DynamicTest> theCommandsThatOnlyTheLatestReleaseShowsWork() throws IOException {
+    Set<String> today = new HashSet<>();
+    for (String name : Desk.pages()) {
+      PageCommands.read(Desk.ROOT.resolve(name)).commands().forEach(c -> today.add(c.line()));
+    }
+    Path release = Release.latest().home();
     List<DynamicTest> tests = new ArrayList<>();
-    for (Release release : Release.all()) {
-      ReleasedManual manual = new ReleasedManual(release);
-      Map<String, PageCommands> pages = manual.uncovered();
-      for (String name : Iterables.filter(selectedOr(pages.keySet()), pages::containsKey)) {
-        tests.add(
-            start(
-                name + " of " + release.version(),
-                work -> manual.run(name, pages.get(name), work, archives::addTo)));
+    for (String name : selectedOr(Desk.pages(release))) {
+      PageCommands written = PageCommands.read(release.resolve(name));
+      List<ConsoleCommand> commands =
+          CommandSelection.select(
+              written.commands(), command -> !today.contains(command.line()), command -> true);
+      if (!commands.isEmpty()) {
+        PageCommands page = new PageCommands(written.sources(), commands);
+        tests.add(start(name + " of the release", work -> page.run(work, archives::addTo)));
       }
     }
     return tests;

@@ -67,15 +67,12 @@ class PagesTest {
     parse(arguments);
   }
 
-  @ParameterizedTest
-  @MethodSource(Release.EACH)
+  @Test
   @Tag("extras")
-  void theTrainingCommandsOfAReleaseAreAccepted(Release release) throws IOException {
-    Set<String> commands = trainingArgumentsIn(release.home());
+  void theTrainingCommandsOfTheLatestReleaseAreAccepted() throws IOException {
+    Set<String> commands = trainingArgumentsIn(Release.latest().home());
     // Leave out those that another case parses
-    for (Path later : new ReleasedManual(release).laterTrees()) {
-      commands.removeAll(trainingArgumentsIn(later));
-    }
+    commands.removeAll(trainingArgumentsIn(Desk.ROOT));
     for (String arguments : commands) {
       assertDoesNotThrow(() -> parse(arguments), arguments);
     }

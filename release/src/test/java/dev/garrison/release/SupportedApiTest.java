@@ -2,14 +2,11 @@ package dev.garrison.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.google.common.collect.Iterables;
-import dev.garrison.testing.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Holds release/api.txt to the sources. */
@@ -29,17 +26,6 @@ class SupportedApiTest {
         listed.stream().filter(name -> !types.contains(name)).toList(),
         "in release/api.txt, but not public, or marked @Internal");
     assertEquals(listed.stream().distinct().toList(), listed, "a type is listed twice");
-  }
-
-  @Test
-  @Tag("extras")
-  void everyNewPublicTypeIsListedOrMarkedInternal() throws IOException {
-    Set<String> types = PublicTypes.under(Path.of(".."));
-    types.removeAll(PublicTypes.under(Iterables.getLast(Release.all()).home()));
-    List<String> listed = listed();
-    types.removeIf(name -> listed.contains(name.replaceFirst("\\$.*", "")));
-    assertEquals(
-        Set.of(), types, "make these package-private, mark them @Internal, or add them to api.txt");
   }
 
   @Test

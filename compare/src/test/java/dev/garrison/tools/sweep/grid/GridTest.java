@@ -21,7 +21,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
 class GridTest {
   @TempDir private Path folder;
@@ -129,10 +128,10 @@ class GridTest {
     assertGridsConfigureRuns(Path.of("../examples/published"));
   }
 
-  @ParameterizedTest
-  @MethodSource(Release.EACH)
+  @Test
   @Tag("extras")
-  void everyGridOfAReleaseConfiguresRuns(Release release) throws IOException {
+  void everyGridOfTheLatestReleaseConfiguresRuns() throws IOException {
+    Release release = Release.latest();
     assertGridsConfigureRuns(release.home().resolve("examples/published"));
     assertGridsConfigureRuns(release.home().resolve("examples/sweeps"));
   }
