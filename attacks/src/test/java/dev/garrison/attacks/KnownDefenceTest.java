@@ -71,7 +71,7 @@ class KnownDefenceTest {
     Aggregator real = Rules.of(spec, 5, 1);
     Aggregator undisturbed = Rules.of(spec, 5, 1);
     KnownDefence known = new KnownDefence(real, () -> Rules.of(spec, 5, 1));
-    ColludingAttack attack = new OptimalLittle(new SearchEffort(6, 0));
+    ColludingAttack attack = new OptimalLittle(new SearchEffort(6, 0), false);
     SplittableRandom random = new SplittableRandom(49);
     for (int step = 0; step < 4; step++) {
       float[][] rows = new float[5][];

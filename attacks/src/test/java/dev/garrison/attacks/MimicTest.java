@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
 import java.util.Arrays;
-import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -149,15 +148,12 @@ class MimicTest extends ColludingAttackContract {
   }
 
   @Test
-  @SuppressWarnings("deprecation")
-  void retargetAndTheEarlierConstructorChooseAnewAtEachStep() {
+  void retargetChoosesAnewAtEachStep() {
     int[] workers = {0, 1, 2};
-    for (Mimic attack :
-        List.of((Mimic) AttackPlugins.create("mimic,retarget:true"), new Mimic("auto"))) {
-      assertEquals(9, copied(attack, workers, 1, 9, 2));
-      assertEquals(50, copied(attack, workers, 3, 4, 50));
-      assertEquals(Map.of(), attack.state());
-    }
+    Mimic attack = (Mimic) AttackPlugins.create("mimic,retarget:true");
+    assertEquals(9, copied(attack, workers, 1, 9, 2));
+    assertEquals(50, copied(attack, workers, 3, 4, 50));
+    assertEquals(Map.of(), attack.state());
   }
 
   @Test

@@ -85,7 +85,7 @@ final class FakeNode implements AutoCloseable {
     }
 
     void values(int channel, long step, long offset, float... values) {
-      PieceHeader header = PieceHeader.floats(channel, step, offset, values.length);
+      PieceHeader header = new PieceHeader(false, channel, step, offset, values.length);
       raw(header, values.length, values);
     }
 

@@ -189,11 +189,11 @@ class MisbehavingNodesTest {
         misdeed(
             "a frame that is cut off",
             malformed(),
-            (line, step) -> line.raw(PieceHeader.floats(2, step, 0, D), 4, new float[4])),
+            (line, step) -> line.raw(new PieceHeader(false, 2, step, 0, D), 4, new float[4])),
         misdeed(
             "a count that is none",
             malformed(),
-            (line, step) -> line.raw(PieceHeader.floats(2, step, 0, -1), 4, new float[4])),
+            (line, step) -> line.raw(new PieceHeader(false, 2, step, 0, -1), 4, new float[4])),
         misdeed("a byte", malformed(), (line, step) -> line.bytes((byte) 1)),
         misdeed("an empty message", malformed(), (line, step) -> line.bytes()),
         misdeed("control without content", malformed(), (line, step) -> line.bytes((byte) 0)),

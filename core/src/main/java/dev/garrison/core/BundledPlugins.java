@@ -52,19 +52,7 @@ final class BundledPlugins {
         found.add(type);
       }
     }
-    ImmutableList<Class<?>> all = found.build();
-    return all.stream()
-        .filter(type -> !isSuperseded(type, all))
-        .collect(ImmutableList.toImmutableList());
-  }
-
-  /** A deprecated class leaves its name to its successor, and is found by its class name only. */
-  private static boolean isSuperseded(Class<?> type, ImmutableList<Class<?>> all) {
-    String name = type.getAnnotation(Plugin.class).name();
-    return type.isAnnotationPresent(Deprecated.class)
-        && all.stream()
-            .anyMatch(
-                other -> other != type && other.getAnnotation(Plugin.class).name().equals(name));
+    return found.build();
   }
 
   private static SortedSet<String> inJar(Path place, String folder) throws IOException {

@@ -2,6 +2,7 @@ package dev.garrison.core;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.internal.Shorthand;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
@@ -40,13 +41,10 @@ final class PluginConstructor {
   }
 
   private static PluginConstructor find(Class<?> type) {
-    Constructor<?>[] constructors = type.getConstructors();
-    if (constructors.length > 1) {
-      constructors =
-          Arrays.stream(constructors)
-              .filter(constructor -> !constructor.isAnnotationPresent(Deprecated.class))
-              .toArray(Constructor<?>[]::new);
-    }
+    Constructor<?>[] constructors =
+        Arrays.stream(type.getConstructors())
+            .filter(constructor -> !constructor.isAnnotationPresent(Shorthand.class))
+            .toArray(Constructor<?>[]::new);
     if (constructors.length != 1) {
       throw new UserException(
           type.getName()

@@ -276,18 +276,14 @@ class PluginPlacesTest {
   }
 
   @Test
-  void deprecatedConstructorsAreIgnoredBesideAnother() throws IOException {
+  void aShorthandConstructorIsIgnored() throws IOException {
     String constructors =
-        "@Deprecated public Hey(Seed s) {} public Hey() {} @Deprecated public Hey(int i) {}";
-    compile("Hey", Compiler.greeting("public final", "Hey", Compiler.plugin("hey"), constructors));
+        "@dev.garrison.core.internal.Shorthand public Hey(int i) {} public Hey() {}";
     Path folder =
         compile(
-            "Ho",
-            Compiler.greeting(
-                "public final", "Ho", Compiler.plugin("ho"), "@Deprecated public Ho() {}"));
+            "Hey", Compiler.greeting("public final", "Hey", Compiler.plugin("hey"), constructors));
     try (PluginRegistry registry = load(folder)) {
       assertEquals("Hey", text(registry, "hey"));
-      assertEquals("Ho", text(registry, "ho"));
     }
   }
 

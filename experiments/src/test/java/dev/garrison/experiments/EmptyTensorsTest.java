@@ -28,7 +28,7 @@ class EmptyTensorsTest {
         Graph scratch = Graphs.empty()) {
       Ops tf = Ops.create(graph);
       tf.withName("sizes").shape(tf.constant(1f));
-      TunedGraph.of(graph.toGraphDef(), List.of("sizes"), Map.of(), scratch);
+      TunedGraph.of(graph.toGraphDef(), List.of("sizes"), Map.of(), scratch, false);
       if (!args[0].equals("plugin")) {
         assertEquals(0, tf.constant(new long[0]).shape().size());
       }

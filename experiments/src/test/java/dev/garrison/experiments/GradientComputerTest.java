@@ -40,7 +40,8 @@ class GradientComputerTest {
   @QuickCases({2, 4})
   @Tag("gate")
   void gradientsHaveTheSameBitsHoweverManyThreadsCompute(int threads) throws Exception {
-    for (Model model : List.of(new Mlp("100"), new Cnn(20, 50, 500, Cnn.Init.HE), new Torchnet())) {
+    for (Model model :
+        List.of(new Mlp("100", Cnn.Init.HE), new Cnn(20, 50, 500, Cnn.Init.HE), new Torchnet())) {
       try (Replica replica = replica(model);
           Parameters parameters = Parameters.copyOf(replica.initialParameters(new Seed(SEED)))) {
         List<Batch> batches =
@@ -115,7 +116,7 @@ class GradientComputerTest {
   void allocatesNothingOfTheSizeOfAGradient() {
     Batch batch = new Samples(IMAGES, SIZE, SEED).batch();
     ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-    try (Replica replica = replica(new Mlp("100"));
+    try (Replica replica = replica(new Mlp("100", Cnn.Init.HE));
         GradientComputer lane = replica.lane(SIZE);
         Parameters parameters = Parameters.copyOf(replica.initialParameters(new Seed(SEED)))) {
       float[] out = new float[replica.dimension()];
@@ -135,7 +136,7 @@ class GradientComputerTest {
     Batch batch = new Samples(IMAGES, SIZE, SEED).batch();
     float[] inputs = batch.inputs().clone();
     float[] targets = batch.targets().clone();
-    try (Replica replica = replica(new Mlp("3"));
+    try (Replica replica = replica(new Mlp("3", Cnn.Init.HE));
         GradientComputer lane = replica.lane(SIZE);
         Parameters parameters = Parameters.copyOf(replica.initialParameters(new Seed(SEED)))) {
       lane.gradient(parameters, batch, new Seed(SEED), new float[replica.dimension()]);
@@ -146,7 +147,7 @@ class GradientComputerTest {
 
   @Test
   void refusesWhatHasAnotherSize() {
-    try (Replica replica = replica(new Mlp("3"));
+    try (Replica replica = replica(new Mlp("3", Cnn.Init.HE));
         GradientComputer lane = replica.lane(SIZE);
         Parameters parameters = Parameters.copyOf(new float[replica.dimension()]);
         Parameters longer = Parameters.copyOf(new float[replica.dimension() + 1])) {

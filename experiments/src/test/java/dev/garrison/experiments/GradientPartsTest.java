@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Floats;
 import dev.garrison.core.DataShape;
+import dev.garrison.experiments.models.Cnn;
 import dev.garrison.experiments.models.Mlp;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -62,8 +63,8 @@ class GradientPartsTest {
   @Test
   void aModelsLargeKernelIsFetchedByItselfUnlessAPenaltyIsAdded() {
     DataShape data = new DataShape(ImmutableList.of(28, 28, 1), 10);
-    try (ModelGraph plain = new ModelGraph(new Mlp("100"), data, 0, 0);
-        ModelGraph penalized = new ModelGraph(new Mlp("100"), data, 0, 0.1)) {
+    try (ModelGraph plain = new ModelGraph(new Mlp("100", Cnn.Init.HE), data, 0, 0);
+        ModelGraph penalized = new ModelGraph(new Mlp("100", Cnn.Init.HE), data, 0, 0.1)) {
       assertEquals(List.of(78_400L, 1110L), sizes(plain.gradient()));
       assertEquals(List.of(79_510L), sizes(penalized.gradient()));
     }

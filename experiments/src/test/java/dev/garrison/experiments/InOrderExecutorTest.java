@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
+import dev.garrison.experiments.models.Cnn;
 import dev.garrison.experiments.models.Mlp;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -39,7 +40,7 @@ class InOrderExecutorTest {
   @Test
   void aPlainNetGetsItUnlessItMayRunOnAGpu() {
     try (ModelGraph net =
-        new ModelGraph(new Mlp("3"), new DataShape(ImmutableList.of(4), 2), 0, 0)) {
+        new ModelGraph(new Mlp("3", Cnn.Init.HE), new DataShape(ImmutableList.of(4), 2), 0, 0)) {
       for (boolean gpu : new boolean[] {false, true}) {
         ConfigProto config = InOrderExecutor.config(net.graph(), new ReplicaOptions(1, gpu, 0, 0));
         assertEquals(gpu, config.getExperimental().getExecutorType().isEmpty());

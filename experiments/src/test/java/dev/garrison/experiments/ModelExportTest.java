@@ -46,7 +46,7 @@ class ModelExportTest {
   @Test
   void classifiersPredictTheSameWhenLoadedBack() {
     assertPredictsTheSame(new Cnn(20, 50, 500, Cnn.Init.HE), IMAGES, ModelExport.PROBABILITIES);
-    assertPredictsTheSame(new Mlp("20-10"), IMAGES, ModelExport.PROBABILITIES);
+    assertPredictsTheSame(new Mlp("20-10", Cnn.Init.HE), IMAGES, ModelExport.PROBABILITIES);
   }
 
   @Test
@@ -69,7 +69,7 @@ class ModelExportTest {
 
   @Test
   void hasTheSignatureThatServingExpects() {
-    Path dir = export(new Mlp("7"));
+    Path dir = export(new Mlp("7", Cnn.Init.HE));
     try (SavedModelBundle bundle = load(dir)) {
       assertEquals(List.of("serve"), bundle.metaGraphDef().getMetaInfoDef().getTagsList());
       SignatureDef signature = bundle.metaGraphDef().getSignatureDefOrThrow("serving_default");
@@ -85,7 +85,7 @@ class ModelExportTest {
 
   @Test
   void keepsTheWeightsAsVariablesOfTheirNames() throws IOException {
-    Path dir = export(new Mlp("7"));
+    Path dir = export(new Mlp("7", Cnn.Init.HE));
     try (SavedModelBundle bundle = load(dir)) {
       assertEquals(
           ImmutableSet.of("dense1/kernel", "dense1/bias", "dense2/kernel", "dense2/bias"),
@@ -103,14 +103,15 @@ class ModelExportTest {
   @Test
   void createsParentsAndLeavesNothingElse() throws IOException {
     Path dir = folder.resolve("a/b/1");
-    write(dir, new Mlp("7"));
+    write(dir, new Mlp("7", Cnn.Init.HE));
 
     assertEquals(ImmutableSet.of("1"), names(dir.getParent()));
   }
 
   @Test
   void refusesAFolderThatExists() {
-    UserException refusal = assertThrows(UserException.class, () -> write(folder, new Mlp("7")));
+    UserException refusal =
+        assertThrows(UserException.class, () -> write(folder, new Mlp("7", Cnn.Init.HE)));
 
     assertEquals(
         "--export-dir " + folder + ": already exists; name a new folder", refusal.getMessage());
@@ -121,7 +122,8 @@ class ModelExportTest {
     Path file = Files.createFile(folder.resolve("file"));
     Path dir = file.resolve("model");
 
-    UserException refusal = assertThrows(UserException.class, () -> write(dir, new Mlp("7")));
+    UserException refusal =
+        assertThrows(UserException.class, () -> write(dir, new Mlp("7", Cnn.Init.HE)));
 
     assertTrue(
         refusal.getMessage().startsWith("--export-dir " + dir + ": cannot be written: "),
@@ -143,7 +145,7 @@ class ModelExportTest {
     IllegalArgumentException refusal =
         assertThrows(
             IllegalArgumentException.class,
-            () -> write(folder.resolve("model"), new Mlp("3"), IMAGES, new float[5]));
+            () -> write(folder.resolve("model"), new Mlp("3", Cnn.Init.HE), IMAGES, new float[5]));
 
     assertEquals("parameters: expected length 2395, got 5", refusal.getMessage());
     assertFalse(Files.exists(folder.resolve("model")));

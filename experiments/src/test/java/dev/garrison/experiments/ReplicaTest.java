@@ -9,6 +9,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.models.Cnn;
 import dev.garrison.experiments.models.Linregnet;
 import dev.garrison.experiments.models.Logistic;
 import dev.garrison.experiments.models.Mlp;
@@ -51,7 +52,7 @@ class ReplicaTest {
   @Test
   void evaluatesTheShortLastBatchToo() {
     Samples samples = new Samples(POINTS, 23, SEED);
-    try (Replica replica = replica(new Mlp("5"), POINTS);
+    try (Replica replica = replica(new Mlp("5", Cnn.Init.HE), POINTS);
         Parameters parameters = Parameters.copyOf(replica.initialParameters(new Seed(SEED)))) {
       Evaluation whole = replica.evaluate(parameters, samples, 23);
 
@@ -217,8 +218,8 @@ class ReplicaTest {
 
   @Test
   void sameSeedGivesTheSameParameters() {
-    try (Replica one = replica(new Mlp("5"), POINTS);
-        Replica other = replica(new Mlp("5"), POINTS)) {
+    try (Replica one = replica(new Mlp("5", Cnn.Init.HE), POINTS);
+        Replica other = replica(new Mlp("5", Cnn.Init.HE), POINTS)) {
       assertArrayEquals(
           one.initialParameters(new Seed(SEED)), other.initialParameters(new Seed(SEED)));
     }

@@ -99,7 +99,7 @@ class SharedWeightsTest {
     Map<String, Long> lengths = Map.of("inputs", (long) BATCH, "targets", (long) BATCH);
     try (Graph scratch = Graphs.empty()) {
       return GraphSession.of(
-          TunedGraph.of(model.graph().toGraphDef(), kept, lengths, scratch),
+          TunedGraph.of(model.graph().toGraphDef(), kept, lengths, scratch, false),
           graph -> new Session(graph, ReplicaOptions.defaults().sessionConfig()));
     }
   }

@@ -57,8 +57,7 @@ class LibraryTest extends AggregatorContract {
         List.of(
             "dev.garrison.aggregators.TrustedWorkers.<init>(int,"
                 + " com.google.common.collect.ImmutableSortedSet)",
-            "dev.garrison.aggregators.TrustedWorkers.ids()",
-            "dev.garrison.attacks.Random"),
+            "dev.garrison.aggregators.TrustedWorkers.ids()"),
         wrong.stream().sorted().toList());
   }
 }

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.records.internal.ProposalStats;
 import dev.garrison.runner.records.internal.ProposalStatsFile;
+import dev.garrison.runner.suspects.Suspects;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.QuickCases;
 import java.io.IOException;
@@ -95,7 +97,8 @@ class SuspectRunsTest {
     assertTrue(page.contains("The defence excluded 8 of 9 workers at most steps."));
     assertTrue(page.contains(line));
     assertFalse(page.contains("No faulty"));
-    assertEquals(List.of(), RunPage.suspects(folder));
+    assertEquals(
+        List.of(), RunOutcome.read(folder).findings().map(Suspects::lines).orElse(List.of()));
   }
 
   @Test

@@ -171,7 +171,7 @@ final class MockServer {
     private void sendModel(long step) {
       send(
           new OutgoingPiece<>(
-              PieceHeader.floats(PieceHeader.PARAMETERS, step, 0, TestFederation.D),
+              new PieceHeader(false, PieceHeader.PARAMETERS, step, 0, TestFederation.D),
               PieceSource.of(new float[TestFederation.D])));
     }
 

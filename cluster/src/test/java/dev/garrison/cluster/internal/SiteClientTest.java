@@ -218,7 +218,7 @@ class SiteClientTest {
         // Equal logits; the tolerance is the rounding of a float sum
         assertEquals(Math.log(2), results.answers().get(0).loss(), 1e-6);
       }
-      assertEquals(Math.log(2), pool.scores(0, zero).get(0).loss(), 1e-6);
+      assertEquals(Math.log(2), pool.namedScores(0, zero).get(0).evaluation().loss(), 1e-6);
     }
   }
 

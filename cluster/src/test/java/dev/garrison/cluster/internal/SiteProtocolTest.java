@@ -222,8 +222,8 @@ class SiteProtocolTest {
   void aStallingSiteHoldsOneEvaluationAndTheDeliveryOnlyUntilTheLimit() throws IOException {
     listen(1, Duration.ofMillis(1));
     ScriptedSite site = joined(member("a"), hello(), true);
-    assertEquals(List.of(), pool.scores(0, model(0)));
-    assertEquals(List.of(), pool.scores(1, model(1)));
+    assertEquals(List.of(), pool.namedScores(0, model(0)));
+    assertEquals(List.of(), pool.namedScores(1, model(1)));
     finish(1, model(1)).join();
     assertTrue(site.next().hasEvaluationAsked());
     assertTrue(

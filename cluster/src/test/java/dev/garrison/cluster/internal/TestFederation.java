@@ -174,7 +174,8 @@ final class TestFederation implements AutoCloseable {
     X509Certificate authority =
         TlsContexts.certificate(Files.readString(dir.resolve("fed/authority.pem")));
     ManagedChannel channel =
-        Dialler.forFrames(new Destination(address, TlsContexts.trusting(authority, own)).channel());
+        Dialler.forFrames(
+            new Destination(address, TlsContexts.trusting(authority, own, "")).channel());
     dialled.add(channel);
     closer.register(channel::shutdownNow);
     return channel;

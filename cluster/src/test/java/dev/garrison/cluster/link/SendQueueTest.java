@@ -30,7 +30,7 @@ class SendQueueTest {
 
   private static InputStream piece(PieceSource source, int from, int count) {
     return NodeMethod.TRAIN.streamRequest(
-        new OutgoingPiece<>(PieceHeader.floats(0, 1, from, count), source));
+        new OutgoingPiece<>(new PieceHeader(false, 0, 1, from, count), source));
   }
 
   private byte[] written() throws IOException {

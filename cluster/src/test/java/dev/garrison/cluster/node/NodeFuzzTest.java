@@ -159,7 +159,7 @@ class NodeFuzzTest {
   private static byte[] floats(int channel, long step, int count) {
     ByteBuffer bytes =
         ByteBuffer.allocate(PieceHeader.SIZE + Float.BYTES * count).order(ByteOrder.LITTLE_ENDIAN);
-    bytes.put(PieceHeader.floats(channel, step, 0, count).toBytes());
+    bytes.put(new PieceHeader(false, channel, step, 0, count).toBytes());
     return bytes.array();
   }
 

@@ -91,7 +91,8 @@ class PeerFuzzTest {
   }
 
   private byte[] piece(long from, int count) {
-    PieceHeader header = PieceHeader.floats(random.nextInt(2), random.nextInt(1000), from, count);
+    PieceHeader header =
+        new PieceHeader(false, random.nextInt(2), random.nextInt(1000), from, count);
     ByteBuffer frame =
         ByteBuffer.allocate(PieceHeader.SIZE + Float.BYTES * count).order(ByteOrder.LITTLE_ENDIAN);
     frame.put(header.toBytes());

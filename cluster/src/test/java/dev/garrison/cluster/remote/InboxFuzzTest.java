@@ -111,7 +111,7 @@ class InboxFuzzTest {
     ByteBuffer bytes =
         ByteBuffer.allocate(PieceHeader.SIZE + Float.BYTES * values.length)
             .order(ByteOrder.LITTLE_ENDIAN);
-    bytes.put(PieceHeader.floats(channel, step, offset, values.length).toBytes());
+    bytes.put(new PieceHeader(false, channel, step, offset, values.length).toBytes());
     bytes.asFloatBuffer().put(values);
     return bytes.array();
   }

@@ -80,7 +80,7 @@ class LookAheadBackupTest {
   private void piece(float[] row, int offset) {
     ByteBuffer bytes =
         ByteBuffer.allocate(PieceHeader.SIZE + Float.BYTES).order(ByteOrder.LITTLE_ENDIAN);
-    bytes.put(PieceHeader.floats(1, step, offset, 1).toBytes()).putFloat(row[offset]);
+    bytes.put(new PieceHeader(false, 1, step, offset, 1).toBytes()).putFloat(row[offset]);
     receiver.piece(
         (IncomingPiece<?>)
             new FrameMarshaller<>(ToServer.parser())

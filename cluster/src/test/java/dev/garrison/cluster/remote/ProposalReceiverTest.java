@@ -68,7 +68,7 @@ class ProposalReceiverTest {
     ByteBuffer bytes =
         ByteBuffer.allocate(PieceHeader.SIZE + Float.BYTES * values.length)
             .order(ByteOrder.LITTLE_ENDIAN);
-    bytes.put(PieceHeader.floats(1, step, offset, values.length).toBytes());
+    bytes.put(new PieceHeader(false, 1, step, offset, values.length).toBytes());
     bytes.asFloatBuffer().put(values);
     return reception.piece(
         (IncomingPiece<?>)

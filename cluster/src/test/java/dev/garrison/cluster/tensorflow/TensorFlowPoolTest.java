@@ -48,7 +48,8 @@ class TensorFlowPoolTest extends WorkerPoolContract {
                         new TaskId("workers", k), HostAndPort.fromParts("127.0.0.1", ports[k])))
             .collect(ImmutableList.toImmutableList());
     servers.forEach(
-        server -> TensorFlowServer.start("workers", server.slot().index(), server.address(), 1));
+        server ->
+            TensorFlowServer.start("workers", server.slot().index(), server.address(), 1, true));
   }
 
   @AfterEach

@@ -76,7 +76,7 @@ class FrameMarshallerTest {
 
   @Test
   void theLayoutIsTheDocumentedOne() throws IOException {
-    byte[] bytes = frame(PieceHeader.floats(0x0201, 0x0403, 2, 1), 0, 0, 1.5f);
+    byte[] bytes = frame(new PieceHeader(false, 0x0201, 0x0403, 2, 1), 0, 0, 1.5f);
     byte[] expected = {
       1,
       0,
@@ -117,7 +117,7 @@ class FrameMarshallerTest {
   @Test
   void valuesKeepTheirBitsHoweverTheMessageIsCut() throws IOException {
     float[] vector = anyBits(5000);
-    PieceHeader header = PieceHeader.floats(7, 1L << 40, 1000, 3001);
+    PieceHeader header = new PieceHeader(false, 7, 1L << 40, 1000, 3001);
     byte[] bytes = frame(header, vector);
     int[] expected = Arrays.copyOfRange(bits(vector), 1000, 4001);
     for (int longest : new int[] {1, 2, 3, 5, 8, 1000, 100_000}) {
@@ -135,7 +135,7 @@ class FrameMarshallerTest {
   @Test
   void valuesAreReadFromPlainStreamsToo() throws IOException {
     float[] vector = anyBits(100);
-    byte[] bytes = frame(PieceHeader.floats(7, 1, 0, 100), vector);
+    byte[] bytes = frame(new PieceHeader(false, 7, 1, 0, 100), vector);
     IncomingPiece<?> piece = (IncomingPiece<?>) MARSHALLER.parse(new ByteArrayInputStream(bytes));
     float[] out = new float[100];
     piece.readInto(out, 0);
@@ -145,7 +145,7 @@ class FrameMarshallerTest {
   @Test
   void valuesCanBeTakenAsBytes() throws IOException {
     float[] vector = anyBits(5000);
-    byte[] bytes = frame(PieceHeader.floats(0, 1, 0, 5000), vector);
+    byte[] bytes = frame(new PieceHeader(false, 0, 1, 0, 5000), vector);
     IncomingPiece<?> piece = (IncomingPiece<?>) MARSHALLER.parse(new Fragments(bytes, random, 999));
     ByteArrayOutputStream taken = new ByteArrayOutputStream();
     piece.readBytes(PieceSource.CHUNK, (some, count) -> taken.write(some, 0, count));
@@ -156,7 +156,7 @@ class FrameMarshallerTest {
   @Test
   void parametersAndArraysLookTheSameOnTheWire() throws IOException {
     float[] vector = anyBits(5000);
-    PieceHeader header = PieceHeader.floats(0, 3, 17, 4900);
+    PieceHeader header = new PieceHeader(false, 0, 3, 17, 4900);
     try (Parameters parameters = Parameters.copyOf(vector)) {
       assertArrayEquals(
           frame(header, vector),
@@ -167,7 +167,7 @@ class FrameMarshallerTest {
 
   @Test
   void whatIsNoFrameIsSaidToBeNone() throws IOException {
-    byte[] good = frame(PieceHeader.floats(4, 1, 0, 2), 1, 2);
+    byte[] good = frame(new PieceHeader(false, 4, 1, 0, 2), 1, 2);
     assertGarbled("frame: expected kind 0, 1 or 2, got -1", OptionalInt.empty());
     assertGarbled("frame: expected kind 0, 1 or 2, got 7", OptionalInt.empty(), (byte) 7, (byte) 1);
     assertGarbled(
@@ -237,7 +237,7 @@ class FrameMarshallerTest {
   @Tag("gate")
   void anyBytesBecomeAFrame() throws IOException {
     byte[][] good = {
-      frame(PieceHeader.floats(4, 1, 0, 20), anyBits(20)),
+      frame(new PieceHeader(false, 4, 1, 0, 20), anyBits(20)),
       bytes(
           new Frame.Control<>(
               ToServer.newBuilder()
@@ -264,6 +264,7 @@ class FrameMarshallerTest {
     assertThrows(IllegalArgumentException.class, () -> MARSHALLER.stream(garbled));
     assertThrows(
         IllegalArgumentException.class,
-        () -> new OutgoingPiece<>(PieceHeader.floats(0, 0, 0, 0), PieceSource.of(new float[1])));
+        () ->
+            new OutgoingPiece<>(new PieceHeader(false, 0, 0, 0, 0), PieceSource.of(new float[1])));
   }
 }

@@ -18,7 +18,7 @@ class VectorIntakeTest {
         ByteBuffer.allocate(Float.BYTES * values.length).order(ByteOrder.LITTLE_ENDIAN);
     bytes.asFloatBuffer().put(values);
     return new IncomingPiece<>(
-        PieceHeader.floats(1, 0, offset, values.length),
+        new PieceHeader(false, 1, 0, offset, values.length),
         bytes.capacity(),
         new ByteArrayInputStream(bytes.array()));
   }

@@ -8,6 +8,7 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Outcome;
 import dev.garrison.tools.sweep.grid.Setting;
+import dev.garrison.tools.sweep.internal.GridOrigin;
 import dev.garrison.tools.sweep.store.SweepFile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -37,7 +38,7 @@ class PaperOutputTest {
     writeCell("b", "none", 0.6001);
     writeCell("b", "x", 0.2);
     new SweepFile("", List.of(), "", "", List.of("aggregator", "attack"), entries)
-        .write(Files.createDirectory(root.resolve("grid")));
+        .write(Files.createDirectory(root.resolve("grid")), new GridOrigin(null, null));
   }
 
   private void writeCell(String rule, String attack, double mean) throws IOException {

@@ -15,6 +15,8 @@ import dev.garrison.experiments.datasets.CsvChoices.Header;
 import dev.garrison.experiments.datasets.CsvChoices.Missing;
 import dev.garrison.experiments.datasets.CsvChoices.Separator;
 import dev.garrison.experiments.datasets.CsvChoices.Task;
+import dev.garrison.experiments.internal.tables.TableCache;
+import dev.garrison.experiments.internal.tables.TableOptions;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -52,7 +54,7 @@ class CsvTableTest {
 
   /** With the same table for tests unless there is another: then all rows are training rows. */
   private Split load(Path train, Path test, String label, Missing missing) {
-    return CsvTable.load(
+    return split(
         new CsvChoices(
             train,
             label,
@@ -80,7 +82,7 @@ class CsvTableTest {
   }
 
   private String refusal(CsvChoices choices) {
-    String message = assertThrows(UserException.class, () -> CsvTable.load(choices)).getMessage();
+    String message = assertThrows(UserException.class, () -> split(choices)).getMessage();
     return message.replace(folder + "/", "");
   }
 
@@ -157,7 +159,7 @@ class CsvTableTest {
   }
 
   private Split drawn(Path table, double share, long seed) {
-    return CsvTable.load(
+    return split(
         new CsvChoices(
             table,
             "last",
@@ -273,8 +275,7 @@ class CsvTableTest {
   @Test
   void allMistakesAreKnownAtOnce() throws IOException {
     Path table = file("t.csv", "1,a", "x,b", "3", "4,b", "5,a");
-    UserException e =
-        assertThrows(UserException.class, () -> CsvTable.load(choices(table, "last")));
+    UserException e = assertThrows(UserException.class, () -> split(choices(table, "last")));
     assertEquals(
         ImmutableList.of("line 2", "line 3"),
         Stream.of(e.getSuppressed())
@@ -293,5 +294,10 @@ class CsvTableTest {
         "csv: t.csv: column 0: has 1600 different words, such as \"person0\", and at most 1000"
             + " can be inputs; leave it out with drop:0 (several: drop:a+b), or group its words",
         message);
+  }
+
+  private static Split split(CsvChoices choices) {
+    return CsvTable.read(choices, CsvOptions.DEFAULTS, TableOptions.DEFAULTS, new TableCache())
+        .split();
   }
 }

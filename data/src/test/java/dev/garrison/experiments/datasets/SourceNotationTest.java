@@ -9,7 +9,6 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.tables.SharedChoice;
 import dev.garrison.experiments.internal.tables.TableFindings;
-import dev.garrison.experiments.internal.tables.TableFormat;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
@@ -22,6 +21,7 @@ import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -149,7 +149,7 @@ class SourceNotationTest {
     float[] predicted = new float[2 * 5 * each];
     try (TableReader reader =
         TableReader.open(
-            mixed, Schema.read(stored), SchemaAnnotations.read(stored), TableFormat.AUTO)) {
+            mixed, Schema.read(stored), SchemaAnnotations.read(stored), "", Optional.empty())) {
       reader.read(predicted, 5 * each);
     }
     assertArrayEquals(Tables.inputs(expected.split().test()), predicted);

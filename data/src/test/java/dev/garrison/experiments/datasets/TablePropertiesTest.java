@@ -9,6 +9,7 @@ import com.google.common.primitives.Floats;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.testing.Nightly;
 import dev.garrison.testing.Tier;
 import java.io.IOException;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -139,7 +141,12 @@ class TablePropertiesTest {
 
       String other = saved(examples);
       try (TableReader reader =
-          TableReader.open(encoded(other), Schema.parse(table.schema().toJson(), "s"))) {
+          TableReader.open(
+              encoded(other),
+              Schema.parse(table.schema().toJson(), "s"),
+              SchemaAnnotations.NONE,
+              "",
+              Optional.empty())) {
         float[] inputs = new float[ROWS * table.schema().shape().features()];
         assertEquals(ROWS, reader.read(inputs, ROWS), other);
         assertEquals(0, reader.read(inputs, ROWS), other);

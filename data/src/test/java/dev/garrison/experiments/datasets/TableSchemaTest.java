@@ -5,15 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
-import dev.garrison.experiments.internal.tables.TableFormat;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,7 +52,8 @@ class TableSchemaTest {
 
   private float[] streamed(String text, Schema schema, String format) {
     try (TableReader reader =
-        TableReader.open(Tables.write(folder, text), schema, TableFormat.parse(format))) {
+        TableReader.open(
+            Tables.write(folder, text), schema, SchemaAnnotations.NONE, format, Optional.empty())) {
       int width = schema.shape().features();
       float[] inputs = new float[2000 * width];
       return Arrays.copyOf(inputs, reader.read(inputs, 2000) * width);
@@ -178,7 +180,9 @@ class TableSchemaTest {
       colour,net_pay,who~red,9,"a~b"~red,50,c~~~ |
       """)
   void predictionsThatWouldMisleadAreNamed(String text, String warning) {
-    try (TableReader reader = TableReader.open(Tables.write(folder, text), SCHEMA)) {
+    try (TableReader reader =
+        TableReader.open(
+            Tables.write(folder, text), SCHEMA, SchemaAnnotations.NONE, "", Optional.empty())) {
       reader.read(new float[30], 10);
       Tables.assertSays(warning, reader.notes());
     }

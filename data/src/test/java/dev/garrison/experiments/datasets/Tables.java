@@ -10,6 +10,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.tables.TableCache;
 import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.schema.Notation;
 import java.io.IOException;
@@ -75,7 +76,8 @@ final class Tables {
             text("text"),
             text("text-buckets").stream().mapToInt(Integer::parseInt).findFirst(),
             text("text-revision").stream().mapToInt(Integer::parseInt).findFirst(),
-            constant("notation", TableOptions.NotationScope.BY_SOURCE)));
+            constant("notation", TableOptions.NotationScope.BY_SOURCE)),
+        new TableCache());
   }
 
   /** A new file, with a line end for each tilde. */

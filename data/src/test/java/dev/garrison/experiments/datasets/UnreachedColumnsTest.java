@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,12 +65,22 @@ class UnreachedColumnsTest {
   @Test
   void newRowsMayEndBeforeAnyColumnButAnInput() {
     Schema schema = Tables.read(Tables.write(folder, HEADER, 40, k -> row(k)), ARGUMENTS).schema();
-    try (TableReader reader = TableReader.open(Tables.write(folder, "id,x,y~ a ,1.5"), schema)) {
+    try (TableReader reader =
+        TableReader.open(
+            Tables.write(folder, "id,x,y~ a ,1.5"),
+            schema,
+            SchemaAnnotations.NONE,
+            "",
+            Optional.empty())) {
       reader.keep(List.of("id", "y"));
       assertEquals(1, reader.read(new float[2], 2));
       assertEquals(List.of("a", ""), reader.nextKept());
     }
     Path shifted = Tables.write(folder, "id,y,x~1,1.5~2,2.5");
-    assertRefuses("its rows end before x", () -> TableReader.open(shifted, schema).close());
+    assertRefuses(
+        "its rows end before x",
+        () ->
+            TableReader.open(shifted, schema, SchemaAnnotations.NONE, "", Optional.empty())
+                .close());
   }
 }

@@ -10,6 +10,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.NumberedDataset;
+import dev.garrison.experiments.internal.images.FolderOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +34,9 @@ class DataFingerprintTest {
   }
 
   private static DataFingerprint of(Path images) {
-    Split split = new ImagenetFiles(Map.of()).load(Optional.of(images), 48);
+    Split split =
+        new ImagenetFiles(Map.of())
+            .load(Optional.of(images), 48, FolderOptions.DEFAULTS, ImagenetFiles.FIRST_LABEL);
     return of(split.train(), split.test());
   }
 
@@ -93,7 +96,9 @@ class DataFingerprintTest {
   @Test
   void saysWhatFilesAreNow() throws IOException {
     Path folder = images("one");
-    Split split = new ImagenetFiles(Map.of()).load(Optional.of(folder), 48);
+    Split split =
+        new ImagenetFiles(Map.of())
+            .load(Optional.of(folder), 48, FolderOptions.DEFAULTS, ImagenetFiles.FIRST_LABEL);
     DataFingerprint before = of(split.train(), split.test());
     Files.delete(folder.resolve("train/b/i1.JPEG"));
     assertEquals(

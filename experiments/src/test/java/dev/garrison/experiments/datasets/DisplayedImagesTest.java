@@ -55,7 +55,11 @@ class DisplayedImagesTest {
 
   private Split load(boolean augmented, boolean displayed) {
     return new ImagenetFiles(Map.of())
-        .load(Optional.of(folder), 8, new FolderOptions(TestShare.DEFAULTS, augmented, displayed));
+        .load(
+            Optional.of(folder),
+            8,
+            new FolderOptions(TestShare.DEFAULTS, augmented, displayed),
+            ImagenetFiles.FIRST_LABEL);
   }
 
   private static float[] streamed(Dataset data) {
@@ -148,7 +152,7 @@ class DisplayedImagesTest {
     float[] inputs = new float[data.size() * data.shape().features()];
     try (ExampleEncoder encoder =
             new ExampleEncoder(Schema.read(schema), SchemaAnnotations.read(schema));
-        Examples examples = encoder.open(folder.resolve("train"), "")) {
+        Examples examples = encoder.open(folder.resolve("train"), "", Optional.empty())) {
       examples.read(inputs, data.size());
     }
     return inputs;

@@ -14,6 +14,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.images.FolderOptions;
 import dev.garrison.experiments.schema.ImageInputs;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -227,8 +228,14 @@ class EncodedImageDatasetTest {
               List.of(Pictures.example(Pictures.jpeg(Pictures.numbered(shard, 4)), shard + 1))));
     }
     ImagenetFiles files = new ImagenetFiles(Map.of());
-    Split one = files.load(Optional.of(folder.resolve("files")), SIDE);
-    Split other = files.load(Optional.of(records), SIDE);
+    Split one =
+        files.load(
+            Optional.of(folder.resolve("files")),
+            SIDE,
+            FolderOptions.DEFAULTS,
+            ImagenetFiles.FIRST_LABEL);
+    Split other =
+        files.load(Optional.of(records), SIDE, FolderOptions.DEFAULTS, ImagenetFiles.FIRST_LABEL);
 
     for (int i = 0; i < 12; i++) {
       assertEquals(one.train().target(i), other.train().target(i), "image " + i);

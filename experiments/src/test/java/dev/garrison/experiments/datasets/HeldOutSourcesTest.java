@@ -54,7 +54,7 @@ class HeldOutSourcesTest {
     try (LoggedWarnings log = new LoggedWarnings()) {
       table.load(test, Optional.of("branch"));
       assertEquals(List.of(), log.lines());
-      table.load(test);
+      table.load(test, Optional.empty());
       Tables.assertSays("column x: is far off", log.lines());
     }
   }

@@ -69,7 +69,8 @@ class ImageFoldersTest {
             Optional.of(folder),
             SIDE,
             new FolderOptions(
-                TestShare.DEFAULTS, false, true, ImageInputs.Resize.STRETCH, groupsCopies));
+                TestShare.DEFAULTS, false, true, ImageInputs.Resize.STRETCH, groupsCopies),
+            ImagenetFiles.FIRST_LABEL);
   }
 
   private static BatchPlan inOrder() {
@@ -122,7 +123,7 @@ class ImageFoldersTest {
     float[] predicted = new float[inputs.length];
     try (ExampleEncoder encoder =
             new ExampleEncoder(Schema.read(schema), SchemaAnnotations.read(schema));
-        Examples examples = encoder.open(folder.resolve("train"), "")) {
+        Examples examples = encoder.open(folder.resolve("train"), "", Optional.empty())) {
       assertEquals(List.of("a/wide.png", "b/tall.png"), examples.files());
       examples.read(predicted, 2);
     }

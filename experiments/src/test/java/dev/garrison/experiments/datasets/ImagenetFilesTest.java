@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.internal.images.FolderOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,7 +32,8 @@ class ImagenetFilesTest {
   @TempDir private Path folder;
 
   private static Split load(Path folder) {
-    return new ImagenetFiles(Map.of()).load(Optional.of(folder), 48);
+    return new ImagenetFiles(Map.of())
+        .load(Optional.of(folder), 48, FolderOptions.DEFAULTS, ImagenetFiles.FIRST_LABEL);
   }
 
   private void touch(String... names) throws IOException {
@@ -176,14 +178,22 @@ class ImagenetFilesTest {
     Pictures.writeFolders(common, 2, 1);
     ImagenetFiles files = new ImagenetFiles(Map.of("GARRISON_DATA_DIR", folder.toString()));
 
-    assertEquals(2, files.load(Optional.empty(), 48).train().size());
+    assertEquals(
+        2,
+        files
+            .load(Optional.empty(), 48, FolderOptions.DEFAULTS, ImagenetFiles.FIRST_LABEL)
+            .train()
+            .size());
   }
 
   @Test
   void saysWhatToNameWhenNothingIsNamed() {
     UserException e =
         assertThrows(
-            UserException.class, () -> new ImagenetFiles(Map.of()).load(Optional.empty(), 48));
+            UserException.class,
+            () ->
+                new ImagenetFiles(Map.of())
+                    .load(Optional.empty(), 48, FolderOptions.DEFAULTS, ImagenetFiles.FIRST_LABEL));
 
     assertEquals(
         "imagenet: no folder of images; name it with data-dir:PATH, or set $GARRISON_DATA_DIR to"
@@ -197,7 +207,11 @@ class ImagenetFilesTest {
     UserException named = assertThrows(UserException.class, () -> load(nowhere));
     ImagenetFiles files = new ImagenetFiles(Map.of("GARRISON_DATA_DIR", folder.toString()));
     UserException common =
-        assertThrows(UserException.class, () -> files.load(Optional.empty(), 48));
+        assertThrows(
+            UserException.class,
+            () ->
+                files.load(
+                    Optional.empty(), 48, FolderOptions.DEFAULTS, ImagenetFiles.FIRST_LABEL));
 
     assertEquals(
         "imagenet: data-dir %s: %s; no such folder".formatted(nowhere, LAYOUTS),

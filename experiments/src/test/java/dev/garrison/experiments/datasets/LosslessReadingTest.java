@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.experiments.inference.internal.ExampleEncoder;
-import dev.garrison.experiments.internal.tables.TableFormat;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
@@ -16,6 +15,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Test;
@@ -46,7 +46,8 @@ class LosslessReadingTest {
             Tables.write(folder, text),
             Schema.read(schema),
             SchemaAnnotations.read(schema),
-            TableFormat.AUTO)) {
+            "",
+            Optional.empty())) {
       assertEquals(1, reader.read(inputs, 2));
       return reader.notes();
     }
@@ -146,7 +147,7 @@ class LosslessReadingTest {
         Tables.write(folder, "x,lab,y", 40, k -> k % 7 + "," + (k % 2 == 0 ? "" : k) + "," + k % 2);
     assertEquals(2, columns(Tables.read(file, "missing:mean")).size());
     CsvTable table = Tables.read(file, "missing:mean,revision:3");
-    try (ExampleEncoder encoder = new ExampleEncoder(table.schema())) {
+    try (ExampleEncoder encoder = new ExampleEncoder(table.schema(), SchemaAnnotations.NONE)) {
       for (float lab : new float[] {Float.NaN, 3}) {
         float[] inputs = new float[3];
         predict(table, "x,lab~1," + lab, inputs);

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.base.Splitter;
 import dev.garrison.experiments.inference.internal.ExampleEncoder;
-import dev.garrison.experiments.internal.tables.TableFormat;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -13,6 +12,7 @@ import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,7 +33,12 @@ class TableColumnsTest {
   private float[] encoded(CsvTable table, String text) {
     float[] inputs = new float[table.schema().shape().features()];
     try (TableReader reader =
-        TableReader.open(Tables.write(folder, text), Schema.parse(table.schema().toJson(), "s"))) {
+        TableReader.open(
+            Tables.write(folder, text),
+            Schema.parse(table.schema().toJson(), "s"),
+            SchemaAnnotations.NONE,
+            "",
+            Optional.empty())) {
       assertEquals(1, reader.read(inputs, 1));
     }
     return inputs;
@@ -67,7 +72,7 @@ class TableColumnsTest {
     try (ExampleEncoder encoder = new ExampleEncoder(Schema.read(file), stored);
         TableReader reader =
             TableReader.open(
-                Tables.write(folder, "x,c~1,Rome"), table.schema(), stored, TableFormat.AUTO)) {
+                Tables.write(folder, "x,c~1,Rome"), table.schema(), stored, "", Optional.empty())) {
       assertEquals(1, reader.read(inputs, 1));
       assertEquals(1, inputs[1]);
       assertArrayEquals(inputs, encoder.encode(Map.of("x", 1, "c", "Rome")));
@@ -85,7 +90,11 @@ class TableColumnsTest {
     float[] inputs = new float[2];
     try (TableReader reader =
         TableReader.open(
-            Tables.write(folder, "x,c~1,5"), Tables.read(table("0"), "revision:1").schema())) {
+            Tables.write(folder, "x,c~1,5"),
+            Tables.read(table("0"), "revision:1").schema(),
+            SchemaAnnotations.NONE,
+            "",
+            Optional.empty())) {
       reader.read(inputs, 1);
       assertEquals(5, inputs[1]);
       Tables.assertSays("if it was constant in training", reader.notes());
@@ -182,7 +191,7 @@ class TableColumnsTest {
     float[] expected = {(float) (19_728 + 23 / 24.0), 0, 1, 0, 1, 0, 0, 1};
     assertArrayEquals(expected, encoded(table, header + "~2024-01-06 23:00,a"));
     assertArrayEquals(Tables.inputs(table.split().train()), Tables.inputs(table.split().test()));
-    try (ExampleEncoder encoder = new ExampleEncoder(table.schema())) {
+    try (ExampleEncoder encoder = new ExampleEncoder(table.schema(), SchemaAnnotations.NONE)) {
       assertArrayEquals(
           expected, encoder.encode(Map.of(header.isEmpty() ? "0" : "day", 19_728 + 23 / 24.0)));
     }
@@ -204,7 +213,7 @@ class TableColumnsTest {
     Path file = table(later);
     try (TableReader reader =
         TableReader.open(
-            file, Schema.read(schema), SchemaAnnotations.read(schema), TableFormat.AUTO)) {
+            file, Schema.read(schema), SchemaAnnotations.read(schema), "", Optional.empty())) {
       reader.read(new float[200], 100);
       for (List<String> notes :
           List.of(

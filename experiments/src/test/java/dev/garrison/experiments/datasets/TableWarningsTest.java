@@ -12,12 +12,14 @@ import dev.garrison.experiments.internal.shards.ManifestMaker;
 import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -61,7 +63,8 @@ class TableWarningsTest {
   }
 
   private static void predict(Path file, Schema schema) {
-    try (TableReader reader = TableReader.open(file, schema)) {
+    try (TableReader reader =
+        TableReader.open(file, schema, SchemaAnnotations.NONE, "", Optional.empty())) {
       reader.read(new float[1000 * ((TableInputs) schema.inputs()).width()], 1000);
     }
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class MlpTest extends ModelContract {
   MlpTest() {
-    super(() -> new Mlp("100"), IMAGES, 79_510);
+    super(() -> new Mlp("100", Cnn.Init.HE), IMAGES, 79_510);
   }
 
   @Override
@@ -32,7 +32,7 @@ class MlpTest extends ModelContract {
 
   @Test
   void takesSeveralLayers() {
-    Model deep = new Mlp("64-32");
+    Model deep = new Mlp("64-32", Cnn.Init.HE);
 
     assertEquals(
         ImmutableList.of(
@@ -54,7 +54,7 @@ class MlpTest extends ModelContract {
   @ValueSource(strings = {"", "0", "-5", "64-", "64--32", "a", "1.5", "99999999999"})
   void refusesWhatAreNoSizes(String hidden) {
     IllegalArgumentException refusal =
-        assertThrows(IllegalArgumentException.class, () -> new Mlp(hidden));
+        assertThrows(IllegalArgumentException.class, () -> new Mlp(hidden, Cnn.Init.HE));
 
     assertEquals(
         "hidden: positive numbers joined by hyphens, got \"" + hidden + "\"", refusal.getMessage());

@@ -57,7 +57,7 @@ abstract class TextModelContract {
   void fitsOnlyWhereEveryPositionHasATarget() {
     assertTrue(model().fits(TEXT));
     assertFalse(model().fits(new DataShape(ImmutableList.of(LENGTH), CLASSES)));
-    assertFalse(new Mlp("3").fits(TEXT));
+    assertFalse(new Mlp("3", Cnn.Init.HE).fits(TEXT));
   }
 
   @Test

@@ -17,10 +17,12 @@ import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.Traits;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.redundancy.Copies;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.training.Kinds;
 import java.util.Arrays;
 import java.util.Collections;
@@ -81,7 +83,12 @@ class DeclaredPropertiesTest {
   }
 
   private static DefenceProperties properties(String chain, int f) {
-    return DefenceSpec.parse(chain).properties(REGISTRY, f);
+    OptionValues options = DefenceSpec.parse(chain).options();
+    return new DefenceProperties(
+        REGISTRY,
+        options.all(Flags.PRE_AGGREGATORS.name()).stream().map(PluginSpec::parse).toList(),
+        Flags.AGGREGATOR.get(options),
+        f);
   }
 
   /** Its loss is the sum of the parameters. */

@@ -76,7 +76,7 @@ class ServerGraphTest {
 
   @Test
   void startsOverWhenInitializedAgain() {
-    try (ServerGraph server = new ServerGraph(new Momentum(0.9f, false), 3, 1)) {
+    try (ServerGraph server = new ServerGraph(new Momentum(0.9f, false, 0), 3, 1)) {
       server.initialize(START);
       server.apply(GRADIENT, 0.5f, 1).close();
       server.initialize(START);
@@ -102,7 +102,7 @@ class ServerGraphTest {
 
   @Test
   void leavesRestoredVectorsAlone() {
-    try (ServerGraph server = new ServerGraph(new Momentum(0.9f, false), 3, 1);
+    try (ServerGraph server = new ServerGraph(new Momentum(0.9f, false, 0), 3, 1);
         Parameters values = Parameters.copyOf(START);
         Parameters slot = Parameters.copyOf(new float[] {4, 5, 6})) {
       server.restore(values, Map.of("momentum", slot));
@@ -114,7 +114,7 @@ class ServerGraphTest {
 
   @Test
   void keepsTheSlotsOfReplacedParameters() {
-    try (ServerGraph server = new ServerGraph(new Momentum(0.9f, false), 3, 1);
+    try (ServerGraph server = new ServerGraph(new Momentum(0.9f, false, 0), 3, 1);
         Parameters others = Parameters.copyOf(new float[] {7, 8, 9})) {
       server.initialize(START);
       server.apply(GRADIENT, 0.5f, 1).close();
@@ -152,7 +152,7 @@ class ServerGraphTest {
 
   @Test
   void namesWhatDoesNotFit() {
-    try (ServerGraph server = new ServerGraph(new Momentum(0.9f, false), 3, 1);
+    try (ServerGraph server = new ServerGraph(new Momentum(0.9f, false, 0), 3, 1);
         Parameters good = Parameters.copyOf(START);
         Parameters bad = Parameters.copyOf(new float[2])) {
       server.initialize(START);

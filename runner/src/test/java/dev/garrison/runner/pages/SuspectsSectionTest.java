@@ -56,6 +56,7 @@ class SuspectsSectionTest {
                 site("plain", 1, 0, 0.8),
                 site("hurt", 2, 0, 0.5),
                 site("frozen", 3, 0, 0.8)),
+            List.of(),
             List.of()));
     Files.writeString(folder.resolve("workers.csv"), "worker,on_time\n0,40\n1,40\n2,40\n3,15\n");
     ProposalStatsFile stats = new ProposalStatsFile(folder, 0);

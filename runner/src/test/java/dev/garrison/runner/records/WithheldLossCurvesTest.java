@@ -48,7 +48,7 @@ class WithheldLossCurvesTest {
     Optional<Path> eval =
         Optional.of(Files.writeString(dir.resolve("eval"), EvaluationLine.of(0, 0, scores) + "\n"));
     assertEquals(OptionalLong.of(1), RunCurves.read(metrics, eval).diverged());
-    Files.writeString(dir.resolve(Tenure.FILE), Tenure.text(List.of(), List.of()));
+    Files.writeString(dir.resolve(Tenure.FILE), Tenure.text(List.of(), List.of(), List.of()));
     assertEquals(OptionalLong.empty(), RunCurves.read(metrics, eval).diverged());
   }
 }

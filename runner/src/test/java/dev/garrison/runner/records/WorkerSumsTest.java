@@ -35,7 +35,7 @@ class WorkerSumsTest {
             new WorkerTotals(0, 2, 0, 0, 0, 0, 0, 0),
             new WorkerTotals(1, 1, 1, 1, 1, 0, 40, 3),
             new WorkerTotals(2, 2, 0, 0, 0, 2, 0, 0)),
-        sums.totals(List.of(NONE, new WorkerCounts(0, 0, 0, 0, 40, 3), NONE)));
+        sums.totals(List.of(NONE, new WorkerCounts(0, 0, 0, 0, 40, 3), NONE), false));
   }
 
   @Test
@@ -47,7 +47,7 @@ class WorkerSumsTest {
             new WorkerTotals(0, 0, 0, 0, 0, 0, 0, 0),
             new WorkerTotals(1, 1, 0, 0, 0, 0, 0, 0),
             new WorkerTotals(2, 1, 0, 0, 0, 0, 0, 0)),
-        sums.totals(List.of(NONE, NONE, NONE)));
+        sums.totals(List.of(NONE, NONE, NONE), false));
   }
 
   @Test
@@ -60,6 +60,6 @@ class WorkerSumsTest {
             new WorkerTotals(0, 2, 0, 0, 0, 0, 0, 0),
             new WorkerTotals(1, 1, 0, 1, 0, 0, 0, 0),
             new WorkerTotals(2, 1, 0, 0, 0, 0, 0, 0)),
-        sums.totals(List.of(NONE, NONE, NONE)));
+        sums.totals(List.of(NONE, NONE, NONE), false));
   }
 }

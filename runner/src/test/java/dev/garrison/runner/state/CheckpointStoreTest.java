@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -174,8 +175,10 @@ class CheckpointStoreTest {
   void resumesAServerGraphToTheBit() throws IOException {
     float[] gradient = {1, -2, 3};
     CheckpointStore store = store(1);
-    try (ServerGraph first = new ServerGraph(new Adam(0.9, 0.999, 1e-3f), 3, 1);
-        ServerGraph second = new ServerGraph(new Adam(0.9, 0.999, 1e-3f), 3, 1)) {
+    try (ServerGraph first =
+            new ServerGraph(new Adam(0.9, 0.999, 1e-3f, 0, OptionalInt.empty()), 3, 1);
+        ServerGraph second =
+            new ServerGraph(new Adam(0.9, 0.999, 1e-3f, 0, OptionalInt.empty()), 3, 1)) {
       first.initialize(new float[] {4, 5, 6});
       first.apply(gradient, 0.1f, 1).close();
       try (Snapshot snapshot = first.snapshot();

@@ -2,6 +2,7 @@ package dev.garrison.cluster.internal.update;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.core.Batch;
 import dev.garrison.core.PluginRegistry;
@@ -207,7 +208,8 @@ class NeighbouringFilesTest {
         GradientSource source =
             new GradientSource(
                 UpdateSpec.of(0, 0, ChosenCodec.FLOAT32.spec()).with(new Privacy(1, 1, CLIP, 1)),
-                Custody.SIMULATED.budgeted(withFixedDraws(read.units(), data), Duration.ZERO),
+                Custody.SIMULATED.budgeted(
+                    withFixedDraws(read.units(), data), Duration.ZERO, ImmutableDoubleArray.of()),
                 Experiment.of(data, data, model, 8, (all, parts, seed) -> new int[1][0]),
                 new int[0],
                 new Seed(SEED),

@@ -2,6 +2,7 @@ package dev.garrison.cluster.internal.update;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
 import dev.garrison.experiments.internal.splits.SamplingUnits;
 import dev.garrison.experiments.models.JvmLogistic;
@@ -75,7 +76,8 @@ class PrivacyAuditTest {
     long[] patients = LongStream.range(0, rows.size()).map(k -> Math.min(k, 3)).toArray();
     Custody custody =
         grouped
-            ? Custody.SIMULATED.budgeted(SamplingUnits.ofGroups(patients), Duration.ZERO)
+            ? Custody.SIMULATED.budgeted(
+                SamplingUnits.ofGroups(patients), Duration.ZERO, ImmutableDoubleArray.of())
             : Custody.SIMULATED;
     double threshold = 2.5 * actual.noise() * actual.clip() * Math.sqrt(2.0 * STEPS);
     try (PrivateWorker worker = new PrivateWorker(new JvmLogistic(), rows);

@@ -3,6 +3,7 @@ package dev.garrison.cluster.internal.update;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
@@ -169,7 +170,7 @@ class SensitivityTest {
       try (GradientSource source =
           new GradientSource(
               UpdateSpec.of(0, 0, ChosenCodec.FLOAT32.spec()).with(new Privacy(1, 1, 1, 1)),
-              Custody.SIMULATED.budgeted(patients, Duration.ZERO),
+              Custody.SIMULATED.budgeted(patients, Duration.ZERO, ImmutableDoubleArray.of()),
               Experiment.of(data, data, model, batch.size(), (all, parts, seed) -> new int[1][0]),
               new int[0],
               new Seed(SEED),

@@ -21,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,9 @@ class DivergedRunsTest {
   }
 
   private String choice(boolean atBestStep) {
-    return new Tuning(entries, store(), atBestStep).choice(entries.get(0).cell()).get("lr");
+    return new Tuning(entries, store(), atBestStep, Optional.empty())
+        .choice(entries.get(0).cell())
+        .get("lr");
   }
 
   private SweepFile sweep() {
@@ -150,7 +153,10 @@ class DivergedRunsTest {
         store().run(entries.get(0).key()).result().scores(),
         store().run(entries.get(1).key()).result().scores());
     assertEquals(
-        "median", new Tuning(entries, store()).choice(entries.get(0).cell()).get("aggregator"));
+        "median",
+        new Tuning(entries, store(), false, Optional.empty())
+            .choice(entries.get(0).cell())
+            .get("aggregator"));
     assertEquals("median", first("--select aggregator"));
   }
 }

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -128,7 +129,7 @@ class QueryTest {
   void tuningGoesByTheWorstAttacksValidation() {
     assertEquals(
         "b",
-        new Tuning(entries, new RunStore(folder))
+        new Tuning(entries, new RunStore(folder), false, Optional.empty())
             .choice(Setting.EMPTY.with("attack", "none"))
             .get("aggregator"));
   }

@@ -21,6 +21,7 @@ import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.TestShare;
 import dev.garrison.experiments.schema.Label;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -107,7 +108,14 @@ class NpzDataTest {
   void arraysWithoutATestPartAreSplit() throws IOException {
     byte[] rows = Npys.floats("50,", IntStream.range(0, 50).asDoubleStream().toArray());
     Path file = Npys.zip(dir.resolve("xy.npz"), List.of("X", "y"), rows, rows);
-    Split split = NpzData.load(file, CsvChoices.Task.AUTO, OptionalInt.empty()).split();
+    Split split =
+        NpzData.load(
+                file,
+                CsvChoices.Task.AUTO,
+                OptionalInt.empty(),
+                Optional.empty(),
+                TestShare.DEFAULTS)
+            .split();
     Set<String> seen = new HashSet<>();
     for (Dataset part : List.of(split.train(), split.test())) {
       Batch one = new Batch(part.shape(), 1);

@@ -7,16 +7,19 @@ import dev.garrison.core.Batch;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.inference.internal.ExampleEncoder;
+import dev.garrison.experiments.internal.TestShare;
 import dev.garrison.experiments.internal.tables.ConstantColumns;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -34,7 +37,13 @@ class StandardizationTest {
         zip.write(name.startsWith("x") ? x : Npys.floats("2,", 100, 300));
       }
     }
-    return Standardization.of(NpzData.load(file, CsvChoices.Task.REGRESSION, OptionalInt.empty()))
+    return Standardization.of(
+            NpzData.load(
+                file,
+                CsvChoices.Task.REGRESSION,
+                OptionalInt.empty(),
+                Optional.empty(),
+                TestShare.DEFAULTS))
         .split()
         .test();
   }
@@ -45,7 +54,8 @@ class StandardizationTest {
     assertArrayEquals(expected, batch.inputs());
     assertArrayEquals(new float[] {1}, batch.targets());
     assertEquals(new Label.Value("label", new Scaling(200, 100)), data.schema().label());
-    try (ExampleEncoder encoder = new ExampleEncoder(Schema.parse(data.schema().toJson(), ""))) {
+    try (ExampleEncoder encoder =
+        new ExampleEncoder(Schema.parse(data.schema().toJson(), ""), SchemaAnnotations.NONE)) {
       // Predictions scale pixels in single precision
       assertArrayEquals(expected, encoder.encode(raw, List.of(raw.length)), 1e-6f);
     }

@@ -62,7 +62,8 @@ class ShardedExamplesTest {
   }
 
   private ShardedExamples open(Manifest manifest) {
-    return new ShardedExamples(manifest, Optional.empty(), folder.resolve("cache"));
+    return new ShardedExamples(
+        manifest, Optional.empty(), folder.resolve("cache"), true, () -> ShardNotes.NONE);
   }
 
   private static float[] batch(ShardedExamples data, long number, int size, int... shards) {
@@ -277,7 +278,9 @@ class ShardedExamplesTest {
     assertRefused("take at most 5 workers", () -> all.assign(6));
     assertEquals(
         List.of(),
-        new ShardedExamples(all, Optional.of(folder), folder.resolve("cache")).problems(true));
+        new ShardedExamples(
+                all, Optional.of(folder), folder.resolve("cache"), true, () -> ShardNotes.NONE)
+            .problems(true));
     assertRefused("has another schema", () -> Manifest.merge(List.of(a, other)));
     assertRefused("is also in", () -> Manifest.merge(List.of(a, a)));
     Files.writeString(a, first.toJson().replace("part-0", "../part-0"));

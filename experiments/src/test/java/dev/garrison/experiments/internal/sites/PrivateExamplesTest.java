@@ -9,6 +9,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.datasets.ImagenetFiles;
+import dev.garrison.experiments.internal.images.FolderOptions;
 import dev.garrison.experiments.schema.Schema;
 import java.awt.image.BufferedImage;
 import java.io.IOException;
@@ -202,7 +203,10 @@ class PrivateExamplesTest extends SiteTables {
     Path schema =
         write(
             "images.json",
-            ImagenetFiles.ofClasses(dir, ImmutableList.of("a", "b"), 32).test().schema().toJson());
+            ImagenetFiles.ofClasses(dir, ImmutableList.of("a", "b"), 32, FolderOptions.DEFAULTS)
+                .test()
+                .schema()
+                .toJson());
     write("train/a/0.png", "damaged");
     Files.createDirectory(dir.resolve("train/empty"));
     Files.copy(

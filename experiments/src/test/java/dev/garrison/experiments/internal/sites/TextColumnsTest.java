@@ -16,12 +16,14 @@ import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.inference.internal.ExampleEncoder;
 import dev.garrison.experiments.internal.shards.Manifest;
 import dev.garrison.experiments.internal.shards.ManifestMaker;
+import dev.garrison.experiments.internal.shards.ShardNotes;
 import dev.garrison.experiments.internal.shards.ShardedExamples;
 import dev.garrison.experiments.internal.tables.SummaryMerge;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.internal.tables.TableSummary;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -68,7 +70,8 @@ class TextColumnsTest extends SiteTables {
   /** Checks rows, which their input x identifies, and returns how many different ones there are. */
   private static int checkRows(float[] inputs) {
     Set<Integer> seen = new HashSet<>();
-    try (ExampleEncoder encoder = new ExampleEncoder(Schema.parse(SCHEMA, "test"))) {
+    try (ExampleEncoder encoder =
+        new ExampleEncoder(Schema.parse(SCHEMA, "test"), SchemaAnnotations.NONE)) {
       for (int at = 0; at < inputs.length; at += WIDTH) {
         int row = (int) inputs[at + 7];
         seen.add(row);
@@ -100,7 +103,8 @@ class TextColumnsTest extends SiteTables {
       assertEquals(ROWS, checkRows(split.train()) + checkRows(split.test()));
     }
     float[] inputs = new float[ROWS * WIDTH];
-    try (TableReader reader = TableReader.open(file, Schema.read(schema))) {
+    try (TableReader reader =
+        TableReader.open(file, Schema.read(schema), SchemaAnnotations.NONE, "", Optional.empty())) {
       reader.read(inputs, ROWS);
     }
     assertEquals(ROWS, checkRows(inputs));
@@ -132,7 +136,8 @@ class TextColumnsTest extends SiteTables {
             PluginSpec.of("csv")
                 .set("file", shards.toString())
                 .set("schema", write("text.json", SCHEMA).toString()));
-    ShardedExamples data = new ShardedExamples(manifest, Optional.empty(), cache);
+    ShardedExamples data =
+        new ShardedExamples(manifest, Optional.empty(), cache, true, () -> ShardNotes.NONE);
     Batch batch = new Batch(data.shape(), 300);
     for (BatchOrder order : List.of(BatchOrder.SHUFFLED, BatchOrder.BALANCED)) {
       try (BatchSampler sampler = new BatchSampler(data, new int[] {0, 1}, new Seed(1), order)) {

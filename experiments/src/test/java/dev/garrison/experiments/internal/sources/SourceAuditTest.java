@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -72,7 +73,7 @@ class SourceAuditTest {
     Column.Numeric a = (Column.Numeric) ((TableInputs) train.schema().inputs()).columns().get(0);
     // Four standard errors for the 480 honest rows
     assertEquals(50, a.scaling().mean(), 2);
-    assertEquals(480, TrialRows.of(train).size());
+    assertEquals(480, TrialRows.of(train, train, false).size());
   }
 
   @ParameterizedTest
@@ -104,7 +105,7 @@ class SourceAuditTest {
             classes,
             names.stream().flatMap(name -> rows(name, 300, classes, fault).stream()).toList());
     assertEquals(names, SourceAudit.of(train).suspects());
-    int workers = SourceWorkers.of(train).workers();
+    int workers = SourceWorkers.of(train, false, Optional.empty(), Optional.empty()).workers();
     assertArrayEquals(
         IntStream.range(0, 240 * bad).toArray(),
         new BySource(false, false).assign(train, workers, new Seed(0))[workers - 1]);
@@ -134,7 +135,9 @@ class SourceAuditTest {
   void aTinySourceIsNeitherAccusedNorGivenAVote() throws IOException {
     Dataset train = read(4, 2, rows("bad", 6, 2, "swapped"));
     assertEquals(Diagnosis.TOO_SMALL, SourceAudit.of(train).findings().get(0).diagnosis());
-    assertEquals(new SourceWorkers(4, 1), SourceWorkers.of(train));
+    assertEquals(
+        new SourceWorkers(4, 1),
+        SourceWorkers.of(train, false, Optional.empty(), Optional.empty()));
   }
 
   @ParameterizedTest

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -68,7 +69,7 @@ class BinaryFormatTest {
 
   @Test
   void theElementsThatOccurBecomeInputsOnOneScale() throws IOException {
-    Dataset rows = reader().load(write(table()));
+    Dataset rows = reader().load(write(table()), Optional.empty());
     Batch batch = new Batch(rows.shape(), 2);
     rows.read(0, batch, 0);
     rows.read(1, batch, 1);
@@ -80,7 +81,8 @@ class BinaryFormatTest {
   void aTextIsNotTakenForAVector() throws IOException {
     StreamedTable reader = reader();
     Path csv = Files.writeString(folder.resolve("t.csv"), "v,y\nsome words,1\nother words,0\n");
-    String message = assertThrows(UserException.class, () -> reader.load(csv)).getMessage();
+    String message =
+        assertThrows(UserException.class, () -> reader.load(csv, Optional.empty())).getMessage();
     assertTrue(message.contains(VectorEncoder.ONLY_ON_SPARK), message);
   }
 
@@ -89,7 +91,8 @@ class BinaryFormatTest {
     StreamedTable reader = reader();
     for (int length = 8; length < 130; length++) {
       Path cut = write(Arrays.copyOf(table(), length));
-      String message = assertThrows(UserException.class, () -> reader.load(cut)).getMessage();
+      String message =
+          assertThrows(UserException.class, () -> reader.load(cut, Optional.empty())).getMessage();
       assertTrue(message.contains("damaged or cut off"), message);
     }
   }

@@ -16,6 +16,7 @@ import dev.garrison.experiments.internal.sites.PrivateExamples;
 import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.experiments.internal.sites.SiteTableArguments;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +47,7 @@ class FileFormatsTest {
 
   private static CsvTable read(Path file, String arguments) {
     SiteTableArguments given = spec(file, arguments).bind(SiteTableArguments.class);
-    return CsvTable.read(given.choices(), given.reading(), given.further());
+    return CsvTable.read(given.choices(), given.reading(), given.further(), new TableCache());
   }
 
   private static CsvTable read(String name, String arguments) {
@@ -66,8 +67,8 @@ class FileFormatsTest {
 
   private static float[] inputs(String name, Schema schema) {
     float[] inputs = new float[61 * schema.shape().features()];
-    try (ExampleEncoder encoder = new ExampleEncoder(schema);
-        var examples = encoder.open(FILES.resolve(name), "")) {
+    try (ExampleEncoder encoder = new ExampleEncoder(schema, SchemaAnnotations.NONE);
+        var examples = encoder.open(FILES.resolve(name), "", Optional.empty())) {
       assertEquals(60, examples.read(inputs, 61));
     }
     return inputs;
@@ -212,7 +213,13 @@ class FileFormatsTest {
   void theNotationOfTextDoesNotTouchStoredNumbers() {
     CsvTable table = read("mixed.xlsx", "label:y,scale:false");
     float[] inputs = new float[3 * table.schema().shape().features()];
-    try (TableReader reader = TableReader.open(FILES.resolve("mixed.xlsx"), table.schema())) {
+    try (TableReader reader =
+        TableReader.open(
+            FILES.resolve("mixed.xlsx"),
+            table.schema(),
+            SchemaAnnotations.NONE,
+            "",
+            Optional.empty())) {
       reader.read(inputs, 3);
     }
     int width = inputs.length / 3;

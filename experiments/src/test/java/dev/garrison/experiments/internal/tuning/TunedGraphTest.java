@@ -201,7 +201,8 @@ class TunedGraphTest {
         .withName("shape")
         .shape(values);
     try (Graph scratch = Graphs.empty()) {
-      GraphDef tuned = TunedGraph.of(graph.toGraphDef(), List.of("shape"), Map.of(), scratch);
+      GraphDef tuned =
+          TunedGraph.of(graph.toGraphDef(), List.of("shape"), Map.of(), scratch, false);
       NodeDef shape = Iterables.find(tuned.getNodeList(), node -> node.getName().equals("shape"));
       assertEquals("Identity", shape.getOp());
       assertEquals("^first", Iterables.getLast(shape.getInputList()));

@@ -22,20 +22,20 @@ class LossTrendTest {
     LossTrend trend = of(1024, step -> 2 - step / 1024.0);
     trend.step(Double.NaN);
     trend.evaluated(1);
-    assertTrue(trend.note().orElseThrow().contains("by 18%"));
+    assertTrue(trend.note(true).orElseThrow().contains("by 18%"));
     assertTrue(trend.note(true).orElseThrow().contains("more steps or a larger --lr may"));
     assertTrue(trend.note(false).orElseThrow().contains("more steps may"));
     trend.evaluated(1.1);
-    assertEquals(Optional.empty(), trend.note());
+    assertEquals(Optional.empty(), trend.note(true));
   }
 
   @Test
   void noiseATinyLossAndAFewStepsAreNoTrend() {
     SplittableRandom random = new SplittableRandom(1);
     for (int run = 0; run < 20; run++) {
-      assertEquals(Optional.empty(), of(300, step -> random.nextDouble()).note());
+      assertEquals(Optional.empty(), of(300, step -> random.nextDouble()).note(true));
     }
-    assertEquals(Optional.empty(), of(1000, step -> Math.exp(-step / 50.0)).note());
-    assertEquals(Optional.empty(), of(20, step -> 30 - step).note());
+    assertEquals(Optional.empty(), of(1000, step -> Math.exp(-step / 50.0)).note(true));
+    assertEquals(Optional.empty(), of(20, step -> 30 - step).note(true));
   }
 }

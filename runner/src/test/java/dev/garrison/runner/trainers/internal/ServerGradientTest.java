@@ -13,6 +13,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
@@ -51,7 +52,8 @@ class ServerGradientTest {
 
   private float[] gradient(int examples, Seed seed) {
     float[] out = new float[d];
-    try (ServerGradient own = new ServerGradient(replica, train, examples, 0, seed);
+    try (ServerGradient own =
+            new ServerGradient(replica, train, examples, 0, seed, BatchOrder.SHUFFLED);
         Parameters parameters = parameters(1)) {
       own.computeAt(0, parameters, LocalWork.GRADIENT);
       own.compute(0, out);
@@ -88,7 +90,7 @@ class ServerGradientTest {
     float[] first = new float[d];
     float[] second = new float[d];
     float[] again = new float[d];
-    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED);
+    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED, BatchOrder.SHUFFLED);
         Parameters here = parameters(1);
         Parameters there = parameters(2)) {
       own.computeAt(0, here, LocalWork.GRADIENT);
@@ -104,7 +106,7 @@ class ServerGradientTest {
 
   @Test
   void isOnlyThatOfTheStepAtHand() {
-    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED);
+    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED, BatchOrder.SHUFFLED);
         Parameters parameters = parameters(1)) {
       own.computeAt(5, parameters, LocalWork.GRADIENT);
       Exception e = assertThrows(IllegalStateException.class, () -> own.compute(6, new float[d]));
@@ -118,7 +120,8 @@ class ServerGradientTest {
     int size = train.size();
     Exception e =
         assertThrows(
-            UserException.class, () -> new ServerGradient(replica, train, size + 1, 0, SEED));
+            UserException.class,
+            () -> new ServerGradient(replica, train, size + 1, 0, SEED, BatchOrder.SHUFFLED));
     assertEquals(
         "--trusted-examples: expected at most the "
             + size
@@ -132,7 +135,7 @@ class ServerGradientTest {
     float[] model = replica.initialParameters(new Seed(1));
     float[] expected = new float[d];
     float[] row = new float[d];
-    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED);
+    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED, BatchOrder.SHUFFLED);
         Parameters start = parameters(1)) {
       for (int k = 0; k < 3; k++) {
         try (Parameters now = Parameters.copyOf(model)) {

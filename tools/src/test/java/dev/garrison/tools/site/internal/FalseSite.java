@@ -72,7 +72,7 @@ final class FalseSite extends ClientCall.Listener<Frame<ToNode>>
             new Destination(
                     address,
                     TlsContexts.trusting(
-                        TlsContexts.certificate(invitation.authority()), Optional.of(own)))
+                        TlsContexts.certificate(invitation.authority()), Optional.of(own), ""))
                 .channel());
     dial();
   }
