@@ -16,6 +16,7 @@ import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.RunCurves;
+import dev.garrison.runner.suspects.SimulatedWorkers;
 import dev.garrison.runner.suspects.Suspects;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -224,11 +225,13 @@ public final class OutcomeBuilder {
     } else if (scoredStep.isEmpty() && dir.isPresent()) {
       takeLatestScores(dir.get());
     }
-    return new RunOutcome(
-        this,
-        dir.isPresent()
-            ? Suspects.read(dir.get(), identity, card.sites(), sources.isPresent(), holdings)
-            : Optional.empty());
+    return new RunOutcome(this, dir.isPresent() ? suspects(dir.get()) : Optional.empty());
+  }
+
+  private Optional<Suspects> suspects(Path folder) throws IOException {
+    boolean judged = !SimulatedWorkers.areNotJudged(folder, identity, sources.isPresent());
+    return Suspects.read(
+        folder, identity, card.sites(), Inequalities.of(identity), judged, holdings);
   }
 
   private void takeLatestScores(Path folder) throws IOException {

@@ -51,7 +51,7 @@ public final class SimulatedWorkers {
   }
 
   /** Returns whether such workers have the same rows, rows that Spark dealt, or whole sources. */
-  static boolean areNotJudged(Path dir, JsonObject identity, boolean hasSources) {
+  public static boolean areNotJudged(Path dir, JsonObject identity, boolean hasSources) {
     boolean alike =
         hasSources || PluginSpec.of(partition(identity)).isOneOf(AllExamples.class, BySource.class);
     return (alike || hasDealtShards(identity))

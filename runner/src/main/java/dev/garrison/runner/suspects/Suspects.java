@@ -50,23 +50,20 @@ public final class Suspects {
    * Examines a run's folder; empty if it lacks the workers' counts, as a killed run of format 1
    * does.
    *
+   * @param judged false if the workers stand for nobody, so that a finding would mean nothing
    * @param holdings the files or sources of each worker that has any
    */
   public static Optional<Suspects> read(
       Path dir,
       JsonObject identity,
       List<Scorecard.Site> rehearsed,
-      boolean hasSources,
+      Inequality inequality,
+      boolean judged,
       Map<Integer, String> holdings)
       throws IOException {
     return Files.exists(dir.resolve("workers.csv")) && Files.exists(dir.resolve("metrics.csv"))
         ? Optional.of(
-            new Suspects(
-                new Roster(dir, identity, rehearsed),
-                dir,
-                Inequality.of(identity),
-                !SimulatedWorkers.areNotJudged(dir, identity, hasSources),
-                holdings))
+            new Suspects(new Roster(dir, identity, rehearsed), dir, inequality, judged, holdings))
         : Optional.empty();
   }
 

@@ -10,6 +10,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.garrison.cluster.internal.federation.Tenure;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.runner.outcome.Inequalities;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.runner.records.internal.ProposalStats;
@@ -101,7 +102,8 @@ class SuspectsSectionTest {
   private SuspectsSection section() throws IOException {
     JsonObject identity = JsonParser.parseString("{\"byzantine-ids\": [1]}").getAsJsonObject();
     return new SuspectsSection(
-        Suspects.read(folder, identity, List.of(), false, Map.of()).orElseThrow(),
+        Suspects.read(folder, identity, List.of(), Inequalities.of(identity), true, Map.of())
+            .orElseThrow(),
         folder,
         identity);
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonParser;
 import dev.garrison.experiments.Evaluation;
+import dev.garrison.runner.outcome.Inequalities;
 import dev.garrison.runner.records.internal.ProposalStats;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -42,7 +43,7 @@ class SizeEvidenceTest {
 
   private Optional<Concern> concern(String identity) {
     return MeasuredRun.findings(
-            rows, Inequality.of(JsonParser.parseString(identity).getAsJsonObject()))
+            rows, Inequalities.of(JsonParser.parseString(identity).getAsJsonObject()))
         .get(0)
         .stream()
         .map(Finding::concern)

@@ -32,6 +32,9 @@ public record Scores(
   /** The key of the verdict: 1 for a useless model, otherwise 0. */
   public static final String USELESS = "useless";
 
+  /** The key of the ε that a private run has spent. */
+  public static final String EPSILON = "epsilon";
+
   /** The key, among the values, of the number of groups, if some examples share one. */
   private static final String GROUPS = "groups";
 
