@@ -100,11 +100,11 @@ class Federation:
         self.address = f"127.0.0.1:{self.port}"
         self.experiment, self.release = "--experiment tensors,file:initial.safetensors", HOME
 
-    def garrison(self, words, release=None):
-        program = Path(release or self.release, "bin/garrison")
+    def garrison(self, words):
+        program = Path(self.release, "bin/garrison")
         brief = os.environ | BRIEF_JVM
         if program != HOME / "bin/garrison":
-            # Release 0.2.0 would make a class archive in any job
+            # An installed package would make a class archive of its own
             brief["GARRISON_JAVA_OPTS"] += " -Xshare:auto"
         return self.start(program, *words.split(), cwd=self.folder, env=brief)
 

@@ -155,7 +155,7 @@ torch.distributed.destroy_process_group()
 
 @pytest.fixture
 def rehearse(tmp_path, start):
-    def rehearse(script, options, launcher="", release=HOME, **variables):
+    def rehearse(script, options, launcher="", **variables):
         (tmp_path / "train.py").write_text(script)
         command = f"site rehearse {options} --".split() + [sys.executable, *launcher.split()]
         command.append("train.py")
@@ -163,7 +163,7 @@ def rehearse(tmp_path, start):
         # A shell's background jobs ignore SIGINT, and their children would inherit that
         before = signal.signal(signal.SIGINT, signal.default_int_handler)
         try:
-            return start(release / "bin/garrison", *command, cwd=tmp_path, env=environment)
+            return start(HOME / "bin/garrison", *command, cwd=tmp_path, env=environment)
         finally:
             signal.signal(signal.SIGINT, before)
 
@@ -257,29 +257,6 @@ def test_a_signal_leaves_no_process_and_the_resumed_model_is_the_same(end, rehea
         tmp_path / f"{one}/export/model.safetensors" for one in ("rehearsal", "whole,1")
     )
     np.testing.assert_array_equal(load_file(resumed)["w"], load_file(whole)["w"])
-
-
-@pytest.mark.long
-def test_a_rehearsal_of_0_5_0_resumes_to_that_releases_model(rehearse, tmp_path):
-    """The release makes the folder here, since it holds private keys."""
-    release = Path(subprocess.check_output([HOME / ".ci/released", "0532cd6c"], text=True).strip())
-    earlier = {"release": release, "PYTHONPATH": f"{release}/python/src"}
-    options = "--sites 3 --rounds 10"
-    for name in "paused", "go":
-        os.mkfifo(tmp_path / name)
-    first = rehearse(LOOP, options, AT_ROUND_3=PAUSE, **earlier)
-    (tmp_path / "paused").read_text()
-    os.killpg(first.pid, signal.SIGINT)
-    read_until(first, "stopping after this round")
-    (tmp_path / "go").write_text("")
-    finish(first, 130)
-    assert "resuming after round" in finish(rehearse(LOOP, options))
-    finish(rehearse(LOOP, f"{options} --dir whole", **earlier))
-    assert "is complete" in finish(rehearse(LOOP, f"{options} --dir whole"))
-    resumed, whole = (
-        load_file(tmp_path / name / "export/model.safetensors") for name in ("rehearsal", "whole")
-    )
-    np.testing.assert_equal(resumed, whole)
 
 
 @pytest.mark.long

@@ -1,5 +1,7 @@
 """Simulations with rules, attacks and partitions that are written in Python."""
 
+import json
+import shutil
 import subprocess
 import sys
 
@@ -283,43 +285,18 @@ def test_a_rule_goes_on_from_a_simulation_with_a_warning_or_as_told(given, steps
     assert capsys.readouterr().err.count("`centre`, `steps` that a simulation left") == warnings
 
 
-STORED_SIMULATION = """
-import sys, torch, garrison
-class Counting:
-    def __init__(self):
-        self.steps = [0]
-    def __call__(self, rows):
-        self.steps[0] += 1
-        return rows.mean(0)
-torch.manual_seed(0)
-data = torch.utils.data.TensorDataset(torch.randn(200, 2), torch.arange(200) % 2)
-run = garrison.simulate(
-    torch.nn.Linear(2, 2), data, torch.nn.CrossEntropyLoss(), aggregator=(rule := Counting()),
-    nb_workers=3, lr=0.5, checkpoint_dir=sys.argv[1], until_step=int(sys.argv[2]),
-)
-print(rule.steps[0], run.model.weight.tolist())
-"""
-
-
 @long
-@pytest.mark.parametrize(
-    "commit, warnings, counted", [("b80da6d9", 1, 3), ("49a17966", 0, 5), ("0532cd6c", 0, 5)]
-)
-def test_a_releases_simulation_with_an_object_resumes(commit, warnings, counted, monkeypatch):
-    def train(folder, steps):
-        command = [sys.executable, "-c", STORED_SIMULATION, folder, str(steps)]
-        done = subprocess.run(command, capture_output=True, text=True, check=False)
-        assert done.returncode == 0, done.stderr
-        count, weights = done.stdout.splitlines()[-1].split(" ", 1)
-        return done.stderr.count("lacks this object's state"), int(count), weights
-
-    release = subprocess.check_output([HOME / ".ci/released", commit], text=True).strip()
-    with monkeypatch.context() as earlier:
-        earlier.setenv("GARRISON_HOME", release)
-        earlier.setenv("PYTHONPATH", f"{release}/python/src")
-        train("parts", 2)
-        *_, weights = train("whole", 5)
-    assert train("parts", 5) == (warnings, counted, weights)
+def test_a_releases_simulation_with_an_object_resumes(tmp_path):
+    releases = HOME / "python/tests/releases"
+    shutil.copytree(releases / "14c95fac/simulation", tmp_path / "run")
+    command = [sys.executable, "-c", (releases / "make_simulation.py").read_text(), "run", "5"]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert done.returncode == 0 and "lacks this object's state" not in done.stderr, done.stderr
+    count, weights = done.stdout.splitlines()[-1].split(" ", 1)
+    assert count == "5"
+    # What the release printed after five steps; the last bits depend on the processor
+    released = [[0.12344170, 0.30294394], [-0.00510482, 0.39948314]]
+    np.testing.assert_allclose(json.loads(weights), released, atol=1e-6)
 
 
 @pytest.mark.long

@@ -14,6 +14,7 @@ for one, count in (
     (Rule("nnm centered-clipping,tau:0.1", 5, 1), 5),
     (PreAggregator("server-momentum", 5, 1), 5),
     (Attack("random", 5, 1, seed=3), 4),
+    (Attack("optimal-little", 7, 2, against="multi-krum"), 5),
 ):
     one(np.array(first[:count]))
     pickled, state = pickle.dumps(one), one.state_dict()

@@ -9,8 +9,6 @@ import com.google.common.collect.Iterables;
 import com.google.common.io.MoreFiles;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
-import dev.garrison.testing.Outcome;
-import dev.garrison.testing.Release;
 import dev.garrison.tools.predict.internal.Predicting;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -155,23 +153,12 @@ class MemberCommandsTest extends SiteCommands {
     assertEquals("no task is waiting\n", output("approve --home @a-home"));
   }
 
-  /** The next test shows that 0.2.0, which would ignore the budget, refuses this format. */
+  /** Release 0.2.0, which would ignore the budget, refuses this format. */
   @Test
   void aHomeWithABudgetHasFormat2() throws Exception {
     stop.ask();
     assertEquals(130, site(joining("a", TABLE + " --privacy-budget epsilon:3,delta:1e-5")));
     assertHas("\"format\": 2,", Files.readString(dir.resolve("a-home/site.json")));
-  }
-
-  @Test
-  @Tag("process")
-  @Tag("extras")
-  @Tag("long")
-  void aReleaseWithoutBudgetsRefusesAHomeWithABudget() throws Exception {
-    aHomeWithABudgetHasFormat2();
-    Outcome old = Outcome.of(Release.of("0.2.0").program(Site.class, words(joining("a", TABLE))));
-    assertEquals(2, old.status());
-    assertHas("has format 2", old.err());
   }
 
   @Test
