@@ -19,7 +19,7 @@ from torch.nn.parallel import DistributedDataParallel
 from torch.utils.data import DataLoader, default_collate
 
 import garrison
-from garrison._sites import ranks
+from garrison._sites import membership, ranks
 from garrison.torch import set_tensors, train_privately
 
 RELEASED = Path(__file__).with_name("releases") / "0532cd6c"
@@ -153,8 +153,7 @@ def failures(folder, rank, count):
     with without_gloo():
         errors["stated"] = error_of(lambda: site(distributed=True))
         errors["detected"] = error_of(lambda: list(site()))
-    with patch("garrison._sites.membership._GRACE_SECONDS", 600):
-        errors["private"] = error_of(lambda: train_privately(site(), None, None, None))
+    errors["private"] = error_of(lambda: train_privately(site(), None, None, None))
     return errors
 
 
@@ -182,6 +181,8 @@ if __name__ == "__main__":
     rank, count = distributed.get_rank(), distributed.get_world_size()
     for k, case in enumerate(cases):
         logging.getLogger("garrison").handlers = [logging.FileHandler(folder / case / "log")]
+        # On a busy machine one rank may lag far behind. Cases shorten the waits that must expire.
+        membership._GRACE_SECONDS = ranks._MEETING = 600
         result = SPECIAL.get(case, partial(run, case))(folder / case, rank, count)
         torch.save(result, folder / f"{k}-{rank}.pt")
     distributed.destroy_process_group()

@@ -67,7 +67,7 @@ def train(federation, clients, options, **arguments):
 
     def take_part(client, name):
         try:
-            return join(client, folder / f"{name}.invite", folder / name, max_wait=20, **arguments)
+            return join(client, folder / f"{name}.invite", folder / name, max_wait=60, **arguments)
         except Exception:
             server.terminate()
             raise

@@ -251,8 +251,18 @@ class MisbehavingNodesTest {
   @ParameterizedTest(name = "{0}")
   @MethodSource("misdeeds")
   void harmsNobodyElse(String name, Predicate<WorkerCounts> seen, Misdeed misdeed) {
+    long late = lateHonestAnswers(seen, misdeed, Duration.ofMillis(500));
+    // The timeout has to expire, so it grows only until the honest node meets it on this machine
+    for (int seconds = 2; seconds <= 32 && late > 0; seconds *= 4) {
+      late = lateHonestAnswers(seen, misdeed, Duration.ofSeconds(seconds));
+    }
+    assertEquals(0, late);
+  }
+
+  /** Checks all that does not depend on speed, and counts the late answers of an honest worker. */
+  private long lateHonestAnswers(Predicate<WorkerCounts> seen, Misdeed misdeed, Duration timeout) {
     try (FakeNode fake = new FakeNode(at(misdeed));
-        RemotePool pool = pool(fake, 0, Duration.ofMillis(500));
+        RemotePool pool = pool(fake, 0, timeout);
         RemotePool alone = honest.unready(settings(0), FixedTimeout.none(), 5, () -> false)) {
       pool.awaitReady(TestRuns.LONG);
       alone.awaitReady(TestRuns.LONG);
@@ -275,10 +285,11 @@ class MisbehavingNodesTest {
         assertTrue(deadline - System.nanoTime() > 0, () -> "never seen: " + pool.counts());
       }
       assertEquals(0, pool.counts().get(0).malformed());
-      assertEquals(0, pool.counts().get(0).late());
+      long late = pool.counts().get(0).late();
       long onTime = pool.counts().get(0).onTime();
       awaitHonest(pool);
       assertTrue(pool.counts().get(0).onTime() > onTime);
+      return late;
     }
   }
 

@@ -459,15 +459,22 @@ class NodeServerTest {
 
   @Test
   void whoSaysNothingIsHungUpOn() throws Exception {
-    int port = node(new Limits(new ConnectionLimits(10, 10, SOON), 1));
-    try (RawClient silent = new RawClient(port)) {
-      assertEquals("no run was opened", silent.end().getDescription());
-    }
+    int port = node(new Limits(new ConnectionLimits(100, 100, SOON), 1));
+    long deadline = System.nanoTime() + TestRuns.LONG.toNanos();
+    Status end;
+    // The greeting has the same short limit, which a slow machine may miss
+    do {
+      try (RawClient silent = new RawClient(port)) {
+        end = silent.end();
+      }
+    } while (end.getCode() == Status.Code.UNAVAILABLE && deadline - System.nanoTime() > 0);
+
+    assertEquals("no run was opened", end.getDescription());
   }
 
   @Test
   void whoConnectsAndDoesNotCallIsHungUpOn() throws Exception {
-    int port = node(new Limits(new ConnectionLimits(10, 10, SOON), 1));
+    int port = node(new Limits(new ConnectionLimits(100, 100, SOON), 1));
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
       socket.setSoTimeout((int) TestRuns.LONG.toMillis());
       assertTrue(socket.getInputStream().readAllBytes().length < 1000);

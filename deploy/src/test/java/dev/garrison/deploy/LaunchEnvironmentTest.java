@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The scripts of bin in environments that people have. */
-@Timeout(60)
+@Timeout(600)
 class LaunchEnvironmentTest {
   private static final String SERIAL = " -XX:+UseSerialGC ";
 

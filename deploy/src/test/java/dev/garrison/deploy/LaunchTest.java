@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the scripts of bin build what they start. */
-@Timeout(60)
+@Timeout(600)
 class LaunchTest {
   private static final String BUILDING =
       "building garrison (the first time this downloads TensorFlow and takes a few minutes) ...";

@@ -37,7 +37,8 @@ class ImportedModelRunTest {
     try (NodeProcess node = NodeProcess.start(0, Optional.empty(), folder)) {
       String cluster =
           "{\"ps\": [\"127.0.0.1:7000\"], \"workers\": [\"127.0.0.1:%d\"]}".formatted(node.port());
-      Map<String, float[]> there = train("there", "--server", cluster, "--insecure", "--no-wait");
+      Map<String, float[]> there =
+          train("there", "--server", cluster, "--insecure", "--no-wait", "--step-timeout", "none");
       assertEquals(here.keySet(), there.keySet());
       here.forEach((name, values) -> assertArrayEquals(values, there.get(name), name));
     }

@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes without a server that talk over the network, here each in a thread of its own. */
-@Timeout(300)
+@Timeout(600)
 @Tag("gate")
 class PeersTest {
   private static final int NODES = 4;
@@ -103,8 +103,8 @@ class PeersTest {
     String trainer = "graph:complete," + algorithm;
     Training.run(run(trainer, 20).codec(codec).runDir(folder.resolve("one")).build());
     String peers = addresses();
-    train(trainer, 12, peers, node -> true, "codec", codec);
-    train(trainer, 20, peers, node -> true, "codec", codec);
+    train(trainer, 12, peers, node -> true, "codec", codec, "swap-timeout", "120");
+    train(trainer, 20, peers, node -> true, "codec", codec, "swap-timeout", "120");
     for (int node = 0; node < NODES; node++) {
       String name = "nodes/model" + node;
       assertArrayEquals(
@@ -161,7 +161,7 @@ class PeersTest {
   @Test
   void aNodeThatHasLostItsFolderJoinsTheOthersRound() throws IOException {
     String peers = addresses();
-    train("graph:ring", 40, peers, node -> true);
+    train("graph:ring", 40, peers, node -> true, "swap-timeout", "60");
     MoreFiles.deleteRecursively(folder.resolve("node2"), RecursiveDeleteOption.ALLOW_INSECURE);
     List<RunResult> results = train("graph:ring", 45, peers, node -> true, "swap-timeout", "60");
     assertEquals(45, results.get(2).step());

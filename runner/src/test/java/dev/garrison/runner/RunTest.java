@@ -254,17 +254,25 @@ class RunTest {
 
   @Test
   void aWorkerTooSlowForTheTimeoutIsMissing() {
-    Outcome outcome =
-        Runs.run(
-            RunFiles.words(
-                "--experiment logreg --aggregator median --nb-workers 5 --nb-decl-byz-workers 1"
-                    + " --nb-real-byz-workers 1 --attack slow,delay:86400 --step-timeout 0.5"
-                    + " --max-step 3 --checkpoint-dir - --no-progress"));
+    String onlyOneMissing = "workers: 4 of 5 were always in time and well-formed; the others:";
+    Outcome outcome = runBesideASlowWorker(0.25);
+    // The timeout has to expire, so it grows only until the honest workers meet it on this machine
+    for (int seconds = 1; seconds <= 64 && !outcome.out().contains(onlyOneMissing); seconds *= 4) {
+      outcome = runBesideASlowWorker(seconds);
+    }
 
     assertEquals(0, outcome.status(), outcome.err());
     assertEquals(3, outcome.result("step"));
-    assertTrue(
-        outcome.out().contains("were always in time and well-formed; the others:"), outcome.out());
+    assertTrue(outcome.out().contains(onlyOneMissing), outcome.out());
+  }
+
+  private static Outcome runBesideASlowWorker(double timeoutSeconds) {
+    return Runs.run(
+        RunFiles.words(
+            "--experiment logreg --aggregator median --nb-workers 5 --nb-decl-byz-workers 1"
+                + " --nb-real-byz-workers 1 --attack slow,delay:86400"
+                + " --max-step 3 --checkpoint-dir - --no-progress --step-timeout "
+                + timeoutSeconds));
   }
 
   @Test

@@ -70,7 +70,8 @@ final class PeerCaller implements AutoCloseable {
     }
     PeerLine line = new PeerLine(new DialledCall(call), desk);
     call.start(new Listener(line), new Metadata());
-    line.start(hello);
+    line.greet(hello);
+    line.start();
   }
 
   /** Dials no more; the connection there is stays. */

@@ -60,8 +60,12 @@ final class PeerLine implements Outbox.Line<ToPeer> {
     this.desk = desk;
   }
 
-  void start(Hello own) {
+  void greet(Hello own) {
     outbox.send(ToPeer.newBuilder().setHello(own).build());
+  }
+
+  /** Begins to read. */
+  void start() {
     call.request();
   }
 

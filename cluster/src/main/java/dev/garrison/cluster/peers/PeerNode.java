@@ -197,13 +197,15 @@ public final class PeerNode implements Neighbours {
         new PeerLine(
             new AcceptedCall(call),
             (own, hello) -> {
+              // No sooner: a caller that differs cancels the call, and its greeting could be lost
+              own.greet(hello());
               NodeAddress known = setup.neighbours().tailMap(setup.node()).get(hello.getNode());
               check(
                   known != null && slot.map(known.slot()::equals).orElse(true),
                   "it says that it is node " + hello.getNode());
               return join(own, hello);
             });
-    line.start(hello());
+    line.start();
     try {
       clock.schedule(line::cutUnlessGreeted, GREETING_SECONDS, TimeUnit.SECONDS);
     } catch (RejectedExecutionException e) {

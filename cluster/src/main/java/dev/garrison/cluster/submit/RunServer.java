@@ -54,6 +54,7 @@ public final class RunServer implements AutoCloseable {
       Duration.ofSeconds(PATIENCE_SECONDS + FAREWELL_SECONDS);
 
   private final RunLauncher launcher;
+  private final long farewellSeconds;
   private final ExecutorService watchers =
       new ThreadPoolExecutor(
           0,
@@ -82,19 +83,21 @@ public final class RunServer implements AutoCloseable {
   public RunServer(
       InetSocketAddress address, Optional<Credentials> credentials, RunLauncher launcher)
       throws IOException {
-    this(address, credentials, launcher, ConnectionLimits.DEFAULT);
+    this(address, credentials, launcher, ConnectionLimits.DEFAULT, FAREWELL_SECONDS);
   }
 
   RunServer(
       InetSocketAddress address,
       Optional<Credentials> credentials,
       RunLauncher launcher,
-      ConnectionLimits limits)
+      ConnectionLimits limits,
+      long farewellSeconds)
       throws IOException {
     if (credentials.isEmpty()) {
       LoopbackPolicy.check(address);
     }
     this.launcher = launcher;
+    this.farewellSeconds = farewellSeconds;
     this.listener = new Listener("runs", limits);
     NettyServerBuilder builder =
         listener
@@ -224,7 +227,7 @@ public final class RunServer implements AutoCloseable {
         if (piece.isEmpty()) {
           gate.sendLast(
               RunEvent.newBuilder().setEnded(Ended.newBuilder().setStatus(run.status())).build(),
-              FAREWELL_SECONDS);
+              farewellSeconds);
           return;
         }
         position = piece.get().end();
@@ -263,7 +266,7 @@ public final class RunServer implements AutoCloseable {
     run.filter(one -> !one.isOver()).ifPresent(one -> one.end(PATIENCE_SECONDS));
     server.shutdown();
     watchers.shutdown();
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(FAREWELL_SECONDS);
+    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(farewellSeconds);
     try {
       if (!watchers.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
         LOG.warn("a client did not take the end of the run's output");

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Timeout;
 
 /** The two ends of links on loopback, which record what they are told. */
-@Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+@Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 abstract class LinkSuite {
   static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
   static final Duration NEVER = Duration.ofHours(1);

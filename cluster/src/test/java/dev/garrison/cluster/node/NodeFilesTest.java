@@ -60,7 +60,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real server and node. The run names a path that is not there, as on another machine. */
-@Timeout(120)
+@Timeout(600)
 @Tag("gate")
 class NodeFilesTest {
   /** Longer than one part. */

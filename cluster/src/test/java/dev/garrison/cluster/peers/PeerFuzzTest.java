@@ -119,7 +119,8 @@ class PeerFuzzTest {
                 link.join(own);
                 return link;
               });
-      line.start(Hello.getDefaultInstance());
+      line.greet(Hello.getDefaultInstance());
+      line.start();
       line.received(marshaller.parse(new ByteArrayInputStream(frame(0))));
       while (!call.over && k++ < FRAMES) {
         byte[] frame = frame(random.nextInt(1, 40));

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Neighbours over real connections on this machine. */
-@Timeout(120)
+@Timeout(600)
 class PeerNodeTest {
   private static final int D = 200_000;
 

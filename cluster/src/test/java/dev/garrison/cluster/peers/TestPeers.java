@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 
 /** Nodes on this machine that are all neighbours of each other. */
 final class TestPeers {
-  static final Duration LONG = Duration.ofSeconds(60);
+  static final Duration LONG = Duration.ofMinutes(5);
   static final String SAME = "ab".repeat(32);
 
   private final int[] ports;

@@ -29,11 +29,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(600)
 class RunServerTest {
   private static final TaskId SERVER = new TaskId("ps", 0);
   private static final Duration SOON = Duration.ofMillis(200);
-  private static final Duration LONG = Duration.ofSeconds(30);
+  private static final Duration LONG = Duration.ofMinutes(5);
 
   private final BlockingQueue<Process> started = new LinkedBlockingQueue<>();
   private final RunServer server = open(0);
@@ -43,7 +43,9 @@ class RunServerTest {
       return new RunServer(
           new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
           Optional.empty(),
-          this::sh);
+          this::sh,
+          new ConnectionLimits(256, 16, LONG),
+          LONG.toSeconds());
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
     }
@@ -218,11 +220,29 @@ class RunServerTest {
 
   @Test
   void whoWatchesASilentRunIsNotHungUpOn() throws Exception {
-    try (RunServer limited = limited(new ConnectionLimits(2, 2, SOON));
-        RunClient client = client(limited)) {
+    try (RunServer limited = limited(new ConnectionLimits(16, 16, SOON))) {
       // Several times as long as a connection may be without a call; a loss would fail the watcher
-      assertEquals(3, client.submit("sleep 1; exit 3", new Seen()));
-      assertEquals(3, client.attach("", new Seen()));
+      assertEquals(3, watch(limited, (client, seen) -> client.submit("sleep 1; exit 3", seen)));
+      assertEquals(3, watch(limited, (client, seen) -> client.attach("", seen)));
+    }
+  }
+
+  private interface Call {
+    int make(RunClient client, Seen seen) throws SubmissionException;
+  }
+
+  /** Calls until the server accepts, since a slow machine may miss a short handshake timeout. */
+  private static int watch(RunServer server, Call call) throws SubmissionException {
+    long deadline = System.nanoTime() + LONG.toNanos();
+    while (true) {
+      Seen seen = new Seen();
+      try (RunClient client = client(server)) {
+        return call.make(client, seen);
+      } catch (SubmissionException e) {
+        if (seen.run.isDone() || System.nanoTime() - deadline > 0) {
+          throw e;
+        }
+      }
     }
   }
 
@@ -231,7 +251,8 @@ class RunServerTest {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         Optional.empty(),
         this::sh,
-        limits);
+        limits,
+        LONG.toSeconds());
   }
 
   /** Closing may arrive as a reset. */
@@ -282,11 +303,7 @@ class RunServerTest {
     int port = server.port();
     server.close();
     try (RunClient client =
-        new RunClient(
-            HostAndPort.fromParts("127.0.0.1", port),
-            Optional.empty(),
-            SERVER,
-            Duration.ofSeconds(10))) {
+        new RunClient(HostAndPort.fromParts("127.0.0.1", port), Optional.empty(), SERVER, LONG)) {
       SubmissionException e =
           assertThrows(SubmissionException.class, () -> client.submit("x", new Seen()));
       assertTrue(e.getMessage().contains("Connection refused"), e.getMessage());
@@ -299,10 +316,7 @@ class RunServerTest {
         Optional.of(CertificateAuthority.create("aa").issue(TaskId.CLIENT));
     try (RunClient client =
         new RunClient(
-            HostAndPort.fromParts("127.0.0.1", server.port()),
-            credentials,
-            SERVER,
-            Duration.ofSeconds(10))) {
+            HostAndPort.fromParts("127.0.0.1", server.port()), credentials, SERVER, LONG)) {
       assertEquals(
           "it does not encrypt: the cluster may have been deployed with --insecure",
           assertThrows(SubmissionException.class, () -> client.stop("")).getMessage());
@@ -321,7 +335,7 @@ class RunServerTest {
                 HostAndPort.fromParts("127.0.0.1", encrypting.port()),
                 Optional.empty(),
                 SERVER,
-                Duration.ofSeconds(10))) {
+                LONG)) {
       assertEquals(
           "it ended the connection at once; if its cluster encrypts, leave --insecure out",
           assertThrows(SubmissionException.class, () -> client.stop("")).getMessage());

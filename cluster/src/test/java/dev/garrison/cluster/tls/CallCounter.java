@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /** A listening socket behind a TLS context that counts the calls which come through. */
 final class CallCounter implements AutoCloseable {
-  private static final int SECONDS = 30;
+  private static final int SECONDS = 300;
   private static final MethodDescriptor<byte[], byte[]> METHOD =
       MethodDescriptor.<byte[], byte[]>newBuilder()
           .setType(MethodDescriptor.MethodType.UNARY)

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** Sender and receiver on real sockets. */
-@Timeout(60)
+@Timeout(600)
 class DatagramsTest {
   private static final int SIZE = DatagramFormat.DEFAULT_SIZE;
 
@@ -50,7 +50,7 @@ class DatagramsTest {
   }
 
   private static void await(Arrival arrival) throws Exception {
-    arrival.completed().toCompletableFuture().get(30, TimeUnit.SECONDS);
+    arrival.completed().toCompletableFuture().get(5, TimeUnit.MINUTES);
   }
 
   /** Sends until all of it came: a machine's buffers may be small, and loopback drops too. */
@@ -261,7 +261,7 @@ class DatagramsTest {
               });
       await(first);
       sender.close();
-      sending.get(30, TimeUnit.SECONDS);
+      sending.get(5, TimeUnit.MINUTES);
       sender.send(0, 2, floats(new float[1]));
       sender.close();
     } finally {

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Reason;
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -65,11 +66,11 @@ final class ErrorLines {
   }
 
   /**
-   * Returns the last lines. Waits at most a second for the end of the stream, since a program left
+   * Returns the last lines. Waits only so long for the end of the stream, since a program left
    * behind may keep it open.
    */
-  ImmutableList<String> last() throws InterruptedException {
-    ended.await(1, TimeUnit.SECONDS);
+  ImmutableList<String> last(Duration patience) throws InterruptedException {
+    ended.await(patience.toNanos(), TimeUnit.NANOSECONDS);
     synchronized (this) {
       return ImmutableList.copyOf(kept);
     }

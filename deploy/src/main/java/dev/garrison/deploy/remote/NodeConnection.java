@@ -7,6 +7,7 @@ import com.google.common.net.HostAndPort;
 import dev.garrison.deploy.launchers.Launcher;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -261,7 +262,7 @@ final class NodeConnection {
   }
 
   private Diagnosis diagnosis(int status) throws InterruptedException {
-    ImmutableList<String> last = said.last();
+    ImmutableList<String> last = said.last(Duration.ofSeconds(END_SECONDS));
     return Diagnosis.of(
         status,
         last.isEmpty() && !lost.isEmpty() ? ImmutableList.of(lost) : last,

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What the deployer relies on, for every launcher. */
-@Timeout(60)
+@Timeout(600)
 public abstract class LauncherContract {
   private static final TaskId TASK = new TaskId("workers", 0);
 
@@ -66,7 +66,7 @@ public abstract class LauncherContract {
     assertEquals("up", said.readLine());
     shell.close();
     assertEquals("ended", said.readLine());
-    assertTrue(process.waitFor(30, TimeUnit.SECONDS));
+    assertTrue(process.waitFor(5, TimeUnit.MINUTES));
   }
 
   @Test

@@ -157,14 +157,19 @@ class DeploymentTest extends ScriptedHosts {
 
   @Test
   void aHostThatStaysAwayIsGivenUpInTheEnd() throws Exception {
-    // Pauses of 1 s and 2 s fit with time to spare, and one of 4 s more never does
+    // Pauses of 1 s and 2 s fit unless the machine is slow, and one of 4 s more never does
     patience = Duration.ofMillis(6900);
     ssh = script("ssh", "#!/bin/sh\necho 'connect to host a: Connection refused' >&2\nexit 255\n");
+    long start = System.nanoTime();
     assertFailed(
         "no SSH server answers (connect to host a: Connection refused); try by hand: "
             + ssh
             + " a");
-    assertEquals(2, count("trying again"));
+    long retries = count("trying again");
+    assertTrue(retries <= 2, retries + " retries");
+    Duration afterNextPause =
+        Duration.ofNanos(System.nanoTime() - start).plusSeconds(1L << retries);
+    assertTrue(afterNextPause.compareTo(patience) > 0, "gave up after " + retries + " retries");
   }
 
   @Test

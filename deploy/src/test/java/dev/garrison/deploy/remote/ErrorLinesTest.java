@@ -7,6 +7,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -35,7 +36,7 @@ class ErrorLinesTest {
         assertEquals("line " + i, told.poll(1, TimeUnit.MINUTES));
       }
       // The last line of the flood is seen where the last ones are kept
-      while (!lines.last().contains("warn: ?[31mred")) {
+      while (!lines.last(Duration.ofMillis(10)).contains("warn: ?[31mred")) {
         assertEquals(0, told.size());
       }
       nanos.set(TimeUnit.SECONDS.toNanos(11));
@@ -54,7 +55,7 @@ class ErrorLinesTest {
     }
     ErrorLines lines =
         new ErrorLines(new ByteArrayInputStream(text.toString().getBytes(UTF_8)), told::add);
-    List<String> last = lines.last();
+    List<String> last = lines.last(Duration.ofMinutes(5));
     assertEquals(20, last.size());
     assertEquals("line 10", last.get(0));
     assertEquals(0, told.size());

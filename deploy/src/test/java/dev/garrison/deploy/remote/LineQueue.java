@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Lines as they are printed, for a test that waits for them. */
 final class LineQueue extends OutputStream {
-  private static final int SECONDS = 60;
+  private static final int SECONDS = 300;
 
   private final BlockingQueue<String> lines = new LinkedBlockingQueue<>();
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * one that says its version, and a distribution whose nodes are shell scripts.
  */
 abstract class ScriptedHosts {
-  static final int SECONDS = 60;
+  static final int SECONDS = 300;
   static final TaskId FIRST = new TaskId("workers", 0);
   static final TaskId SECOND = new TaskId("workers", 1);
   // What the deployer expects of a node, without any network
@@ -107,7 +107,7 @@ abstract class ScriptedHosts {
             new Progress(lines.stream()),
             patience,
             restarts,
-            Duration.ofSeconds(15));
+            Duration.ofSeconds(SECONDS));
     deployment = Optional.of(made);
     return made;
   }

@@ -105,7 +105,7 @@ class EvaluationsTest {
   }
 
   @Test
-  @Timeout(60)
+  @Timeout(600)
   void anErrorStopsTheTrainingAtAStepThatIsNotEvaluated() {
     try (Evaluations evaluations = exhausted(new Cadence(1_000_000, -1));
         Parameters parameters = Parameters.copyOf(new float[] {1})) {

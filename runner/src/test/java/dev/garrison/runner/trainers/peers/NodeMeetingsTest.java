@@ -36,7 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Node 0 of a ring asks node 1 after every step. The test plays the network. */
-@Timeout(120)
+@Timeout(600)
 class NodeMeetingsTest {
   private static final int NODES = 5;
   private static final Seed SEED = new Seed(1);

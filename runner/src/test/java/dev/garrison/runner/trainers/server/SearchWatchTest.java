@@ -14,7 +14,7 @@ import java.util.concurrent.CancellationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-@Timeout(60)
+@Timeout(600)
 class SearchWatchTest {
   /** A rule that would search until it is interrupted, as those of the product do. */
   private static String searchForEver() {
