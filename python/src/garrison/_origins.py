@@ -6,23 +6,33 @@ any process unpickles.
 
 import weakref
 from collections.abc import Mapping
-from typing import TYPE_CHECKING, Any, NamedTuple
+from dataclasses import dataclass, field
+from typing import Any, NamedTuple
 
-if TYPE_CHECKING:
-    from garrison._sites.model.description import Marks
+
+@dataclass(frozen=True)
+class Marks:
+    """What arrays alone do not tell."""
+
+    trained: frozenset[str] = frozenset()
+    frozen: frozenset[str] = frozenset()
+    tied: Mapping[str, str] = field(default_factory=dict)
+    """For each further name of a tensor, its first one."""
+    prefix: str = ""
+    """What Transformers puts before the base model's names in a model with a head."""
 
 
 class Origin(NamedTuple):
     name: str
     narrow_type: str | None
-    marks: "Marks"
+    marks: Marks
 
 
 # By the identity of a living array, since arrays have no hash
 _ORIGINS: dict[int, Origin] = {}
 
 
-def remember(arrays: Mapping[str, Any], types: Mapping[str, str], marks: "Marks") -> None:
+def remember(arrays: Mapping[str, Any], types: Mapping[str, str], marks: Marks) -> None:
     for name, array in arrays.items():
         _ORIGINS[id(array)] = Origin(name, types.get(name), marks)
         weakref.finalize(array, _ORIGINS.pop, id(array))

@@ -23,7 +23,7 @@ def save_initial(model: Any, file: Path, labels: list[str], options: Mapping[str
         )
     save: Callable[..., None] = _save_arrays
     if is_module(model):
-        from garrison.torch import save
+        from garrison._sites.model.torch_file import save
     save_with(save, model, file, {**({"labels": labels} if labels else {}), **options})
 
 

@@ -9,7 +9,7 @@ from typing import Any, Protocol
 import numpy as np
 
 from garrison._errors import GarrisonError
-from garrison._origins import origins
+from garrison._origins import Marks, origins
 from garrison._precision import Widened, stated_types
 from garrison._sites.model.buffers import Buffers
 from garrison._sites.model.frozen import FrozenValues, floats
@@ -19,18 +19,6 @@ class Module(Protocol):
     """A torch.nn.Module, for code that must load without PyTorch."""
 
     def state_dict(self) -> Mapping[str, Any]: ...
-
-
-@dataclass(frozen=True)
-class Marks:
-    """What arrays alone do not tell."""
-
-    trained: frozenset[str] = frozenset()
-    frozen: frozenset[str] = frozenset()
-    tied: Mapping[str, str] = field(default_factory=dict)
-    """For each further name of a tensor, its first one."""
-    prefix: str = ""
-    """What Transformers puts before the base model's names in a model with a head."""
 
 
 class Marked(Widened):

@@ -9,10 +9,10 @@ import numpy as np
 from numpy.typing import NDArray
 
 from garrison._errors import GarrisonError
+from garrison._origins import Marks
 from garrison._precision import Widened, stated_types
 from garrison._sites.model.description import (
     Description,
-    Marks,
     Module,
     arrays_of,
     describe,

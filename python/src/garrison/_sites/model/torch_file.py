@@ -1,0 +1,105 @@
+"""Writes a PyTorch module as the server's initial file."""
+
+import json
+import os
+from collections.abc import Iterable
+from typing import Any
+
+import numpy as np
+import torch
+from numpy.typing import NDArray
+from safetensors.numpy import save_file
+
+from garrison._errors import GarrisonError
+from garrison._exports.at_server import export_marks
+from garrison._header import sort_header
+from garrison._paths import local_path
+from garrison._sites.model.description import arrays_of, refuse_sharded, state_of
+from garrison._sites.model.labels import labels_of
+from garrison._sites.model.loading import note_shared
+from garrison._sites.model.names import in_layers
+
+
+def save(
+    model: torch.nn.Module,
+    file: str | os.PathLike[str],
+    *,
+    local: str | Iterable[str] = (),
+    frozen: str | Iterable[str] = (),
+    labels: Iterable[str] | None = None,
+    verify: bool = True,
+    processor: Any = None,
+    include_base: bool | None = None,
+) -> None:
+    """Writes the initial file for `--experiment tensors`.
+
+    The file marks weights without `requires_grad` as frozen, weights that share their memory as
+    tied, and buffers as running statistics. Layers are named as in the state_dict, with `*` for any
+    text, such as `"fc"` or `"*.bn1"`.
+
+    Args:
+        model: The module that the sites will train.
+        file: Where to write it, in the safetensors format.
+        local: Layers that each site trains for itself. They are left out of the file.
+        frozen: Further layers or buffers that never change, such as a mask.
+        labels: The classes' names in the order of the outputs. The export holds them, and a site
+            with others is refused. By default, they are a Transformers model's `config.id2label`.
+        verify: Whether to try the export of a PEFT or Transformers model now, as `export` does.
+            This loads a second copy of the model.
+        processor: The tokenizer or processor for the export, or a list of them. By default, a
+            Transformers model gets the one in the folder that it was loaded from.
+        include_base: Whether an adapter's export also holds the whole base model. None includes
+            it, with a warning, where `pipeline` needs it.
+
+    Raises:
+        GarrisonError: If a layer does not exist, or the server could not hold a value.
+    """
+    file = local_path("file", file)
+    refuse_sharded(model)
+    tensors, marks = state_of(model)
+
+    def with_ties(names: set[str]) -> set[str]:
+        sources = {marks.tied.get(name, name) for name in names}
+        return {name for name in tensors if marks.tied.get(name, name) in sources}
+
+    own = with_ties(in_layers("local", local, tensors))
+    constant = with_ties(in_layers("frozen", frozen, tensors) | marks.frozen)
+    named = labels_of(model, labels)
+    exported = export_marks(model, named, processor, own, constant, verify, include_base)
+    if named.are_stated or (named.names and "config.json" not in exported.get("files", ())):
+        exported["labels"] = named.names
+    arrays = arrays_of(tensors, (name for name in tensors if name not in own))
+    for name in arrays:
+        arrays[name] = _readable(name, arrays[name], name in constant)
+    version = 3 if named.are_stated else 2
+    if exported.keys() & {"companions", "base"}:
+        version, exported["labels-stated"] = 4, named.are_stated
+    metadata = {
+        # A server that would not compare stated labels, or would export less, refuses the file
+        "format": version,
+        # A server that knows only this key takes frozen weights for state
+        "state": [name for name in arrays if name in constant or name not in marks.trained],
+        "frozen": [name for name in arrays if name in constant],
+        "tied": {name: source for name, source in marks.tied.items() if name in arrays},
+        "local": sorted(own),
+        **exported,
+    }
+    texts = {f"garrison.{key}": json.dumps(value) for key, value in metadata.items()}
+    save_file(arrays, os.fspath(file), {"format": "pt", **texts})
+    sort_header(file)
+    note_shared(arrays)
+
+
+def _readable(name: str, array: NDArray[Any], constant: bool) -> NDArray[Any]:
+    """The tensor in a type that the server reads. What travels must fit a finite float32."""
+    known = array.dtype.name in ("float32", "int64", "int32", "uint8", "bool")
+    if constant and known:
+        return array
+    most = float(np.finfo(np.float32).max) if array.dtype.kind == "f" else 2**24
+    for value in array.min(initial=0).item(), array.max(initial=0).item():
+        if not abs(value) <= most:
+            raise GarrisonError(
+                f"{name}: expected finite floats, or integers up to 2^24, got {value}; name such"
+                " a constant in frozen=[...], or use register_buffer(..., persistent=False)"
+            )
+    return array if known else array.astype(np.int32)
