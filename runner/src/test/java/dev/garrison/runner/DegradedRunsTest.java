@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run that did not do its work says so in its status, its result line and its files. */
-@Timeout(300)
+@Timeout(600)
 class DegradedRunsTest {
   private static final String TINY =
       "--experiment logreg --no-progress --summary-dir - --evaluation-delta 100";

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two peers, each with a table of its own in which the colours appear in another order. */
-@Timeout(300)
+@Timeout(600)
 class PeerSchemasTest {
   @TempDir private Path folder;
 

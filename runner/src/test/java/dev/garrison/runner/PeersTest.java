@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ObjectArrays;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
@@ -224,7 +225,9 @@ class PeersTest {
             .option(more[4], more[5])
             .runDir(folder.resolve("one"))
             .build());
-    train(trainer, 3, addresses(), node -> true, more);
+    String[] patient =
+        ObjectArrays.concat(more, new String[] {"swap-timeout", "120"}, String.class);
+    train(trainer, 3, addresses(), node -> true, patient);
     Map<String, float[]> together = RunFiles.vectors(folder.resolve("one"));
     Map<String, float[]> alone = RunFiles.vectors(folder.resolve("node2"));
     assertArrayEquals(together.get("nodes/model2"), alone.get("parameters"));

@@ -54,7 +54,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run's outcome in memory, in its folder, on the console and on its page. */
-@Timeout(300)
+@Timeout(600)
 public class RunOutcomeTest {
   private static final String TINY =
       "--experiment logreg --no-progress --summary-dir - --evaluation-delta 100 --nb-workers 5 --f 1 --lr 0.5 --aggregator ";

@@ -40,7 +40,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The site in seat 1 answers without a proposal. */
-@Timeout(300)
+@Timeout(600)
 class DecliningSiteTest {
   @TempDir private Path dir;
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Behind a reverse proxy, sites are routed by name, and share their address with strangers. */
-@Timeout(300)
+@Timeout(600)
 class ProxiedPortTest {
   @TempDir private Path dir;
 

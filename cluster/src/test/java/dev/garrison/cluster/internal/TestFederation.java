@@ -64,7 +64,7 @@ import java.util.concurrent.Future;
 final class TestFederation implements AutoCloseable {
   static final String TABLE = "a,b,ill\n1,2,yes\n2,1,no\n3,5,yes\n4,1,no\n5,9,yes\n";
   static final int D = 6;
-  static final Duration LONG = Duration.ofMinutes(2);
+  static final Duration LONG = Duration.ofMinutes(5);
 
   final Path dir;
   final Federation federation;

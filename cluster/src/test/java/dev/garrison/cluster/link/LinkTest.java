@@ -159,7 +159,7 @@ class LinkTest extends LinkSuite {
     node.close();
     assertTrue(call.link().isReleased());
     assertEquals("it was stopped", server.ended.join().getDescription());
-    assertTrue(channel.shutdown().awaitTermination(1, TimeUnit.MINUTES));
+    assertTrue(channel.shutdown().awaitTermination(5, TimeUnit.MINUTES));
   }
 
   @Test

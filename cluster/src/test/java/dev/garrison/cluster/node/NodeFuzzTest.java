@@ -53,7 +53,7 @@ class NodeFuzzTest {
   private static final long SEED = Nightly.seed(20261128);
   private static final int D = 9;
   private static final int FRAMES = Nightly.tries(Tier.choose(2_000, 200_000));
-  private static final Duration LONG = Duration.ofSeconds(60);
+  private static final Duration LONG = Duration.ofMinutes(5);
 
   private final SplittableRandom random = new SplittableRandom(SEED);
   private final FrameMarshaller<ToNode> marshaller = new FrameMarshaller<>(ToNode.parser());

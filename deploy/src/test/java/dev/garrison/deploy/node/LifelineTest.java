@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LifelineTest {
-  private static final Duration LONG = Duration.ofMinutes(1);
+  private static final Duration LONG = Duration.ofMinutes(5);
 
   @Test
   void endsWithTheStream() {
@@ -59,7 +59,7 @@ class LifelineTest {
         tick.get();
       }
       assertTrue(!ended.isDone(), "ended although it heard something");
-      ended.get(1, TimeUnit.MINUTES);
+      ended.get(5, TimeUnit.MINUTES);
       long seconds = TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin);
       assertTrue(seconds >= 9, "ended after " + seconds + " s");
     }

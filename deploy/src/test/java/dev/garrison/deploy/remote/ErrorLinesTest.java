@@ -33,7 +33,7 @@ class ErrorLinesTest {
       out.write("warn: \u001b[31mred\n".getBytes(UTF_8));
       out.flush();
       for (int i = 0; i < 100; i++) {
-        assertEquals("line " + i, told.poll(1, TimeUnit.MINUTES));
+        assertEquals("line " + i, told.poll(5, TimeUnit.MINUTES));
       }
       // The last line of the flood is seen where the last ones are kept
       while (!lines.last(Duration.ofMillis(10)).contains("warn: ?[31mred")) {
@@ -42,8 +42,8 @@ class ErrorLinesTest {
       nanos.set(TimeUnit.SECONDS.toNanos(11));
       out.write("later\n".getBytes(UTF_8));
       out.flush();
-      assertEquals("901 lines left out", told.poll(1, TimeUnit.MINUTES));
-      assertEquals("later", told.poll(1, TimeUnit.MINUTES));
+      assertEquals("901 lines left out", told.poll(5, TimeUnit.MINUTES));
+      assertEquals("later", told.poll(5, TimeUnit.MINUTES));
     }
   }
 

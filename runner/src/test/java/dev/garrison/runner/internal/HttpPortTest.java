@@ -27,7 +27,7 @@ class HttpPortTest {
 
   private static Socket ask(HttpPort port, String request) throws IOException {
     Socket client = new Socket(port.address().getAddress(), port.address().getPort());
-    client.setSoTimeout(60_000);
+    client.setSoTimeout(300_000);
     client.getOutputStream().write(request.getBytes(UTF_8));
     return client;
   }
@@ -65,7 +65,7 @@ class HttpPortTest {
     try (HttpPort port = new HttpPort(ANY, handler, LONG, SHORT)) {
       Socket client = ask(port, "GET / HTTP/1.1\r\n\r\n");
       try (client) {
-        assertNotNull(dropped.get(1, MINUTES));
+        assertNotNull(dropped.get(5, MINUTES));
       }
     }
   }

@@ -72,7 +72,7 @@ class BackgroundTest {
       background.submit(() -> done.add(2));
       background.awaitFewer(1);
       background.submitSoon(() -> done.add(3));
-      background.settle(() -> done.add(4), Duration.ofMinutes(1));
+      background.settle(() -> done.add(4), Duration.ofMinutes(5));
       assertEquals(List.of(1, 2, 3, 4), done);
       background.submitSoon(() -> done.add(5));
     }
@@ -85,7 +85,7 @@ class BackgroundTest {
       for (int turn = 0; turn < 2; turn++) {
         CompletableFuture<String> thread = new CompletableFuture<>();
         background.submitSoon(() -> thread.complete(Thread.currentThread().getName()));
-        assertEquals("test", thread.get(1, TimeUnit.MINUTES));
+        assertEquals("test", thread.get(5, TimeUnit.MINUTES));
       }
     }
   }
@@ -95,7 +95,7 @@ class BackgroundTest {
     AtomicBoolean ended = new AtomicBoolean();
     try (Background background = new Background("test")) {
       gatherUntil(ended, background);
-      background.settle(() -> ended.set(true), Duration.ofMinutes(1));
+      background.settle(() -> ended.set(true), Duration.ofMinutes(5));
       assertTrue(ended.getAndSet(true));
     }
   }

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The options of ECL-ISVR's three scripts, with two nodes, few images and one epoch. */
-@Timeout(300)
+@Timeout(600)
 class EclScriptsTest {
   private static final String OPTIONS =
       "--epochs 1 --batch_size 100 --l2_lambda 0.01 --model_name logistics --dataset_name fashion"

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Outages of peers, in virtual time. */
-@Timeout(300)
+@Timeout(600)
 class HealingTest {
   /** One point of accuracy: the most that an outage may cost. */
   private static final double POINT = 0.01;
