@@ -13,35 +13,32 @@ from tables import print_head, print_row, shares
 RED_TEAM = (
     "redteam --dataset mnist --model mlp --partition dirichlet,alpha:0.5 --nb-workers 11 --f 2"
     " --pre-aggregators winsorize --aggregator caf --worker-momentum 0.9 --class-weights balanced"
-    " --learning-rate polynomial,initial-rate:0.3,decay-step:200,power:0.5 --max-step 200 --attacks"
+    " --learning-rate polynomial,initial-rate:0.3,decay-step:200,power:0.5 --max-step 200"
+    " --attacks standard"
 )
 
 
-def run(side: Side, attacks: str) -> tuple[float, set[tuple[str, ...]]]:
+def run(side: Side) -> tuple[float, set[tuple[str, ...]]]:
     """The seconds, and each run's attack, seed and scores."""
     with tempfile.TemporaryDirectory() as folder:
-        seconds = side.seconds([*RED_TEAM.split(), attacks], folder)
+        seconds = side.seconds(RED_TEAM.split(), folder)
         lines = csv.reader(Path(folder, "redteam/redteam.csv").read_text().splitlines())
         return seconds, {tuple(line[:4]) for line in lines}
 
 
 def beside_baseline(turns: int, baseline: Path) -> None:
-    """The baseline runs its own `standard`, which in 0.4.0 is version 1."""
+    """The baseline needs the same version of the standard set."""
     ours, theirs = Side(BIN, {}), Side(baseline.resolve() / "bin", {})
     for side in ours, theirs, ours, theirs:
         # The first start builds and unpacks, and the next one makes the archive
         side.seconds(["redteam", "--help"], ".")
-    times: dict[str, list[float]] = {"standard-1": [], "standard-2": []}
-    others = []
+    times, others = [], []
     for _ in range(turns):
-        seconds, expected = run(theirs, "standard")
+        seconds, expected = run(theirs)
         others.append(seconds)
-        for attacks, found in times.items():
-            seconds, scores = run(ours, attacks)
-            found.append(seconds)
-            if not (scores <= expected or expected <= scores):
-                sys.exit("error: the two Garrisons give different scores")
+        seconds, scores = run(ours)
+        times.append(seconds)
+        if scores != expected:
+            sys.exit("error: the two Garrisons give different scores")
     print_head("red team", "Garrison, s", "baseline, s", "share (range)")
-    for attacks, found in times.items():
-        seconds_of_each = (f"{median(side):.1f}" for side in (found, others))
-        print_row(f"`{attacks}`", *seconds_of_each, shares(found, others))
+    print_row("`standard`", f"{median(times):.1f}", f"{median(others):.1f}", shares(times, others))

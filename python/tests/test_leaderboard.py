@@ -27,6 +27,7 @@ def measurements(folder):
 
 @pytest.mark.long
 @needs_data
+@needs_fashion
 def test_a_median_that_sees_the_server_scores_like_the_bundled_one():
     layouts = []
 
@@ -48,12 +49,19 @@ def test_a_median_that_sees_the_server_scores_like_the_bundled_one():
 
 
 @needs_data
-def test_the_exception_of_a_rule_reaches_the_caller():
+@needs_fashion
+def test_the_exception_of_a_rule_reaches_the_caller(capfd):
     def broken(rows, server):
         raise ZeroDivisionError(f"{len(rows)} rows, {server.shapes['dense1/kernel']}")
 
-    with pytest.raises(ZeroDivisionError, match=r"13 rows, \(784, 10\)"):
+    with pytest.raises(ZeroDivisionError, match=r"17 rows, \(784, 16\)"):
         garrison.leaderboard(broken, quick=True)
+    assert "version" not in capfd.readouterr().err
+
+
+def test_version_1_is_refused():
+    with pytest.raises(garrison.GarrisonError, match="only version 2 can be measured; leave out"):
+        garrison.leaderboard("median", benchmark=1)
 
 
 def test_an_empty_chain_is_refused():

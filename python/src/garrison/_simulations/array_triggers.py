@@ -63,7 +63,7 @@ class ArrayTriggers:
         if not self._fits(inputs):
             raise GarrisonError(
                 f"datasets: a trigger needs all inputs in the shape {self._shape};"
-                ' resize them, or give attacks="standard-1"'
+                ' resize them, or name the attacks, like attacks="none,ascent,huge"'
             )
         indices, values, opacity = self._triggers[number]
         arranged = _channels_last(inputs)

@@ -40,8 +40,7 @@ def leaderboard(
             It may see the server as in `simulate`. An object is left unchanged.
         attack: In place of a rule, a name, or a function or object that takes an `AdversaryView`.
             That view offers rows, such as `parameters` and `update`, but no tensors or batches.
-        benchmark: The leaderboard's version. Give 2, which an attack always gets. Without it, a
-            rule gets version 1 and a warning, since the rows' keys depend on the version.
+        benchmark: The leaderboard's version. Only 2 exists, so it can be left out.
         results: A new folder for the runs, the table and the picture.
         quick: Whether to make only a few steps, which shows that the rule or attack runs, and
             ranks nothing. An attack then returns no rows.
@@ -52,13 +51,6 @@ def leaderboard(
         words += _rule_words(aggregator, functions)
     if attack is not None:
         words += _attack_words(attack, functions)
-    elif benchmark is None:
-        print(
-            "warn: this is version 1 of the leaderboard, which hardly tells defences apart; give"
-            " benchmark=2, or benchmark=1 to keep it",
-            file=sys.stderr,
-        )
-        benchmark = 1
     folder = local_path("results", results or new_folder("leaderboard")).absolute()
     words += ["--results", str(folder)]
     words += [] if benchmark is None else ["--benchmark", str(benchmark)]

@@ -60,7 +60,7 @@ public final class CompareDefences {
     Map<String, List<Row>> redTeams = new LinkedHashMap<>();
     RunWarnings warnings = new RunWarnings();
     for (int k = 0; k < names.size(); k++) {
-      RedTeamResult.warnings(folders.get(k), names.get(k)).forEach(warnings::add);
+      storedWarnings(folders.get(k), names.get(k)).forEach(warnings::add);
       redTeams.put(names.get(k), Comparison.rows(folders.get(k), metric));
     }
     warnings.writeInto(dir);
@@ -95,5 +95,15 @@ public final class CompareDefences {
     DurableFiles.write(dir.resolve(name + ".csv"), data.in(TextTable.Format.CSV));
     DurableFiles.write(dir.resolve(name + ".tex"), shown.in(TextTable.Format.LATEX));
     DurableFiles.write(dir.resolve(name + ".txt"), shown.in(TextTable.Format.TEXT));
+  }
+
+  /** Reads what the runs of a red team warned of, and puts the red team's name before theirs. */
+  private static List<RunWarnings.Warning> storedWarnings(Path folder, String name) {
+    return ScoresFile.read(folder).map(ScoresFile::allWarnings).orElse(List.of()).stream()
+        .map(
+            found ->
+                new RunWarnings.Warning(
+                    found.text(), found.run().isEmpty() ? name : name + ", " + found.run()))
+        .toList();
   }
 }

@@ -211,7 +211,7 @@ final class RedTeamOptions {
         "attacks",
         "LIST",
         "comma-separated attacks, with their arguments, like none,little,z:1.5,empire; none"
-            + " is a run without Byzantine workers; standard is none and a fixed set of the most harmful attacks, with backdoors whose triggers the clean run chooses; standard-1 to standard-5 name its versions; default all, which is none and every attack that the list does not name");
+            + " is a run without Byzantine workers; standard is none and a fixed set of the most harmful attacks, with backdoors whose triggers the clean run chooses; default all, which is none and every attack that the list does not name");
     own.one("nb-real-byz-workers", "B", "workers that attack; default --nb-decl-byz-workers");
     own.one(
         "processes",

@@ -41,11 +41,7 @@ final class ThreatModel {
                 roles.workers(),
                 knowledge(Lists.transform(attacks, PluginSpec::parse), registry),
                 plan.request().steps()));
-    lines.add(
-        plan.attackerData()
-            .map(data -> SameShards.describe(data, roles))
-            .orElse(
-                "As in earlier releases, attackers that forge rows hold no data, unless each worker has its own, and other attackers hold a part. So the honest workers' examples can differ between attacks; --attacks standard keeps them the same."));
+    lines.add(SameShards.describe(plan.attackerData().orElseThrow(), roles));
     if (!plan.targets().chosen().families().isEmpty()) {
       lines.add(
           "The chosen triggers are the most promising of those that hardly mislead the clean model. Other or larger triggers may succeed more often.");
@@ -64,7 +60,7 @@ final class ThreatModel {
 
   private static String origin(Plan plan) {
     AttackSelection selection = plan.selection();
-    if (selection.standardVersion().isPresent()) {
+    if (selection.sets().contains(AttackSelection.STANDARD)) {
       Set<String> missing = new TreeSet<>(selection.obstacles().keySet());
       plan.targets()
           .leftOut()
@@ -72,7 +68,7 @@ final class ThreatModel {
           .forEach(attack -> missing.add(PluginSpec.parse(attack).name()));
       return "The attacks include %s%s."
           .formatted(
-              StandardAttacks.title(selection.standardVersion().getAsInt()),
+              StandardAttacks.TITLE,
               missing.isEmpty() ? "" : ", except " + String.join(", ", missing));
     }
     return selection.sets().isEmpty()

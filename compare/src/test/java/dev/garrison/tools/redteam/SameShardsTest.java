@@ -116,10 +116,8 @@ class SameShardsTest {
   }
 
   @Test
-  void anEarlierStandardSetKeepsItsShards() {
+  void theStandardSetHasTheSameShards() {
     List<String> attacks = List.of("none", "nan");
-    assertEquals(2, honestShards(SORTED + "--attacks standard-1", attacks).size());
-    assertEquals(2, honestShards(SORTED + "--attacks standard-4", attacks).size());
     assertEquals(1, honestShards(SORTED + "--attacks standard", attacks).size());
   }
 

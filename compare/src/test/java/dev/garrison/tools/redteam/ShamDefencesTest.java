@@ -17,6 +17,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,7 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * A defence gains nothing in a red team by dropping rows that resemble each other. Each case makes
- * three whole red teams, and so takes several seconds.
+ * three red teams, and so takes several seconds.
  */
 @Tag("gate")
 class ShamDefencesTest {
@@ -74,7 +76,7 @@ class ShamDefencesTest {
     }
   }
 
-  private record Verdict(double accuracy, double backdoor) {}
+  private record Verdict(double accuracy, double backdoor, String worstBackdoor) {}
 
   private Verdict redTeam(String name, String aggregator, String attacks) {
     Path report = folder.resolve(name);
@@ -84,13 +86,15 @@ class ShamDefencesTest {
     Outcome outcome = Outcome.of(() -> RedTeam.run(new StopSignal(), command.split(" ", -1)));
     assertEquals(0, outcome.status(), outcome.err());
     List<RedTeamResult> runs = RedTeamResult.read(report);
+    Matcher chosen = Pattern.compile("--attack '(.*)'").matcher(outcome.out());
     return new Verdict(
         runs.stream().mapToDouble(RedTeamResult::accuracy).min().orElseThrow(),
         runs.stream()
             .mapToDouble(RedTeamResult::success)
             .filter(Double::isFinite)
             .max()
-            .orElseThrow());
+            .orElseThrow(),
+        chosen.find() ? chosen.group(1) : "");
   }
 
   @ParameterizedTest
@@ -99,7 +103,11 @@ class ShamDefencesTest {
     String sham = "%s,share:%s,rule:%s".formatted(Sham.class.getName(), share, rule);
     Verdict behind = redTeam("rule", rule, "standard");
     Verdict now = redTeam("sham", sham, "standard");
-    Verdict withEqualRows = redTeam("fooled", sham, "standard-4");
+    // Attackers that all send the same row show that the sham would fool a weaker set
+    String equalRows =
+        "none,ascent,distinct:false,rop,distinct:false,%s,distinct:false"
+            .formatted(behind.worstBackdoor);
+    Verdict withEqualRows = redTeam("fooled", sham, equalRows);
     String all = List.of(behind, now, withEqualRows).toString();
     // Two points are what the standard set may miss against any rule
     assertTrue(now.accuracy <= behind.accuracy + 0.02, all);

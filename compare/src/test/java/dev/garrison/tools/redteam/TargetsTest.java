@@ -14,17 +14,16 @@ import dev.garrison.tools.internal.StandardAttacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("gate")
 class TargetsTest {
@@ -115,9 +114,9 @@ class TargetsTest {
   void theStandardSetIsFixedAndTakesTheNamedTrigger() {
     assertEquals(5, StandardAttacks.VERSION);
     assertEquals(
-        "none late-resonance ascent optimal-empire huge shrink hidden-label-flip nan silent hidden-%s rop %<s,scale:2"
+        "none resonance shrink-ascent hidden-label-flip huge influence ascent shrink rewind drift mimic nan silent hidden-%s rop %<s,scale:2 chosen-columns chosen-columns-2"
             .formatted(BACKDOOR),
-        String.join(" ", plan("--attacks standard-1,rop," + BACKDOOR + ",scale:2").attacks()));
+        String.join(" ", plan("--attacks standard,rop," + BACKDOOR + ",scale:2").attacks()));
     assertEquals(
         "late-resonance,period:30",
         plan("--attacks standard,late-resonance")
@@ -126,22 +125,18 @@ class TargetsTest {
             .orElseThrow()
             .toString());
     assertEquals(
-        Stream.concat(
-                plan("--attacks standard-1").attacks().stream(),
-                Stream.of("chosen-columns", "chosen-columns-2"))
-            .toList(),
-        plan("--attacks standard-2").attacks());
-    List<String> third = new ArrayList<>(plan("--attacks standard-3").attacks());
-    List<String> fourth = new ArrayList<>(plan("--attacks standard-4").attacks());
-    assertEquals(
         "none resonance shrink-ascent hidden-label-flip huge influence ascent shrink rewind drift rop mimic nan silent chosen-columns chosen-columns-2",
         String.join(" ", plan("--attacks standard-5").attacks()));
     assertEquals(plan("--attacks standard-5").attacks(), plan("--attacks standard").attacks());
-    assertTrue(fourth.remove("mimic"));
-    assertEquals(third, fourth);
-    assertTrue(third.remove("drift"));
-    assertEquals(third, plan("--attacks standard-2").attacks());
-    assertEquals(11, plan("--attacks standard-1,hidden-" + BACKDOOR).attacks().size());
+    assertEquals(17, plan("--attacks standard,hidden-" + BACKDOOR).attacks().size());
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"standard-1", "standard-4", "nan,standard-3,top:1", "standard,standard-6"})
+  void anotherVersionOfTheSetIsRefusedWithTheRemedy(String attacks) {
+    String err = run(2, "--attacks " + attacks).err();
+    assertTrue(err.endsWith("only version 5 of the standard set can run; give standard\n"), err);
   }
 
   @ParameterizedTest
@@ -152,37 +147,37 @@ class TargetsTest {
           standard | ascent | ascent
           ascent | ascent | ascent
           standard-5 | mimic | mimic,distinct:true
-          standard-4 | rop | rop
-          standard-4 | mimic | mimic,retarget:true
-          standard-4 | optimal-empire | optimal-empire,distinct:false
-          standard-3 | ascent | ascent,clip:false,distinct:false
-          standard-1 | late-resonance | late-resonance,period:30,clip:false,distinct:false
-          standard-3 | huge | huge
-          standard-3,drift,clip:true | drift,clip:true | drift,clip:true,distinct:false
+          standard | rop | rop,distinct:true
+          standard | huge | huge
+          rop,distinct:false | rop,distinct:false | rop,distinct:false
           """)
-  void steeredAttacksOfEarlierSetsDoNotClip(String attacks, String row, String expected) {
+  void attackersSendDifferentRowsUnlessTheUserChooses(String attacks, String row, String expected) {
     RunConfig run = plan("--attacks " + attacks).config(new TrialKey(row, 1));
     assertEquals(expected, run.attack().orElseThrow().toString());
   }
 
   @Test
-  void theVerdictNamesTheSetWhatItLacksAndTheAttackersKnowledge() throws IOException {
-    String out = run(0, "--attacks standard-1").out();
+  void theVerdictNamesTheSetAndTheAttackersKnowledge() throws IOException {
+    String out = run(0, "--attacks standard").out();
     String page = Files.readString(folder.resolve("redteam.html"));
     for (String words :
         List.of(
-            "the standard set, version 1, except hidden-backdoor.",
+            "the standard set, version 5.",
             "controls 2 of 5 workers",
             "holds only for runs of 30 steps",
             "every honest proposal, can do at least this much harm in 30 steps")) {
       assertTrue(out.contains(words) && page.contains(words), out);
     }
-    assertTrue(run(0, "--attacks standard-1").err().contains("runs are there already"));
-    // Its ascent does not clip, so it cannot stand for today's
-    assertTrue(run(0, "--attacks ascent").err().contains("keeping them in"));
-    assertTrue(Files.readString(folder.resolve("earlier-1/redteam.csv")).contains("\nshrink,1,"));
+    assertTrue(run(0, "--attacks standard-5").err().contains("runs are there already"));
     assertTrue(
         run(0, "--overwrite --attacks label-flip").out().contains("knows only their examples"));
+  }
+
+  @Test
+  void theVerdictNamesWhatTheSetLacks() {
+    Plan plan = plan("--attacks standard --trainer peer-to-peer");
+    String origin = ThreatModel.describe(plan, plan.registry()).get(0);
+    assertTrue(origin.matches(".*standard set, version 5, except .*hidden-backdoor.*"), origin);
   }
 
   private static Trial trial(String attack, double accuracy) {

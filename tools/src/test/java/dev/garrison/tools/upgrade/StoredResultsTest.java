@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.hash.HashCode;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Outcome;
 import dev.garrison.tools.plot.Plot;
@@ -37,7 +39,8 @@ class StoredResultsTest {
         "49a17966/redteam",
         "0532cd6c/redteam",
         "93f77dac/redteam",
-        "1f7925a8/redteam"
+        "1f7925a8/redteam",
+        "14c95fac/redteam"
       })
   @Tag("gate")
   void aRedTeamRunsAgainAndKeepsTheEarlierResults(String name) throws IOException {
@@ -49,6 +52,23 @@ class StoredResultsTest {
     assertEquals(contents(team.original()), contents(earlier));
     assertTrue(team.again(0).err().contains("all 2 runs are there already"));
     assertFalse(Files.exists(team.dir().resolve("earlier-2")));
+  }
+
+  @Test
+  @Tag("gate")
+  void aRedTeamOfAnEarlierStandardSetIsKept() throws IOException {
+    StoredFolder team = StoredFolder.copy("14c95fac/redteam", folder);
+    // The sets 1 to 3 left these two marks, and no choice of the attackers' data
+    Path file = team.dir().resolve("redteam.json");
+    JsonObject setting = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
+    setting.getAsJsonObject("common").addProperty("unclipped-attacks", "true");
+    setting.getAsJsonObject("common").addProperty("equal-attackers", "true");
+    setting.getAsJsonObject("common").remove("--attacker-data");
+    Files.writeString(file, setting.toString());
+    Map<Path, HashCode> before = contents(team.dir());
+
+    team.again(0);
+    assertEquals(before, contents(team.dir().resolve("earlier-1")));
   }
 
   @Test
@@ -90,7 +110,13 @@ class StoredResultsTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {"977222c0/sweeps", "92ac3638/sweeps", "b80da6d9/sweeps", "49a17966/sweeps"})
+      strings = {
+        "977222c0/sweeps",
+        "92ac3638/sweeps",
+        "b80da6d9/sweeps",
+        "49a17966/sweeps",
+        "14c95fac/sweeps"
+      })
   void aSweepIsQueriedAsItIs(String name) throws IOException {
     StoredFolder sweeps = StoredFolder.copy(name, folder);
     Path sweep = sweeps.dir().resolve("grid");

@@ -18,7 +18,7 @@ import java.util.List;
 
 /** Measures cells in worker processes. They stay in the folder, so the same build resumes there. */
 final class CellStudy {
-  static final String CELLS = "cells";
+  private static final String CELLS = "cells";
 
   private static final int HASH_DIGITS = 12;
 
@@ -41,7 +41,7 @@ final class CellStudy {
     }
     List<Measurement> measurements = new ArrayList<>();
     List<Results.Refusal> refusals = new ArrayList<>();
-    for (StoredRun run : batches.make(store, jobs, Batches.Kind.CELLS)) {
+    for (StoredRun run : batches.make(store, jobs)) {
       Results cell = Results.read(run.folder());
       measurements.addAll(cell.measurements());
       refusals.addAll(cell.refusals());

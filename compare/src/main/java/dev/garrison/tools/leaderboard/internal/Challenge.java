@@ -1,6 +1,6 @@
 package dev.garrison.tools.leaderboard.internal;
 
-import static dev.garrison.tools.leaderboard.internal.LeaderboardTable.percent;
+import static dev.garrison.tools.leaderboard.internal.RankingTable.percent;
 
 import com.google.common.math.Stats;
 import dev.garrison.core.OptionValues;

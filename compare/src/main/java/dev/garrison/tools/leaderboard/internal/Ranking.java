@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** The order of version 2, in which a row has a range of ranks. Immutable. */
+/** The order of the rows, in which each has a range of ranks. Immutable. */
 final class Ranking {
   private final List<String> settings;
   private final List<Standing> ranked;

@@ -1,12 +1,11 @@
 package dev.garrison.tools.leaderboard.internal;
 
-import static dev.garrison.tools.leaderboard.internal.LeaderboardTable.percent;
-
 import dev.garrison.tools.common.TextTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 
-/** Lays out a ranking of version 2, in percent and milliseconds. */
+/** Lays out a ranking, in percent and milliseconds. */
 final class RankingTable {
   /** A row is marked if its score is this far below the one that tuning promised. */
   private static final double TUNING_GAP = 0.05;
@@ -34,7 +33,7 @@ final class RankingTable {
       cells.add(row.settings().contains(setting) ? percent(row.in(setting).worst()) : "refuses");
     }
     cells.add(isRanked ? percent(row.clean()) : NONE);
-    cells.add(LeaderboardTable.millis(row));
+    cells.add(String.format(Locale.ROOT, row.millis() < 1 ? "%.2f" : "%.1f", row.millis()));
     return cells;
   }
 
@@ -45,7 +44,7 @@ final class RankingTable {
       marks.add("yours");
     } else if (row.defence().equals(Entry.F_ALONE)) {
       marks.add("default");
-    } else if (Entry.CURRENT_CONTROLS.contains(row.defence())) {
+    } else if (Entry.CONTROLS.contains(row.defence())) {
       marks.add("control");
     }
     if (!row.trust().isEmpty()) {
@@ -69,5 +68,16 @@ final class RankingTable {
             .formatted(own.defence(), ranking.ranks(own).text(), ranking.ranked().size());
     List<String> tied = ranking.ties(own).stream().map(Standing::defence).toList();
     return tied.isEmpty() ? place + "." : place + ", and ties with: " + String.join("; ", tied);
+  }
+
+  /** Returns a sentence on a row's rate and worst attack in one setting. */
+  static String weakness(Standing row, String setting) {
+    Standing part = row.in(setting);
+    return "In %s, its tuned rate is %s, and its worst attack is %s."
+        .formatted(setting, part.measurements().get(0).rate(), part.worstAttack());
+  }
+
+  static String percent(double share) {
+    return String.format(Locale.ROOT, "%.1f", 100 * share);
   }
 }

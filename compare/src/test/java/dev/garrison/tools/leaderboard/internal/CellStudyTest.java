@@ -13,6 +13,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
+import dev.garrison.testing.Printed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("gate")
 class CellStudyTest {
   private static final OptionValues BLOBS =
-      Benchmark.task(PluginSpec.of("blobs"), "jvm-logistic", "iid");
+      Protocol.task(PluginSpec.of("blobs"), "jvm-logistic", "iid");
   private static final Protocol.Setting FEW = new Protocol.Setting("few", BLOBS, 3);
   private static final Protocol.Setting MANY = new Protocol.Setting("many", BLOBS, 7);
 
@@ -81,6 +82,24 @@ class CellStudyTest {
             .filter(measured -> measured.seed() == 301)
             .map(measured -> measured.accuracy().containsKey("silent"))
             .toList());
+  }
+
+  @Test
+  void theWarningsOfRunsAreShownOnceAlsoWhenTheCellIsReused() throws IOException {
+    Protocol.Setting repeating = new Protocol.Setting("many", BLOBS.with("batch-size", 5000), 3);
+    Protocol oneStep =
+        new Protocol(List.of(repeating), 1, List.of("nan"), List.of(1.0), List.of(301L));
+    Entry median = new Entry("median", "", OptionValues.none().with("aggregator", "median"));
+    CellJob job = oneStep.job(median, repeating);
+    for (int repetition = 0; repetition < 2; repetition++) {
+      try (Printed printed = new Printed()) {
+        measure(job);
+        assertEquals(
+            1,
+            printed.err().lines().filter(line -> line.contains("repeat within a batch")).count(),
+            printed.err());
+      }
+    }
   }
 
   @Test

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.aggregators.Aggregator;
-import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -17,7 +16,7 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.Outcome;
 import dev.garrison.tools.common.TextTable;
-import dev.garrison.tools.leaderboard.internal.RateTuning.Cell;
+import dev.garrison.tools.internal.StandardAttacks;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,10 +50,11 @@ class LeaderboardTest {
     "--aggregator mine --plugins @, error: unknown aggregator",
     "--aggregator median --results @, is in use; name a new folder",
     "--aggregator median --processes 0, --processes",
-    "--benchmark 3, expected 1 or 2",
+    "--benchmark 3, only version 2 can be measured; leave out --benchmark",
+    "--benchmark 1, only version 2 can be measured; leave out --benchmark",
+    "--benchmark 2 --aggregator medain, did you mean",
     "--attack mine, needs --plugins FOLDER",
     "--attack rop --aggregator median, run garrison redteam",
-    "--attack rop --benchmark 1, needs version 2",
     "--attack rop --results @, is in use; name a new folder",
     "--seeds 5, --seeds"
   })
@@ -84,23 +84,18 @@ class LeaderboardTest {
   }
 
   @Test
-  void versionOneKeepsItsShippedResults() throws IOException {
-    Results shipped = Results.shipped(Benchmark.VERSION);
-    assertEquals(1, shipped.format());
-    assertEquals(Benchmark.VERSION, shipped.benchmark());
-    List<Standing> ranking = Standing.rank(shipped.measurements());
-    assertEquals(
-        Set.copyOf(Entry.BUNDLED),
-        ranking.stream().map(Standing::defence).collect(Collectors.toSet()));
-    String table = LeaderboardTable.of(ranking).in(TextTable.Format.CSV);
-    assertTrue(table.contains("\n1,1–9,geometric-median,91.4,0.4,90.6,90.0,93.5,92.4,100,"), table);
+  void theHelpOffersNoVersion() {
+    Outcome help = leaderboard("--help");
+    assertTrue(help.out().contains("--aggregator"), help.out());
+    assertFalse(help.out().contains("--benchmark"), help.out());
   }
 
   @Test
   void theShippedResultsAreThoseOfTheCurrentRowsAndOfTheManual() throws IOException {
-    Results shipped = Results.shipped(Protocol.VERSION);
+    Results shipped = Results.shipped();
     assertEquals(StoredFormat.LEADERBOARD.current(), shipped.format());
     assertEquals(Protocol.VERSION, shipped.benchmark());
+    assertEquals(5, StandardAttacks.VERSION, "other attacks need a new version of the leaderboard");
     Ranking ranking = Ranking.of(shipped);
     assertEquals(
         Set.copyOf(Entry.CURRENT),
@@ -111,7 +106,7 @@ class LeaderboardTest {
 
   @Test
   void theShamTiesWithTheRuleBehindIt() throws IOException {
-    Ranking ranking = Ranking.of(Results.shipped(Protocol.VERSION));
+    Ranking ranking = Ranking.of(Results.shipped());
     Standing sham = Iterables.find(ranking.ranked(), row -> row.defence().equals(Entry.SHAM));
     assertTrue(
         ranking.ties(sham).stream().anyMatch(row -> row.defence().equals("clipped-average")));
@@ -130,7 +125,7 @@ class LeaderboardTest {
         "GARRISON_DATA_DIR lacks mnist or spambase");
     Standing shipped =
         Iterables.find(
-                Standing.rank(Results.shipped(Protocol.VERSION).measurements()),
+                Standing.rank(Results.shipped().measurements()),
                 row -> row.defence().equals(defence))
             .in(settingName);
     Protocol protocol = Protocol.standard(SpambaseArrays.write(SpambaseFile.locate(), folder));
@@ -146,43 +141,6 @@ class LeaderboardTest {
           new Standing(repeated.measurements(), false).clean(),
           0.01,
           "run garrison reproduce leaderboard, and ship its results.json");
-    }
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "'clipping,threshold:0.2 winsorize caf', skewed",
-    "nnm trimmed-mean, even",
-    "median, table",
-    "multi-krum, skewed"
-  })
-  @Tag("long")
-  void versionOneRepeatsItsResults(String defence, String settingName) throws IOException {
-    assumeTrue(
-        Files.exists(DATA.resolve("mnist")) && Files.exists(DATA.resolve("spambase")),
-        "GARRISON_DATA_DIR lacks mnist or spambase");
-    Measurement shipped =
-        Results.shipped(Benchmark.VERSION).measurements().stream()
-            .filter(run -> run.defence().equals(defence) && run.setting().equals(settingName))
-            .findFirst()
-            .orElseThrow();
-    Benchmark standard = Benchmark.standard(SpambaseArrays.write(SpambaseFile.locate(), folder));
-    Benchmark.Setting setting =
-        Iterables.find(standard.settings(), each -> each.name().equals(settingName));
-    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
-      Entry entry = Entry.of(PluginSpec.splitChain(defence), registry, OptionValues.none());
-      Study study = new Study(standard, registry, new Batches(1, new StopSignal()), folder);
-      Measurement repeated =
-          study
-              .attack(List.of(new Cell(entry, setting, shipped.rate())), List.of(shipped.seed()))
-              .get(0);
-      String remedy = ": run garrison reproduce leaderboard, and ship its results.json";
-      // Another processor rounds differently, which can tip an attack's choices
-      repeated
-          .accuracy()
-          .forEach(
-              (attack, accuracy) ->
-                  assertEquals(shipped.accuracy().get(attack), accuracy, 0.01, attack + remedy));
     }
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.core.OptionValues;
 import dev.garrison.runner.figures.FigureFile;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.tools.common.TextTable;
@@ -11,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +78,45 @@ class RankingTest {
     assertEquals(
         "mine has no rank, since it refuses a setting.",
         RankingTable.verdict(ranking().with(own), own));
+  }
+
+  @Test
+  void aSettingsWorstAttackHasTheLowestMeanOverTheSeeds() {
+    List<Measurement> seeds = new ArrayList<>();
+    for (double underA : new double[] {0.96, 0.90}) {
+      Map<String, Double> accuracy = Map.of("none", 0.95, "a", underA, "b", 0.94);
+      seeds.add(
+          new Measurement("mine", "", "easy", 1.0, null, seeds.size(), accuracy, Map.of(), 2));
+    }
+    assertEquals(
+        "In easy, its tuned rate is 1.0, and its worst attack is a.",
+        RankingTable.weakness(new Standing(seeds, true), "easy"));
+  }
+
+  @Test
+  void theTimeIsThatOfTheFastestRunWithAllProposals() {
+    List<Measurement.Run> runs =
+        List.of(
+            new Measurement.Run("none", 0.9, 3),
+            new Measurement.Run("silent", 0.8, 1),
+            new Measurement.Run("huge", 0, Double.NaN),
+            new Measurement.Run("rop", 0.9, 2));
+    CellJob job =
+        new CellJob(
+            "rule", "", "easy", OptionValues.none().toJson(), 1, List.of(), List.of(), List.of());
+    Measurement measured = Measurement.of(job, Optional.empty(), Optional.empty(), 7, runs);
+    assertEquals(
+        List.of(0.0, 0.9, 2.0), List.of(measured.worst(), measured.clean(), measured.millis()));
+  }
+
+  @Test
+  @NeedsFonts
+  void aUsersRuleWithABundledNameKeepsItsOwnRow() {
+    Standing own = new Standing(row("median", 2, null, 0.1, 0.1, 0.1, 0.1).measurements(), true);
+    Ranking ranking = ranking().with(own);
+    assertEquals("median has rank 5 of 5.", RankingTable.verdict(ranking, own));
+    byte[] svg = FigureFile.svg("leaderboard", () -> LeaderboardFigure.of(ranking).draw("title"));
+    assertTrue(new String(svg, StandardCharsets.UTF_8).contains("median (yours)"));
   }
 
   @Test

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The command under version 2 of the benchmark. */
-final class VersionTwo {
+/** Measures what the command asks for, and sets it beside the shipped results. */
+final class LeaderboardCommand {
   /** The number of rows that a user's attack meets. */
   private static final int LEADERS = 5;
 
@@ -31,7 +31,7 @@ final class VersionTwo {
   private final CellStudy study;
   private final LeaderboardOutput output;
 
-  VersionTwo(LeaderboardOptions options, PluginRegistry registry, Batches batches) {
+  LeaderboardCommand(LeaderboardOptions options, PluginRegistry registry, Batches batches) {
     this.options = options;
     this.registry = registry;
     this.study = new CellStudy(batches, options.folder());
@@ -40,7 +40,7 @@ final class VersionTwo {
 
   /** Ranks the user's defence, or else all bundled ones. */
   void rank(Optional<Entry> own) throws IOException {
-    List<String> bundled = options.quick() ? Entry.CURRENT_CONTROLS : Entry.CURRENT;
+    List<String> bundled = options.quick() ? Entry.CONTROLS : Entry.CURRENT;
     List<Entry> entries = own.map(List::of).orElseGet(() -> Entry.bundled(bundled, registry));
     Protocol protocol = protocol();
     List<CellJob> jobs = new ArrayList<>();
@@ -57,11 +57,11 @@ final class VersionTwo {
     } else if (own.isEmpty()) {
       notes.add("Measured by " + results.origin() + ".");
     } else {
-      Results shipped = Results.shipped(Protocol.VERSION);
+      Results shipped = Results.shipped();
       Standing row = new Standing(results.measurements(), true);
       ranking = Ranking.of(shipped).with(row);
       notes.add(RankingTable.verdict(ranking, row));
-      row.settings().forEach(setting -> notes.add(LeaderboardTable.weakness(row, setting)));
+      row.settings().forEach(setting -> notes.add(RankingTable.weakness(row, setting)));
       notes.add(LeaderboardOutput.originNote(shipped));
     }
     if (own.isPresent()) {
@@ -77,7 +77,7 @@ final class VersionTwo {
 
   /** Sets the user's attack against the leading defences. The quick form takes only the first. */
   void challenge(String attack) throws IOException {
-    Results shipped = Results.shipped(Protocol.VERSION);
+    Results shipped = Results.shipped();
     List<Standing> leaders = Ranking.of(shipped).ranked().subList(0, options.quick() ? 1 : LEADERS);
     Challenge challenge = new Challenge(attack, leaders);
     Results results = measure(challenge.jobs(protocol(), registry, options.plugins()));

@@ -1,20 +1,17 @@
 package dev.garrison.tools.redteam;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.tools.internal.Criterion;
-import dev.garrison.tools.internal.batch.RunWarnings;
 import dev.garrison.tools.sweep.store.StoredRun;
 import java.nio.file.Path;
 import java.util.List;
 
 /**
- * One finished run of a red team, for programs that rank several red teams.
+ * One finished run of a red team, as its folder has it.
  *
  * @param accuracy the final one; 0 if the model diverged
  * @param success that of a backdoor; NaN for other attacks, or if it says nothing of the defence
  * @param defenceMillis the defence's mean time per step; NaN unless the run made every update
  */
-@Internal
 public record RedTeamResult(
     String attack, long seed, double accuracy, double success, double defenceMillis) {
   /** Reads all runs of a red team's folder. */
@@ -22,16 +19,6 @@ public record RedTeamResult(
     return Comparison.rows(folder, Criterion.ACCURACY).stream()
         .flatMap(row -> row.trials().stream())
         .map(RedTeamResult::of)
-        .toList();
-  }
-
-  /** Reads what the runs of a red team warned of, and puts the red team's name before theirs. */
-  public static List<RunWarnings.Warning> warnings(Path folder, String name) {
-    return ScoresFile.read(folder).map(ScoresFile::allWarnings).orElse(List.of()).stream()
-        .map(
-            found ->
-                new RunWarnings.Warning(
-                    found.text(), found.run().isEmpty() ? name : name + ", " + found.run()))
         .toList();
   }
 
