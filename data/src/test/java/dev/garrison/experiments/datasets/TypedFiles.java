@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.LittleEndianDataOutputStream;
 import com.google.common.primitives.Floats;
-import dev.garrison.experiments.internal.output.KeptTypes;
 import dev.garrison.experiments.internal.output.OutputColumn;
 import dev.garrison.experiments.internal.output.ParquetWriter;
 import dev.garrison.experiments.internal.tables.TableReader;
@@ -59,7 +58,7 @@ final class TypedFiles {
   static Path parquet(Path file, int rows, List<Stored> columns, Consumer<FileMetaData> change)
       throws IOException {
     ByteArrayOutputStream plain = new ByteArrayOutputStream();
-    ParquetWriter writer = new ParquetWriter(plain, KeptTypes.TEXT);
+    ParquetWriter writer = new ParquetWriter(plain);
     writer.header(
         List.of(), columns.stream().map(one -> new OutputColumn(one.name(), one.type())).toList());
     for (int k = 0; k < rows; k++) {

@@ -4,6 +4,7 @@ import static dev.garrison.experiments.datasets.Tables.assertRefuses;
 import static dev.garrison.experiments.datasets.Tables.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.garrison.experiments.internal.output.KeptCell;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -74,7 +75,9 @@ class UnreachedColumnsTest {
             Optional.empty())) {
       reader.keep(List.of("id", "y"));
       assertEquals(1, reader.read(new float[2], 2));
-      assertEquals(List.of("a", ""), reader.nextKept());
+      assertEquals(
+          List.of(Optional.of(" a "), Optional.empty()),
+          reader.nextKept().stream().map(KeptCell::text).toList());
     }
     Path shifted = Tables.write(folder, "id,y,x~1,1.5~2,2.5");
     assertRefuses(

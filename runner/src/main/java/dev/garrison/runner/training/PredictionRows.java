@@ -32,7 +32,7 @@ final class PredictionRows implements Consumer<Prediction> {
     this.out = out;
     files = examples.files().iterator();
     classes = label instanceof Label.Classes named ? named.names() : List.of();
-    kept = examples.keepStored(keep);
+    kept = examples.keep(keep);
   }
 
   /** Writes the header once. Only the first prediction tells the number of targets. */
@@ -82,7 +82,7 @@ final class PredictionRows implements Consumer<Prediction> {
       cells.add(files.next());
     }
     try {
-      out.row(examples.nextStored(), cells);
+      out.row(examples.nextKept(), cells);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -18,7 +18,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.parquet.format.ColumnChunk;
-import org.apache.parquet.format.ConvertedType;
 import org.apache.parquet.format.FileMetaData;
 import org.apache.parquet.format.KeyValue;
 import org.apache.parquet.format.RowGroup;
@@ -35,36 +34,24 @@ public final class ParquetWriter implements TableWriter {
   private static final String MAGIC = "PAR1";
 
   private final CountingOutputStream out;
-  private final KeptTypes keptTypes;
   private final Set<String> names = new HashSet<>();
-  private final List<String> changed = new ArrayList<>();
+  private final List<String> untyped = new ArrayList<>();
   private final List<ColumnPage> pages = new ArrayList<>();
   private final List<RowGroup> groups = new ArrayList<>();
   private int rows;
   private long bytes;
 
   /** The caller calls {@link #finish}, and closes the output. */
-  public ParquetWriter(OutputStream out, KeptTypes keptTypes) {
+  public ParquetWriter(OutputStream out) {
     this.out = new CountingOutputStream(out);
-    this.keptTypes = keptTypes;
   }
 
   @Override
   public void header(List<KeptColumn> kept, List<OutputColumn> own) throws IOException {
     for (KeptColumn column : kept) {
-      OutputColumn.Type type = keptTypes == KeptTypes.TEXT ? OutputColumn.Type.TEXT : column.type();
-      boolean exact = keptTypes == KeptTypes.STORED;
-      addPage(column.name(), type, exact ? column.stored() : Optional.empty());
-      boolean becomesText =
-          type == OutputColumn.Type.TEXT
-              && column
-                  .stored()
-                  .filter(stored -> stored.element().getConverted_type() != ConvertedType.UTF8)
-                  .isPresent();
-      boolean losesUnit =
-          column.stored().flatMap(StoredType::arrow).filter(ArrowType::needsNote).isPresent();
-      if (exact ? column.stored().isEmpty() : becomesText || losesUnit) {
-        changed.add(column.name());
+      addPage(column.name(), column.type(), column.stored());
+      if (column.stored().isEmpty()) {
+        untyped.add(column.name());
       }
     }
     own.forEach(column -> addPage(column.name(), column.type(), Optional.empty()));
@@ -80,18 +67,17 @@ public final class ParquetWriter implements TableWriter {
     pages.add(new ColumnPage(new OutputColumn(name, type), stored));
   }
 
-  @Override
-  public List<String> changedColumns() {
-    return List.copyOf(changed);
+  /** Returns the kept columns that had no Parquet type to copy. */
+  public List<String> untypedColumns() {
+    return List.copyOf(untyped);
   }
 
   @Override
   public void row(List<KeptCell> kept, List<String> cells) throws IOException {
     Iterator<ColumnPage> next = pages.iterator();
     for (KeptCell cell : kept) {
-      Optional<String> text = keptTypes == KeptTypes.STORED ? cell.stored() : cell.mapped();
-      next.next().add(text, cell.plain());
-      bytes += Long.BYTES + text.orElse("").length();
+      next.next().add(cell.text(), cell.plain());
+      bytes += Long.BYTES + cell.text().orElse("").length();
     }
     for (String cell : cells) {
       next.next().add(cell.isEmpty() ? Optional.empty() : Optional.of(cell), Optional.empty());

@@ -32,10 +32,4 @@ public interface TableWriter {
    * missing.
    */
   void row(List<KeptCell> kept, List<String> cells) throws IOException;
-
-  /**
-   * Returns the kept columns whose type or text had to change so far, so that they may not join
-   * back.
-   */
-  List<String> changedColumns();
 }

@@ -4,21 +4,24 @@ import dev.garrison.experiments.internal.output.KeptCell;
 import dev.garrison.experiments.internal.output.KeptColumn;
 import dev.garrison.experiments.internal.output.OutputColumn;
 import dev.garrison.experiments.internal.parquet.ParquetTable;
+import dev.garrison.experiments.schema.Schema;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
 /**
  * Copies the columns that {@code --keep} names, as the file stores them. A Parquet input's values
- * come from a second pass over those columns, since decoding loses bits and types. Not thread-safe.
+ * come from a second pass over those columns, since decoding loses bits and types. Only the label
+ * follows a mapping, so that it can be compared with the predictions. Not thread-safe.
  */
 final class KeptColumns implements AutoCloseable {
   private final TableFile file;
   private final List<Integer> positions;
   private final Optional<ParquetTable> undecoded;
+  private final Optional<Integer> label;
 
   /** Takes columns by name or position; each may be a list like a+b. */
-  KeptColumns(TableFile file, List<String> columns) {
+  KeptColumns(TableFile file, Schema schema, List<String> columns) {
     this.file = file;
     ColumnNames names = file.names();
     positions =
@@ -28,6 +31,7 @@ final class KeptColumns implements AutoCloseable {
             .distinct()
             .toList();
     positions.forEach(file::checkFlat);
+    label = isEmpty() ? Optional.empty() : names.find(schema.label().name());
     undecoded =
         isEmpty() ? Optional.empty() : file.parquet().map(rows -> rows.undecoded(positions));
   }
@@ -42,7 +46,7 @@ final class KeptColumns implements AutoCloseable {
 
   private KeptColumn column(int position) {
     String name = file.names().get(position);
-    if (undecoded.isEmpty()) {
+    if (undecoded.isEmpty() || isMappedLabel(position)) {
       return KeptColumn.ofText(name);
     }
     ParquetTable table = undecoded.get();
@@ -54,6 +58,11 @@ final class KeptColumns implements AutoCloseable {
     return new KeptColumn(name, type, table.storedType(storedName));
   }
 
+  private boolean isMappedLabel(int position) {
+    return label.equals(Optional.of(position))
+        && file.mappingOf(position).filter(entry -> !entry.replacements().isEmpty()).isPresent();
+  }
+
   /** Returns a row's kept cells. It must get each of the file's rows once, in order. */
   List<KeptCell> next(Row row) {
     Optional<Object[]> values = undecoded.map(ParquetTable::next);
@@ -62,17 +71,13 @@ final class KeptColumns implements AutoCloseable {
     }
     List<KeptCell> cells = new ArrayList<>();
     for (int position : positions) {
-      Optional<byte[]> plain =
-          values.map(all -> all[position] instanceof byte[] bytes ? bytes : null);
-      Optional<String> stored = storedText(row.written(), position, plain.isPresent());
-      boolean replaced =
-          position < row.width() && !row.cell(position).equals(row.written().get(position));
-      Optional<String> trimmed =
-          stored.isPresent() && row.written() instanceof VerbatimText.Cells padded
-              ? unlessEmpty(padded.trimmed(position))
-              : stored;
-      Optional<String> mapped = replaced ? unlessEmpty(row.cell(position)) : trimmed;
-      cells.add(new KeptCell(stored, mapped, plain, !replaced && !trimmed.equals(stored)));
+      if (isMappedLabel(position)) {
+        cells.add(new KeptCell(unlessEmpty(row.cell(position)), Optional.empty()));
+      } else {
+        Optional<byte[]> plain =
+            values.map(all -> all[position] instanceof byte[] bytes ? bytes : null);
+        cells.add(new KeptCell(storedText(row.written(), position, plain.isPresent()), plain));
+      }
     }
     return cells;
   }

@@ -146,7 +146,7 @@ final class Records implements RowSource {
       cells.replaceAll(Words::tidy);
     }
     if (!original.equals(cells)) {
-      cells = new VerbatimText.Cells(cells, original, verbatim.unquoted());
+      cells = new VerbatimText.Cells(cells, original);
     }
     return new Row(line, cells, cells, lineBreaks);
   }

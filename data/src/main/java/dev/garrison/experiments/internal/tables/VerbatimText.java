@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.base.CharMatcher;
 import java.util.AbstractList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -16,26 +15,19 @@ final class VerbatimText {
   static final class Cells extends AbstractList<String> {
     private final List<String> tidy;
     private final List<String> verbatim;
-    private final BitSet unquoted;
 
-    Cells(List<String> tidy, List<String> verbatim, BitSet unquoted) {
+    Cells(List<String> tidy, List<String> verbatim) {
       this.tidy = tidy;
       this.verbatim = verbatim;
-      this.unquoted = unquoted;
     }
 
     /** Returns these cells with the same change to both of their spellings. */
     Cells map(UnaryOperator<List<String>> change) {
-      return new Cells(change.apply(tidy), change.apply(verbatim), unquoted);
+      return new Cells(change.apply(tidy), change.apply(verbatim));
     }
 
     String verbatim(int position) {
       return verbatim.get(position);
-    }
-
-    /** Returns a cell as it is written, but without the blanks that no quotes protect. */
-    String trimmed(int position) {
-      return unquoted.get(position) ? Words.trim(verbatim(position)) : verbatim(position);
     }
 
     @Override
@@ -51,7 +43,6 @@ final class VerbatimText {
 
   private final StringBuilder text = new StringBuilder();
   private final char separator;
-  private final BitSet unquoted = new BitSet();
   private int at;
 
   VerbatimText(char separator) {
@@ -70,29 +61,22 @@ final class VerbatimText {
   /** Takes the parser's next row, and returns a copy whose cells have their blanks. */
   List<String> restore(List<String> parsed) {
     String[] cells = parsed.toArray(String[]::new);
-    unquoted.clear();
     while (at < text.length() && isLineBreak(text.charAt(at))) {
       at++;
     }
     for (int k = 0; k < cells.length && at < text.length(); k++) {
-      cells[k] = nextCell(k, cells[k]);
+      cells[k] = nextCell(cells[k]);
       at = Math.min(at + 1, text.length());
     }
     return Arrays.asList(cells);
   }
 
-  /** Returns the positions of the latest row's cells that had no quotes. */
-  BitSet unquoted() {
-    return (BitSet) unquoted.clone();
-  }
-
-  private String nextCell(int position, String parsed) {
+  private String nextCell(String parsed) {
     int start = at;
     while (isInCell() && Character.isWhitespace(text.charAt(at))) {
       at++;
     }
     boolean quoted = isInCell() && text.charAt(at) == '"';
-    unquoted.set(position, !quoted);
     at += parsed.length() + (quoted ? 2 + CharMatcher.is('"').countIn(parsed) : 0);
     while (isInCell()) {
       at++;

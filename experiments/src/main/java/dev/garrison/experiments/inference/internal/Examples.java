@@ -21,8 +21,8 @@ public interface Examples extends AutoCloseable {
     return List.of();
   }
 
-  /** Keeps some columns of a table for {@link #nextKept}, and returns their names. */
-  default List<String> keep(List<String> columns) {
+  /** Keeps some columns of a table for {@link #nextKept}, and returns them. */
+  default List<KeptColumn> keep(List<String> columns) {
     if (!columns.isEmpty()) {
       throw UserException.option("keep", "the input is not a table; leave the option out");
     }
@@ -30,20 +30,8 @@ public interface Examples extends AutoCloseable {
   }
 
   /** The kept cells of the next example among those that have been read. */
-  default List<String> nextKept() {
+  default List<KeptCell> nextKept() {
     return List.of();
-  }
-
-  /** Works like {@link #keep}, but also returns the columns' types. */
-  @Internal
-  default List<KeptColumn> keepStored(List<String> columns) {
-    return keep(columns).stream().map(KeptColumn::ofText).toList();
-  }
-
-  /** Works like {@link #nextKept}, but also returns the stored values. */
-  @Internal
-  default List<KeptCell> nextStored() {
-    return nextKept().stream().map(KeptCell::ofText).toList();
   }
 
   /** Returns the latest batch's rows for a model without text, by their positions. Ask once. */

@@ -16,11 +16,9 @@ import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.experiments.internal.output.CsvWriter;
-import dev.garrison.experiments.internal.output.KeptTypes;
 import dev.garrison.experiments.internal.output.OutputEndings;
 import dev.garrison.experiments.internal.output.ParquetWriter;
 import dev.garrison.experiments.internal.output.TableWriter;
-import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.RunFileNames;
 import dev.garrison.runner.internal.ConsoleLog;
@@ -100,14 +98,15 @@ public final class Predict {
         "ARGS",
         "how the table is written, like separator:tab,decimal:comma; default: detected");
     all.many(
-        "keep", "COLUMN", "copy columns of a table, such as an ID, in front of each prediction");
-    all.flag(
-        EXACT,
-        "kept columns retain their blanks and Parquet types, and get no mapping and no apostrophe before a formula");
+        "keep",
+        "COLUMN",
+        "copy columns of a table, such as an ID, unchanged in front of each prediction");
     all.flag(
         JOINT, "in a site's home: use the server's model, without the site's own bias or training");
     all.flag("trusted", "allow a model that may do more than compute, such as use files");
     VoteRequest.declare(all);
+    all.unlisted();
+    all.flag(EXACT, "the same as --keep alone");
     return all.options();
   }
 
@@ -140,7 +139,6 @@ public final class Predict {
     try (TrainedModel model = load(dir, arguments.has("trusted"))) {
       write(
           arguments,
-          Files.exists(dir.resolve(SiteData.MAPPING)),
           out ->
               model.write(input, arguments.text("table").orElse(""), arguments.all("keep"), out));
     }
@@ -149,7 +147,7 @@ public final class Predict {
   private static void vote(Arguments arguments, VoteRequest request) throws IOException {
     Path input = input(arguments, request.folders());
     try (VotedPrediction vote = new VotedPrediction(request)) {
-      write(arguments, false, out -> vote.write(input, out));
+      write(arguments, out -> vote.write(input, out));
       vote.summary()
           .forEach((arguments.path(OUTPUT).isPresent() ? System.out : System.err)::println);
     }
@@ -185,68 +183,42 @@ public final class Predict {
     long writeTo(Path file) throws IOException;
   }
 
-  private static void write(Arguments arguments, boolean mapped, Rows predictions)
-      throws IOException {
-    boolean exact = arguments.has(EXACT);
-    Rows table =
-        out -> {
-          TrimmedColumns trimmed = new TrimmedColumns(out);
-          long count = predictions.writeTo(exact ? out : trimmed);
-          trimmed.warn();
-          if (arguments.has("keep")) {
-            warnOfChanges(out, exact);
-          }
-          return count;
-        };
+  private static void write(Arguments arguments, Rows table) throws IOException {
     Optional<Path> output = arguments.path(OUTPUT);
     if (output.isPresent()) {
       long rows;
       if (OutputEndings.isParquet(output.get())) {
-        boolean typed = !mapped && !arguments.text("table").orElse("").contains("mapping:");
-        KeptTypes kept = exact ? KeptTypes.STORED : typed ? KeptTypes.NUMBERS : KeptTypes.TEXT;
-        rows = replace(output.get(), file -> writeParquet(table, kept, file));
+        rows = replace(output.get(), file -> writeParquet(table, file));
       } else {
         OutputEndings.warnUnlessCsv(OUTPUT, output.get(), "name a .csv or a .parquet file");
-        rows = replace(output.get(), file -> writeCsv(table, exact, file));
+        rows = replace(output.get(), file -> writeCsv(table, file));
       }
       System.out.println(
           "wrote " + rows + (rows == 1 ? " prediction to " : " predictions to ") + output.get());
     } else {
       Writer out = new BufferedWriter(new OutputStreamWriter(new StandardOutput(), UTF_8));
-      table.writeTo(new CsvWriter(out, exact));
+      table.writeTo(new CsvWriter(out));
       out.flush();
     }
   }
 
-  private static void warnOfChanges(TableWriter out, boolean exact) {
-    if (out.changedColumns().isEmpty()) {
-      return;
-    }
-    String change;
-    if (out instanceof CsvWriter) {
-      change =
-          "cells that a spreadsheet would take for formulas got an apostrophe; to join them back, add --keep-exact";
-    } else if (exact) {
-      change =
-          "the input has no single Parquet type to copy, so the output has text or 64-bit numbers; a join may need a cast";
-    } else {
-      change = "the output has another type than the input; to join it back, add --keep-exact";
-    }
-    LogManager.getLogger()
-        .warn("--keep {}: {}", Escape.oneLine(String.join(", ", out.changedColumns())), change);
-  }
-
-  private static long writeCsv(Rows table, boolean exact, Path file) throws IOException {
+  private static long writeCsv(Rows table, Path file) throws IOException {
     try (Writer out = Files.newBufferedWriter(file)) {
-      return table.writeTo(new CsvWriter(out, exact));
+      return table.writeTo(new CsvWriter(out));
     }
   }
 
-  private static long writeParquet(Rows table, KeptTypes kept, Path file) throws IOException {
+  private static long writeParquet(Rows table, Path file) throws IOException {
     try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(file))) {
-      ParquetWriter writer = new ParquetWriter(out, kept);
+      ParquetWriter writer = new ParquetWriter(out);
       long rows = table.writeTo(writer);
       writer.finish();
+      if (!writer.untypedColumns().isEmpty()) {
+        LogManager.getLogger()
+            .warn(
+                "--keep {}: the input has no single Parquet type to copy, so the output has text or 64-bit numbers; a join may need a cast",
+                Escape.oneLine(String.join(", ", writer.untypedColumns())));
+      }
       return rows;
     }
   }

@@ -74,65 +74,71 @@ class KeepTest {
   }
 
   @Test
-  void parquetKeepsItsValuesAndWarnsOfAnotherType() {
+  void parquetKeepsItsValues() {
     Path output = folder.resolve("usual.parquet");
     String err = predict(KEYS, "--keep", "text+single+day", "--output", output.toString()).err();
-    assertTrue(err.contains("--keep day: the output has another type"), err);
+    assertFalse(err.contains("--keep"), err);
     try (ParquetTable table = new ParquetTable(output, List.of(output))) {
-      assertArrayEquals(
-          new Object[] {" A1  ", (double) 0.1f, "2026-01-01"}, Arrays.copyOf(table.next(), 3));
-      assertArrayEquals(
-          new Object[] {"", Double.NaN, "2026-01-02"}, Arrays.copyOf(table.next(), 3));
+      assertArrayEquals(new Object[] {" A1  "}, Arrays.copyOf(table.next(), 1));
+      assertArrayEquals(new Object[] {""}, Arrays.copyOf(table.next(), 1));
       assertArrayEquals(new Object[3], Arrays.copyOf(table.next(), 3));
     }
     assertEquals(List.of("\" A1  \"", "\"\"", ""), keptText(predict(KEYS, "--keep", "text")));
   }
 
   @Test
-  void exactColumnsKeepTheirTypesZonesAndUnits() {
+  void columnsKeepTheirTypesZonesAndUnits() {
     List<String> names =
         List.of("hash", "text", "single", "day", "flag", "time", "wait", "money", "u64", "i8");
     Path output = folder.resolve("exact.parquet");
     String err =
-        predict(
-                KEYS,
-                "--keep",
-                String.join("+", names),
-                "--keep-exact",
-                "--output",
-                output.toString())
-            .err();
+        predict(KEYS, "--keep", String.join("+", names), "--output", output.toString()).err();
     assertFalse(err.contains("--keep"), err);
     assertEquals(stored(KEYS, names), stored(output, names));
     assertEquals(2, predict(KEYS, "--keep-exact").status());
   }
 
   @Test
-  void csvKeepsQuotedBlanksAndAccentsAndOnRequestAllElse() throws IOException {
+  void csvKeepsBlanksAccentsAndSigns() throws IOException {
     String decomposed = Normalizer.normalize("é", Normalizer.Form.NFD);
     Path input =
         Files.writeString(
             folder.resolve("keys.csv"), "id,x\nA1  ,1\n\" A1\",2\n" + decomposed + ",3\n@ann,2\n");
-    // The abbreviation is older than --keep-exact
-    Outcome guarded = predict(input, "--kee", "id");
-    assertEquals(List.of("A1", "\" A1\"", decomposed, "'@ann"), keptText(guarded));
-    assertTrue(guarded.err().contains("--keep id: cells that a spreadsheet"), guarded.err());
-    Outcome exact = predict(input, "--keep", "id", "--keep-exact");
+    Outcome exact = predict(input, "--keep", "id");
     assertEquals(List.of("\"A1  \"", "\" A1\"", decomposed, "@ann"), keptText(exact));
     assertFalse(exact.err().contains("--keep"), exact.err());
+    assertEquals(exact.out(), predict(input, "--keep", "id", "--keep-exact").out());
   }
 
   @Test
-  void theBlankAfterASeparatorIsNoPartOfAKeptCell() throws IOException {
-    Path input =
-        Files.writeString(folder.resolve("spaced.csv"), "x, y\n1.5, a\n2.5, \" b\"\n2, \n");
-    Outcome outcome = predict(input, "--keep", "y");
-    assertEquals(List.of("a", "\" b\"", ""), keptText(outcome));
-    assertTrue(outcome.err().contains("--keep y: the blanks around"), outcome.err());
+  void textKeepsItsBlanksInParquet() throws IOException {
+    Path input = Files.writeString(folder.resolve("spaced.csv"), "x,id\n1.5, 007\n");
     Path output = folder.resolve("spaced.parquet");
-    predict(input, "--keep", "y", "--output", output.toString());
+    String err = predict(input, "--keep", "id", "--output", output.toString()).err();
+    assertTrue(err.contains("--keep id: the input has no single Parquet type"), err);
     try (ParquetTable table = new ParquetTable(output, List.of(output))) {
-      assertEquals("a", table.next()[0]);
+      assertEquals(" 007", table.next()[0]);
     }
+  }
+
+  @Test
+  void aMappingChangesTheLabelButNoKey() throws IOException {
+    Path mapping =
+        Files.writeString(
+            folder.resolve("mapping.json"),
+            """
+            {"columns": {"y": {"from": "i8", "values": {"0": "a", "1": "b"}},
+                         "text": {"values": {"A1": "other"}}}}
+            """);
+    Path input = Files.writeString(folder.resolve("coded.csv"), "text,x,i8\nA1,1,0\nA2,2,1\n");
+    String table = "mapping:" + mapping;
+    assertEquals(
+        List.of("A1,a", "A2,b"), keptText(predict(input, "--keep", "text+y", "--table", table)));
+
+    Path output = folder.resolve("coded.parquet");
+    Outcome typed =
+        predict(KEYS, "--keep", "text+y", "--table", table, "--output", output.toString());
+    assertEquals(0, typed.status(), typed.err());
+    assertEquals(stored(KEYS, List.of("text")), stored(output, List.of("text")));
   }
 }

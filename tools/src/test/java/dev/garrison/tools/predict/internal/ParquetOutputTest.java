@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ObjectArrays;
-import dev.garrison.experiments.internal.output.KeptTypes;
 import dev.garrison.experiments.internal.output.OutputColumn;
 import dev.garrison.experiments.internal.output.ParquetWriter;
 import dev.garrison.experiments.internal.parquet.ParquetTable;
@@ -116,7 +115,7 @@ class ParquetOutputTest {
             .option("nb-decl-byz-workers", "1")
             .build());
     assertEquals(List.of("Double", "Double", "Double"), assertEqualsCsv());
-    predict("kept.parquet", "--keep", "age+fee+city", "--keep-exact");
+    predict("kept.parquet", "--keep", "age+fee+city");
     List<String> kept = List.of("age", "fee", "city");
     assertEquals(
         KeepTest.stored(Path.of(MEMBERS), kept),
@@ -132,7 +131,7 @@ class ParquetOutputTest {
             Arrays.asList(
                 "=é" + "x".repeat(1 << 20), k % 3 == 0 ? null : "" + (k % 2 == 0), -1L - k);
     try (OutputStream out = Files.newOutputStream(file)) {
-      ParquetWriter writer = new ParquetWriter(out, KeptTypes.TEXT);
+      ParquetWriter writer = new ParquetWriter(out);
       writer.begin(
           List.of(),
           List.of(

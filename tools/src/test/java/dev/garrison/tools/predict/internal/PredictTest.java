@@ -224,7 +224,7 @@ class PredictTest {
             folder.resolve("odd.csv"),
             "id,prediction,area,town\n\"=1,2\",x,1000,t1\n007,x,1000,t1\n");
     String out = Outcome.of(() -> Predict.run("" + run, "--input", "" + odd, "--keep", "id")).out();
-    assertTrue(out.contains("\n\"'=1,2\",cheap") && out.contains("\n007,cheap"), out);
+    assertTrue(out.contains("\n\"=1,2\",cheap") && out.contains("\n007,cheap"), out);
     for (String column : List.of("absent", "prediction")) {
       assertEquals(
           2,
