@@ -175,7 +175,7 @@ class TargetsTest {
 
   @Test
   void theVerdictNamesWhatTheSetLacks() {
-    Plan plan = plan("--attacks standard --trainer peer-to-peer");
+    Plan plan = plan("--attacks standard --trainer replicated-servers");
     String origin = ThreatModel.describe(plan, plan.registry()).get(0);
     assertTrue(origin.matches(".*standard set, version 5, except .*hidden-backdoor.*"), origin);
   }

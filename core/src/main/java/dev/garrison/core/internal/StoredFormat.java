@@ -76,7 +76,7 @@ public enum StoredFormat {
   @Internal
   SUMMARY(2),
 
-  /** The leaderboard's {@code results.json}. Version 1 of the benchmark is written as version 1. */
+  /** The leaderboard's {@code results.json}. */
   @Internal
   LEADERBOARD(2);
 

@@ -128,11 +128,12 @@ class StoredResultsTest {
     assertEquals(contents(sweeps.original()), contents(sweeps.dir()));
   }
 
-  @Test
+  @ParameterizedTest
+  @ValueSource(strings = {"977222c0/sweeps", "14c95fac/sweeps"})
   @Tag("process")
   @Tag("long") // The runs are made by a second JVM
-  void aSweepRunsAgainAndTheEarlierOneCanStillBeQueried() throws IOException {
-    StoredFolder sweeps = StoredFolder.copy("977222c0/sweeps", folder);
+  void aSweepRunsAgainAndTheEarlierOneCanStillBeQueried(String name) throws IOException {
+    StoredFolder sweeps = StoredFolder.copy(name, folder);
     String before = runs(sweeps.dir().resolve("grid"));
 
     Path earlier = sweeps.dir().resolve("grid.earlier-1");

@@ -1,6 +1,5 @@
 /**
- * The fixed benchmark behind {@code garrison reproduce leaderboard}. {@code VersionTwo} leads to
- * the current one, whose runs {@code Protocol} defines. {@code VersionOne} leads to the first,
- * whose runs {@code Benchmark} defines.
+ * The fixed benchmark behind {@code garrison reproduce leaderboard}, whose runs {@code Protocol}
+ * defines.
  */
 package dev.garrison.tools.leaderboard.internal;

@@ -1,6 +1,7 @@
 package dev.garrison.tools.leaderboard.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
@@ -92,10 +93,19 @@ class StoredLeaderboardTest {
   }
 
   @Test
-  void aFolderOfVersionTwoIsResumed() throws IOException {
+  void aFolderOfVersionTwoIsMeasuredAgainAndKeepsItsResults() throws IOException {
     Path stored = RELEASES.resolve("14c95fac/leaderboard").resolve(Results.FILE);
     Files.copy(stored, folder.resolve(Results.FILE));
     assertEquals(
         folder, LeaderboardOptions.of(OptionValues.none().with("results", folder)).folder());
+    Files.writeString(folder.resolve("leaderboard.csv"), "the table");
+
+    Results again = Results.measuredHere(Protocol.VERSION, List.of(), List.of());
+    again.write(folder);
+    again.write(folder);
+    assertEquals(again, Results.read(folder));
+    assertEquals(-1, Files.mismatch(stored, folder.resolve("earlier-1").resolve(Results.FILE)));
+    assertEquals("the table", Files.readString(folder.resolve("earlier-1/leaderboard.csv")));
+    assertFalse(Files.exists(folder.resolve("earlier-2")));
   }
 }
