@@ -26,9 +26,6 @@ class ManualLayoutTest {
   private static final Path README = Desk.ROOT.resolve("README.md");
   private static final String INDEX = "docs/README.md";
 
-  /** Only earlier releases name this page, which points to the reference. */
-  private static final String REDIRECT = "docs/thresholds.md";
-
   private static final int MAX_README_WORDS = 900;
   private static final int MAX_GUIDE_WORDS = 1000;
 
@@ -55,7 +52,7 @@ class ManualLayoutTest {
     String index = Desk.read(INDEX);
     List<String> missing =
         Desk.pages().stream()
-            .filter(page -> page.startsWith("docs/") && !Set.of(INDEX, REDIRECT).contains(page))
+            .filter(page -> page.startsWith("docs/") && !page.equals(INDEX))
             .filter(page -> !index.contains("(" + page.substring("docs/".length()) + ")"))
             .toList();
     assertEquals(List.of(), missing);

@@ -12,7 +12,6 @@ import dev.garrison.core.cli.Program;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.internal.batch.Batch;
 import dev.garrison.tools.internal.batch.BatchProgress;
-import dev.garrison.tools.redteam.RedTeam;
 import dev.garrison.tools.sweep.store.Engine;
 import dev.garrison.tools.sweep.store.Manifest;
 import dev.garrison.tools.sweep.store.StoredRun;
@@ -30,7 +29,7 @@ import java.util.function.ToIntBiFunction;
 
 /**
  * {@code bin/sweep batch FILE}, for the scripts of bin/studies: runs commands that keep and resume
- * their own results. A line of the file has a name, {@code redteam} or {@code signsgd}, and that
+ * their own results. A line of the file has a name, a program like {@code signsgd}, and that
  * program's words, separated by tabs. For each command that succeeded, the output has its name, a
  * tab and its result line. A failure does not stop the others. One thread.
  */
@@ -50,7 +49,7 @@ final class CommandBatch implements Batch.Listener {
     this.lines = Files.readAllLines(file).stream().map(Splitter.on('\t')::splitToList).toList();
     if (lines.stream().anyMatch(words -> words.size() < 2 || !PROGRAMS.containsKey(words.get(1)))) {
       throw new UserException(
-          file + ": expected lines of a name, redteam or signsgd, and options, between tabs");
+          file + ": expected lines of a name, signsgd and options, between tabs");
     }
     this.progress = new BatchProgress(lines.size(), 0, true);
   }
@@ -60,7 +59,7 @@ final class CommandBatch implements Batch.Listener {
         ImmutableMap.builder();
     ServiceLoader.load(BatchProgram.class, BatchProgram.class.getClassLoader())
         .forEach(program -> programs.put(program.name(), program::run));
-    return programs.put("redteam", RedTeam::run).buildOrThrow();
+    return programs.buildOrThrow();
   }
 
   /** A worker for runs and commands. */

@@ -42,9 +42,7 @@ class GarrisonCommandTest {
         String verb = name.replace("runner", "train").replace("garrison-", "");
         assertTrue(overview.out().contains("\n  " + verb + " "), verb);
         Outcome direct = run("my*/bin/" + name + " --help");
-        // The verb has another default for --batch-of
-        String out = direct.out().replace(".Detox|", ".DetoxVerb|");
-        assertEquals(new Outcome(direct.status(), out, direct.err()), run("garrison help " + verb));
+        assertEquals(direct, run("garrison help " + verb));
       }
     }
   }

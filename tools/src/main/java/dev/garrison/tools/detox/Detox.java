@@ -12,7 +12,7 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * {@code bin/detox}. Exit status 0 if the run completed or was asked to stop, 1 if the machine
+ * {@code garrison detox}. Exit status 0 if the run completed or was asked to stop, 1 if the machine
  * failed, 2 for a user error, 3 if the model diverged.
  */
 public final class Detox {
@@ -30,27 +30,20 @@ public final class Detox {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    runAndExit(BatchOf.STEP, words);
-  }
-
-  static void runAndExit(BatchOf usual, String... words) throws InterruptedException {
     Terminal.writeToItDirectly();
-    System.exit(
-        run(StopSignal.install(), Path.of(System.getProperty("garrison.home")), usual, words));
+    System.exit(run(StopSignal.install(), Path.of(System.getProperty("garrison.home")), words));
   }
 
   /**
    * Runs the whole program without ending the process.
    *
    * @param home folder with {@code bin}
-   * @param usual the default of {@code --batch-of}
    * @return exit status
    */
-  static int run(StopSignal stop, Path home, BatchOf usual, String... words)
-      throws InterruptedException {
+  static int run(StopSignal stop, Path home, String... words) throws InterruptedException {
     return Program.<InterruptedException>run(
         () -> {
-          Optional<DetoxRequest> asked = DetoxRequest.parse(usual, words);
+          Optional<DetoxRequest> asked = DetoxRequest.parse(words);
           if (asked.isEmpty()) {
             System.out.print(DetoxOptions.help(Terminal.pageWidth()));
             return 0;
@@ -62,7 +55,6 @@ public final class Detox {
                 "ignored, since nothing depends on it: {}", String.join(", ", request.ignored()));
           }
           System.out.println("bin/" + request.program() + " " + ShellWords.join(request.words()));
-          request.batchNotice().ifPresent(notice -> System.out.println("note: " + notice));
           System.out.flush();
           if (request.hosts().isPresent()) {
             return Deployer.run(home.resolve("bin").resolve("deploy"), request.words(), stop);

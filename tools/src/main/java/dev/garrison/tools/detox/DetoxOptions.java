@@ -5,7 +5,7 @@ import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import org.apache.commons.cli.Options;
 
-/** The options of {@code bin/detox}: those of DETOX's program and launcher, and a few more. */
+/** The options of {@code garrison detox}: those of DETOX's program and launcher, and a few more. */
 final class DetoxOptions {
   /** Published options that change nothing, there or here. */
   static final ImmutableSet<String> WITHOUT_EFFECT =
@@ -70,7 +70,7 @@ final class DetoxOptions {
         BatchOf.OPTION,
         "worker|step",
         "worker: each gets a whole batch, as in DETOX; step: the workers or groups share one;"
-            + " default worker, but step when started without the garrison command");
+            + " default worker");
     set.one("lr", "RATE", "learning rate; default 0.01");
     set.one("momentum", "RHO", "momentum at the server; default 0.5");
     set.one("max-steps", "N", "total number of steps; default 10000");

@@ -11,20 +11,15 @@ import dev.garrison.tools.translated.OwnWords;
 import java.util.Optional;
 
 /**
- * The request of one {@code bin/detox} command line.
+ * The request of one {@code garrison detox} command line.
  *
  * @param run what the runner is to do
  * @param hosts the cluster that does it; empty for this process
  * @param checkpointStep step of the checkpoint to go on from; 0 for whatever is there
  * @param ignored options that were given and change nothing
- * @param batchNotice what each worker gets, if the batch is divided without being asked
  */
 record DetoxRequest(
-    RunConfig run,
-    Optional<Hosts> hosts,
-    int checkpointStep,
-    ImmutableList<String> ignored,
-    Optional<String> batchNotice) {
+    RunConfig run, Optional<Hosts> hosts, int checkpointStep, ImmutableList<String> ignored) {
   /** This program's options by those of the runner that are made of them. */
   static final OwnWords WORDS =
       new OwnWords(
@@ -50,12 +45,10 @@ record DetoxRequest(
   /**
    * Reads a command line.
    *
-   * @param usual the default of {@code --batch-of}
    * @return empty if it asks for help
    * @throws UserException naming the option, its value and what was expected
    */
-  static Optional<DetoxRequest> parse(BatchOf usual, String... words) {
-
+  static Optional<DetoxRequest> parse(String... words) {
     Arguments arguments = Arguments.parse(DetoxOptions.all(), words);
     if (arguments.has("help")) {
       return Optional.empty();
@@ -66,14 +59,10 @@ record DetoxRequest(
     try {
       Optional<Hosts> hosts =
           arguments.text("hostfile").map(file -> Hosts.read(file, System.getenv()));
-      Translation translation = new Translation(arguments, hosts, usual);
+      Translation translation = new Translation(arguments, hosts);
       return Optional.of(
           new DetoxRequest(
-              translation.run(),
-              hosts,
-              arguments.integer(START, 0, 0),
-              translation.ignored(),
-              translation.batchNotice()));
+              translation.run(), hosts, arguments.integer(START, 0, 0), translation.ignored()));
     } catch (UserException e) {
       throw WORDS.of(e);
     }

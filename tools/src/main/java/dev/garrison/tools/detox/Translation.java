@@ -49,9 +49,8 @@ final class Translation {
    * Reads everything that names or counts something.
    *
    * @param hosts whose number says how many workers there are if the options do not
-   * @param usual the default of {@code --batch-of}
    */
-  Translation(Arguments arguments, Optional<Hosts> hosts, BatchOf usual) {
+  Translation(Arguments arguments, Optional<Hosts> hosts) {
     this.arguments = arguments;
     this.hosts = hosts;
     this.approach = Approach.parse(arguments.text("approach").orElse("maj_vote"));
@@ -62,7 +61,7 @@ final class Translation {
           "maj_vote",
           "the baseline has no groups that could vote; give --approach=maj_vote");
     }
-    this.batchOf = arguments.text(BatchOf.OPTION).map(BatchOf::parse).orElse(usual);
+    this.batchOf = arguments.text(BatchOf.OPTION).map(BatchOf::parse).orElse(BatchOf.WORKER);
     this.buckets = arguments.integer(BUCKETS, 0, 0);
     this.crew = new Crew(workers(), approach.hasGroups() ? groupSize() : 1);
     this.failing = failing();
@@ -134,15 +133,6 @@ final class Translation {
   private int batchSize() {
     int given = arguments.integer("batch-size", 128, 1);
     return batchOf == BatchOf.WORKER ? given : crew.batchSize(given);
-  }
-
-  /** Says what each worker gets, where the default differs from DETOX's. */
-  Optional<String> batchNotice() {
-    return batchOf == BatchOf.WORKER || arguments.has(BatchOf.OPTION)
-        ? Optional.empty()
-        : Optional.of(
-            "--batch-size is shared, so each worker gets %d; --batch-of worker gives each a whole batch, as in DETOX"
-                .formatted(batchSize()));
   }
 
   private String experiment(DatasetName dataset, int batchSize) {

@@ -17,7 +17,7 @@ class DetoxOptionsTest {
   @Test
   void everyOptionActsOrIsRefusedOrIsSaidToBeIgnored(@TempDir Path folder) throws IOException {
     Path hosts = Files.writeString(folder.resolve("hosts"), "a\nb\n");
-    new EveryOption("--np=16 --batch-size=30", words -> DetoxRequest.parse(BatchOf.STEP, words))
+    new EveryOption("--np=16 --batch-size=30", DetoxRequest::parse)
         .holds(
             DetoxOptions.all(),
             """
@@ -28,7 +28,7 @@ class DetoxOptionsTest {
             --network FC
             --dataset SVHN
             --batch-size 33
-            --batch-of worker
+            --batch-of step
             --lr 0.5
             --momentum 0.9
             --max-steps 7
@@ -74,8 +74,6 @@ class DetoxOptionsTest {
   void saysWhatChangesNothing(String words, String ignored) {
     assertEquals(
         ignored.isEmpty() ? List.of() : List.of(ignored.split(" ")),
-        DetoxRequest.parse(BatchOf.STEP, ("-n 16 --batch-size 30 " + words).split(" "))
-            .orElseThrow()
-            .ignored());
+        DetoxRequest.parse(("-n 16 --batch-size 30 " + words).split(" ")).orElseThrow().ignored());
   }
 }

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DetoxRequestTest {
   private static DetoxRequest parse(String words) {
-    return DetoxRequest.parse(BatchOf.STEP, words.split(" ")).orElseThrow();
+    return DetoxRequest.parse(words.split(" ")).orElseThrow();
   }
 
   /** What the runner reads from a command line. */
@@ -31,7 +31,7 @@ class DetoxRequestTest {
     DetoxRequest request = parse("-n 11");
     assertEquals("runner", request.program());
     assertEquals(
-        "--experiment mnist,model:lenet,batch-size:64 --nb-workers 10 --nb-decl-byz-workers 2"
+        "--experiment mnist,model:lenet,batch-size:128 --nb-workers 10 --nb-decl-byz-workers 2"
             + " --seed 1 --optimizer momentum,momentum:0.5 --learning-rate fixed,initial-rate:0.01"
             + " --assignment groups,size:5 --pre-aggregators vote --aggregator average"
             + " --attack reverse --nb-real-byz-workers 2 --byzantine-placement anew"
@@ -58,7 +58,7 @@ class DetoxRequestTest {
             + " | --assignment groups,size:5 --pre-aggregators vote --aggregator average",
         "--approach draco --group-size 3 | mnist,model:lenet,batch-size:6"
             + " | --assignment groups,size:3 --pre-aggregators vote --aggregator average",
-        "--mode maj_vote --batch-of worker | batch-size:30 | vote --aggregator average",
+        "--mode maj_vote | batch-size:10 | vote --aggregator average",
         "--approach detox | --seed 1 | --pre-aggregators vote --aggregator median",
         "--approach draco-lite --bucket-size 3 | --assignment groups,size:5"
             + " | --pre-aggregators vote bucketing,buckets:3 --aggregator median",
@@ -87,7 +87,7 @@ class DetoxRequestTest {
         "--train-dir out --overwrite | --checkpoint-dir out | --overwrite",
       })
   void printsTheRunnersCommandForIt(String words, String one, String other) {
-    DetoxRequest request = parse("-n 16 --batch-size 30 " + words);
+    DetoxRequest request = parse("-n 16 --batch-size 30 --batch-of step " + words);
     String command = String.join(" ", request.words());
     assertTrue(command.contains(one), command);
     assertTrue(command.contains(other), command);
@@ -131,9 +131,9 @@ class DetoxRequestTest {
             + " like -n 46",
         "-n 1 | -n: expected an integer >= 2, got \"1\"",
         "-n 3 --num-workers 2 | -n, --num-workers: give one of the two",
-        "-n 46 | --batch-size 128: 9 groups cannot share it equally; give 126 or 135",
-        "-n 46 --batch-size 4 | --batch-size 4: 9 groups cannot share it equally; give 9",
-        "-n 46 --approach baseline"
+        "-n 46 --batch-of step | --batch-size 128: 9 groups cannot share it equally; give 126 or 135",
+        "-n 46 --batch-of step --batch-size 4 | --batch-size 4: 9 groups cannot share it equally; give 9",
+        "-n 46 --batch-of step --approach baseline"
             + " | --batch-size 128: 45 workers cannot share it equally; give 90 or 135",
         "-n 13 | --group-size 5: 12 workers are not whole groups; give -n 11 or -n 16",
         "-n 4 | --group-size 5: 3 workers are not whole groups; give -n 6",

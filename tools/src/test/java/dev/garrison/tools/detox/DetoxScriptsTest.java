@@ -34,8 +34,7 @@ class DetoxScriptsTest {
 
   private void assertTrains(String options, int batch) throws IOException {
     TinyMnist.write(folder.resolve("data"), 45 * batch, 20);
-    Outcome outcome =
-        Outcome.of(() -> Detox.run(new StopSignal(), folder, BatchOf.WORKER, words(options)));
+    Outcome outcome = Outcome.of(() -> Detox.run(new StopSignal(), folder, words(options)));
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(outcome.out().contains(",batch-size:" + batch + ","), outcome.out());
     // The loss of guessing among ten classes
@@ -54,8 +53,7 @@ class DetoxScriptsTest {
   @Test
   void tuneGivesEachWorkerAWholeBatch() {
     DetoxRequest request =
-        DetoxRequest.parse(BatchOf.WORKER, words(TUNE + "--network=ResNet18 --dataset=Cifar10"))
-            .orElseThrow();
+        DetoxRequest.parse(words(TUNE + "--network=ResNet18 --dataset=Cifar10")).orElseThrow();
     assertTrue(request.words().get(1).startsWith("cifar10,model:cifar-resnet18,batch-size:32,"));
   }
 

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole runs, small ones: what they print, leave behind and end with. */
 class DetoxTest {
   private static final String SMALL =
-      "-n 7 --group-size 3 --batch-size 8 --worker-fail 1 --network FC --lr 0.1 --eval-freq 2";
+      "-n 7 --group-size 3 --batch-size 4 --worker-fail 1 --network FC --lr 0.1 --eval-freq 2";
 
   @TempDir private Path folder;
 
@@ -40,7 +40,7 @@ class DetoxTest {
     List<String> all = new ArrayList<>(List.of((SMALL + " " + words).split(" ")));
     all.addAll(List.of("--data-dir", folder.resolve("data").toString()));
     all.addAll(List.of("--train-dir", dir().toString()));
-    return Outcome.of(() -> Detox.run(stop, folder, BatchOf.STEP, all.toArray(String[]::new)));
+    return Outcome.of(() -> Detox.run(stop, folder, all.toArray(String[]::new)));
   }
 
   private Path dir() {
@@ -139,13 +139,6 @@ class DetoxTest {
             .err()
             .contains("ignored, since nothing depends on it: --comm-type, --num-aggregate"),
         outcome.err());
-  }
-
-  @Test
-  void saysWhatEachWorkerGetsOfASharedBatch() throws IOException {
-    deployer("exit 0");
-    assertTrue(run(hosts()).out().contains("--batch-size is shared, so each worker gets 4; "));
-    assertEquals(1, run(hosts() + " --batch-of step").out().lines().count());
   }
 
   private String hosts() throws IOException {

@@ -25,7 +25,8 @@ class CommandBatchTest {
   @Test
   void aRefusedCommandIsNamedAndTheOthersKeepTheirFiles() throws IOException {
     Outcome outcome =
-        batch("bad redteam --sedes 1\ngood signsgd 2 logreg -net logregnet -e 1 --results DIR\n");
+        batch(
+            "bad signsgd 2 logreg --sedes 1\ngood signsgd 2 logreg -net logregnet -e 1 --results DIR\n");
     assertEquals(2, outcome.status(), outcome.err());
     assertTrue(outcome.err().contains("bad: error: unknown option --sedes"), outcome.err());
     assertTrue(outcome.out().matches("good\tresult: epoch=1 .*\n"), outcome.out());
