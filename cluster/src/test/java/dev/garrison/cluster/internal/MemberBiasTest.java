@@ -42,4 +42,17 @@ class MemberBiasTest extends MemberFixture {
         budget ? export : export.resolve("joint"), HomeModels.asDelivered(home).orElseThrow());
     assertEquals(2, server.heard.size());
   }
+
+  @Test
+  void aSiteWithABudgetTellsNoClassCounts() throws Exception {
+    writeRows(100);
+    Future<Boolean> site = join(MemberOptions.DEFAULTS.withBudget(BUDGET));
+    MockServer.Call call = offer(privateTask(1, 3).addFeatures(SiteFeatures.CLASS_COUNTS)).joined();
+    call.deliver(2);
+    call.end(Status.OK);
+    assertTrue(site.get());
+
+    assertTrue(server.heard.stream().anyMatch(message -> message.hasJoined()));
+    assertTrue(server.heard.stream().allMatch(message -> message.getJoined().getClassCountsCount() == 0));
+  }
 }

@@ -23,7 +23,7 @@ public enum ProbabilityNote {
    */
   JOINT(
       "joint-model.txt",
-      "this is a federation's joint model, without a site's own output bias; its probabilities are those of equally common classes, unless the operator gave --validation-data or --test-data, whose class shares they then follow");
+      "this is a federation's joint model, without a site's own output bias; its probabilities are the server's, which from Garrison 0.9.0 on follow the class shares of the whole federation");
 
   private final String file;
   private final String text;

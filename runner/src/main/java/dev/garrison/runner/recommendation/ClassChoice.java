@@ -74,7 +74,7 @@ final class ClassChoice {
       allowForMissingClasses(run);
       run.notes.add(
           run.isOpen(Flags.CLASS_WEIGHTS) || Flags.undoesBalancing(run.given)
-              ? "the workers' data may differ, so their classes are balanced in training, and the probabilities are corrected where class shares are known; --class-weights balanced favours rare classes in predictions too, and none turns balancing off"
+              ? "the workers' data may differ, so their classes are balanced in training, and the probabilities are corrected to the true class shares; --class-weights balanced favours rare classes in predictions too, and none turns balancing off"
               : "with --class-weights balanced, predicted probabilities are those of equally common classes; balanced-training corrects them");
     } else if (order != BatchOrder.BALANCED) {
       run.warnings.add(

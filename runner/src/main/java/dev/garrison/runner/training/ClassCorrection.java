@@ -1,5 +1,7 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.runner.state.internal.StoredShift;
+import dev.garrison.runner.state.Checkpoint;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.core.PluginSpec;
@@ -36,12 +38,9 @@ import org.apache.logging.log4j.LogManager;
 
 /**
  * Decides how a run undoes {@code --class-weights balanced-training}. Training never sees the
- * shift, which is added to each model that is scored, exported or delivered. Immutable.
- *
- * @param shift empty if the run undoes nothing, or cannot
- * @param note what the run's exports say of their probabilities
+ * shift, which is added to each model that is scored, exported or delivered. One thread.
  */
-record ClassCorrection(BiasShift shift, Optional<ProbabilityNote> note) {
+final class ClassCorrection {
   /**
    * The partitions that simulate workers. Under any other, a worker may stand for a supplier who
    * lies.
@@ -59,15 +58,50 @@ record ClassCorrection(BiasShift shift, Optional<ProbabilityNote> note) {
           PytorchHalves.class);
 
   private static final String TOPIC = "probabilities";
-  private static final ClassCorrection BALANCED =
-      new ClassCorrection(BiasShift.NONE, Optional.of(ProbabilityNote.BALANCED));
+  
+  private final boolean balances;
+  private final Optional<SiteShares> sites;
+  private BiasShift shift;
+
+  private ClassCorrection(boolean balances, BiasShift shift, Optional<SiteShares> sites) {
+    this.balances = balances;
+    this.shift = shift;
+    this.sites = sites;
+  }
+
+  private static ClassCorrection uncorrected(boolean balances) {
+    return new ClassCorrection(balances, BiasShift.NONE, Optional.empty());
+  }
+
+  /** Returns the current shift, which is empty if the run undoes nothing, or cannot. */
+  BiasShift shift() {
+    return shift;
+  }
+
+  /** Returns what the run's exports say of their probabilities. */
+  Optional<ProbabilityNote> note() {
+    return balances && shift.isEmpty() ? Optional.of(ProbabilityNote.BALANCED) : Optional.empty();
+  }
+
+  /** Takes the stored shift, which holds until the sites have told their counts again. */
+  void restore(Checkpoint checkpoint) {
+    if (sites.isPresent()) {
+      shift = StoredShift.in(checkpoint);
+    }
+  }
+
+  /** Follows the sites that have joined so far. Returns whether that has changed the shift. */
+  boolean update() {
+    BiasShift before = shift;
+    sites.ifPresent(shares -> shift = shares.shift(before));
+    return !shift.equals(before);
+  }
+
 
   /** Finds a run's correction, and describes it in the run's notes. */
   static ClassCorrection of(TrainerParts parts, Trainer trainer) {
     if (!Flags.undoesBalancing(parts.config().options())) {
-      return ClassBalance.inModel(parts)
-          ? BALANCED
-          : new ClassCorrection(BiasShift.NONE, Optional.empty());
+      return uncorrected(ClassBalance.inModel(parts));
     }
     Optional<OutputBias> bias = OutputBias.find(parts.experiment(), parts.replica());
     if (bias.isEmpty()) {
@@ -75,7 +109,7 @@ record ClassCorrection(BiasShift shift, Optional<ProbabilityNote> note) {
           "the probabilities stay balanced, like those of equally common classes: undoing that needs logits that end in a trained bias, and the cross-entropy; change the model, or give --class-weights none";
       LogManager.getLogger().warn(warning);
       parts.notes().warnUntilResume(warning);
-      return BALANCED;
+      return uncorrected(true);
     } else if (parts.ensemble().isPresent()) {
       return ofEnsemble(parts, trainer, bias.get());
     } else if (parts.experiment() instanceof Federated sites) {
@@ -90,27 +124,21 @@ record ClassCorrection(BiasShift shift, Optional<ProbabilityNote> note) {
         "corrected to the class shares of the workers' training examples");
   }
 
-  /** Uses only the server's own examples, also in a rehearsal, since sites send no class counts. */
+  /** Prefers the server's own examples, which spares the sites telling their class counts. */
   private static ClassCorrection ofServer(TrainerParts parts, Federated sites, OutputBias bias) {
-    String atSites =
-        "each site fits its own output bias, for its scores and its home's model; the server's model ";
+    String description =
+        "each site fits its own output bias for its home's model; the scored and exported model is corrected to the class shares of ";
     Optional<Dataset> validation = ServerValidation.of(sites);
     Optional<Dataset> trusted = validation.or(() -> sites.serverData().map(Split::train));
     if (trusted.isEmpty()) {
-      parts
-          .notes()
-          .put(
-              TOPIC,
-              atSites
-                  + "stays balanced, since only --validation-data or --test-data give it class shares");
-      return BALANCED;
+      parts.notes().put(TOPIC, description + "the sites' training examples");
+      SiteShares shares = SiteShares.of(parts, sites, bias);
+      return new ClassCorrection(true, shares.shift(BiasShift.NONE), Optional.of(shares));
     }
     return corrected(
         parts,
         bias.shift(PriorShift.ofSample(ClassCounts.of(trusted.get()).toArray())),
-        atSites
-            + "is corrected to the class shares of "
-            + (validation.isPresent() ? "--validation-data" : "--test-data"));
+        description + (validation.isPresent() ? "--validation-data" : "--test-data"));
   }
 
   /**
@@ -126,7 +154,7 @@ record ClassCorrection(BiasShift shift, Optional<ProbabilityNote> note) {
           .put(
               TOPIC,
               "the models stay balanced, since none may use another worker's class counts, and its own are those of the partition; --class-weights none turns balancing off");
-      return BALANCED;
+      return uncorrected(true);
     }
     int values = parts.replica().dimension() + parts.replica().stateSize();
     Map<Integer, List<Float>> byStart = new HashMap<>();
@@ -151,7 +179,7 @@ record ClassCorrection(BiasShift shift, Optional<ProbabilityNote> note) {
   private static ClassCorrection corrected(
       TrainerParts parts, BiasShift shift, String description) {
     parts.notes().put(TOPIC, description);
-    return new ClassCorrection(shift, Optional.empty());
+    return new ClassCorrection(true, shift, Optional.empty());
   }
 
   private static int[] counts(TrainerParts parts, Assignment worker) {

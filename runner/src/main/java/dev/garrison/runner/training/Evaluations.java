@@ -26,7 +26,7 @@ final class Evaluations implements AutoCloseable {
   private static final long ROOM_BYTES = 128L << 20;
 
   private final Evaluator evaluator;
-  private final BiasShift shift;
+  private final Supplier<BiasShift> shift;
   private final Trigger trigger;
   private final boolean wait;
   private final int room;
@@ -61,8 +61,7 @@ final class Evaluations implements AutoCloseable {
    */
   Evaluations(
       Evaluator evaluator,
-      BiasShift shift,
-      Cadence cadence,
+      Supplier<BiasShift> shift, Cadence cadence,
       boolean wait,
       int room,
       long step,
@@ -172,7 +171,7 @@ final class Evaluations implements AutoCloseable {
   }
 
   private void submitShifted(long step, Parameters trained) {
-    try (Parameters model = shift.applyTo(trained)) {
+    try (Parameters model = shift.get().applyTo(trained)) {
       submit(step, model);
     }
   }

@@ -1,5 +1,7 @@
 package dev.garrison.runner.training;
 
+import java.util.Collections;
+import dev.garrison.runner.internal.scores.Scoring;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
@@ -113,10 +115,7 @@ final class FurtherScores {
   synchronized ImmutableMap<String, Double> at(long step, Parameters parameters) {
     Optional<Scores> test = here.scores(step);
     if (step != card.step() || (test.isPresent() && card.test().isEmpty())) {
-      try (RehearsedModels atSites =
-          biases.map(fits -> fits.applyTo(parameters)).orElse(new RehearsedModels(List.of()))) {
-        compute(step, parameters, test, atSites.bySite());
-      }
+      compute(step, parameters, test);
     }
     // Their names are the sites' choice, so nobody knows which value is best
     latest =
@@ -127,13 +126,9 @@ final class FurtherScores {
     return latest;
   }
 
-  private void compute(
-      long step, Parameters parameters, Optional<Scores> test, List<Parameters> atSites) {
+  private void compute(long step, Parameters parameters, Optional<Scores> test) {
     ImmutableMap.Builder<String, Double> scores = ImmutableMap.builder();
-    Optional<Scores> heldOut =
-        !heldOutBySite.isEmpty() && biases.orElseThrow().areFitted()
-            ? Optional.of(here.scoring().ofParts(atSites, heldOutBySite).pooled())
-            : validation.map(data -> here.scoring().of(parameters, data));
+    Optional<Scores> heldOut = validation.map(data -> here.scoring().of(parameters, data));
     if (heldOut.isPresent()) {
       scores.putAll(
           new EvaluationLine(0, step, ImmutableMap.of())
@@ -145,37 +140,56 @@ final class FurtherScores {
     if (test.isPresent() && unsuspected.isPresent()) {
       own = own.withUnsuspected(here.scoring().of(parameters, unsuspected.get()));
     }
-    card = sites.isEmpty() ? own : own.withSites(siteNames, here.scoring().ofParts(atSites, sites));
+    card = sites.isEmpty() ? own : own.withSites(siteNames, scoreParts(parameters, sites));
     if (card.isPooled() && !card.useless().isEmpty()) {
-      judgeWithoutFarSites(atSites);
+      judgeWithoutFarSites(parameters);
     }
-    Map<String, Double> validated;
-    if (personal && step > 0 && step == last) {
-      try (PersonalModels models = new PersonalModels(parts, siteNames, step, atSites)) {
-        card = card.withPersonal(here.scoring().ofParts(models.bySite(), sites).each());
-        validated = worstValidatedSites(step, atSites, Optional.of(models));
-      }
-    } else {
-      validated = worstValidatedSites(step, atSites, Optional.empty());
-    }
+    Map<String, Double> validated = sites.isEmpty() ? Map.of() : scoreHomes(step, parameters);
     latest = scores.putAll(card.named()).putAll(validated).buildOrThrow();
     latest.forEach(this::noteBest);
     card.test().ifPresent(all -> noteBest(EvaluationLine.LOSS, all.evaluation().loss()));
   }
 
+  private Scoring.Parts scoreParts(Parameters joint, List<Dataset> data) {
+    return here.scoring().ofParts(Collections.nCopies(data.size(), joint), data);
+  }
+
+  /**
+   * Scores each rehearsed site with the model that its home would keep. All other scores stay those
+   * of the joint model, which is the one that the run exports.
+   *
+   * @return the scores on the sites' held-out examples
+   */
+  private Map<String, Double> scoreHomes(long step, Parameters joint) {
+    RehearsedBiases fits = biases.orElseThrow();
+    try (RehearsedModels fitted = fits.applyTo(joint)) {
+      if (personal && step > 0 && step == last) {
+        try (PersonalModels models = new PersonalModels(parts, siteNames, step, fitted.bySite())) {
+          return scoreHomes(step, joint, Optional.of(models.bySite()));
+        }
+      }
+      return scoreHomes(
+          step, joint, fits.areFitted() ? Optional.of(fitted.bySite()) : Optional.empty());
+    }
+  }
+
+  private Map<String, Double> scoreHomes(
+      long step, Parameters joint, Optional<List<Parameters>> own) {
+    own.ifPresent(models -> card = card.withPersonal(here.scoring().ofParts(models, sites).each()));
+    return worstValidatedSites(step, joint, own);
+  }
+
   /**
    * Keeps the test examples of at most f sites, such as labels in cents, from condemning a model.
    */
-  private void judgeWithoutFarSites(List<Parameters> atSites) {
+  private void judgeWithoutFarSites(Parameters joint) {
     List<Integer> kept = SiteComparison.unsuspected(card.sites());
     if (!kept.isEmpty()
         && kept.size() < sites.size()
         && sites.size() - kept.size() <= parts.config().population().declared()) {
       card =
           card.withUnsuspected(
-              here.scoring()
-                  .ofParts(Lists.transform(kept, atSites::get), Lists.transform(kept, sites::get))
-                  .pooled());
+              scoreParts(joint, Lists.transform(kept, sites::get)).pooled());
     }
   }
 
@@ -231,17 +245,17 @@ final class FurtherScores {
   }
 
   private Map<String, Double> worstValidatedSites(
-      long step, List<Parameters> atSites, Optional<PersonalModels> own) {
+      long step, Parameters model, Optional<List<Parameters>> own) {
     Map<String, Double> worst = new LinkedHashMap<>();
     if (!heldOutBySite.isEmpty()) {
       Scorecard joint =
           Scorecard.empty(step)
-              .withSites(siteNames, here.scoring().ofParts(atSites, heldOutBySite));
+              .withSites(siteNames, scoreParts(model, heldOutBySite));
       Map<String, Double> all =
           own.map(
                   models ->
                       joint.withPersonal(
-                          here.scoring().ofParts(models.bySite(), heldOutBySite).each()))
+                          here.scoring().ofParts(models, heldOutBySite).each()))
               .orElse(joint)
               .named();
       Stream.concat(

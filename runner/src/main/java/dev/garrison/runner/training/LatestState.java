@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import java.util.function.Supplier;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.runner.state.internal.StoredShift;
@@ -20,7 +21,7 @@ final class LatestState implements AutoCloseable {
   private final Trainer trainer;
   private final ModelSelection selection;
   private final boolean saving;
-  private final BiasShift shift;
+  private final Supplier<BiasShift> shift;
   private final long least;
 
   /** Null while there is nothing beside the vectors: they are then the whole state. */
@@ -31,7 +32,7 @@ final class LatestState implements AutoCloseable {
   /**
    * @param saving whether the run saves checkpoints; if not, only the model's vectors matter
    */
-  LatestState(Trainer trainer, ModelSelection selection, boolean saving, BiasShift shift) {
+  LatestState(Trainer trainer, ModelSelection selection, boolean saving, Supplier<BiasShift> shift) {
     this.shift = shift;
     this.selection = selection;
     this.trainer = trainer;
@@ -55,7 +56,7 @@ final class LatestState implements AutoCloseable {
 
   private Moment take(Map<String, float[]> beside) {
     return new Moment(
-        trainer.step(), trainer.snapshot(), StoredShift.addTo(selection.addTo(beside), shift));
+        trainer.step(), trainer.snapshot(), StoredShift.addTo(selection.addTo(beside), shift.get()));
   }
 
   /** Keeps the state after a step, if there is any beside the vectors and the time has come. */

@@ -15,13 +15,13 @@ final class PersonalModels implements AutoCloseable {
   private final List<Parameters> models;
 
   /** Chooses them, and says so in the run's outcome. */
-  PersonalModels(TrainerParts parts, List<String> names, long step, List<Parameters> joint) {
+  PersonalModels(TrainerParts parts, List<String> names, long step, List<Parameters> kept) {
     Federated sites = (Federated) parts.experiment();
     long gradients = step * Math.max(1, parts.config().rounds().localSteps());
     List<PersonalModel> chosen =
         Streams.zip(
                 sites.rehearsed().stream(),
-                joint.stream(),
+                kept.stream(),
                 (site, start) ->
                     PersonalModel.choose(
                         parts.replica(),

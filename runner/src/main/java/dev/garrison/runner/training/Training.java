@@ -195,6 +195,7 @@ public final class Training implements AutoCloseable {
     try {
       run.parts.transport().beforeWaiting(() -> opened.get().runDir());
       run.trainer.awaitReady(PATIENCE);
+ run.correctToSites();
       return train(opened.get());
     } catch (RuntimeException | Error e) {
       failure = Optional.of(PluginBlame.reason(e, run.parts.registry()));

@@ -34,7 +34,7 @@ class EvaluationsTest {
   private Evaluations every(boolean wait) {
     return new Evaluations(
         this::evaluate,
-        BiasShift.NONE,
+        () -> BiasShift.NONE,
         new Cadence(1, -1),
         wait,
         4,
@@ -86,7 +86,7 @@ class EvaluationsTest {
         };
     return new Evaluations(
         evaluator,
-        BiasShift.NONE,
+        () -> BiasShift.NONE,
         cadence,
         true,
         4,

@@ -34,8 +34,14 @@ public final class SiteFeatures {
   /** The site adds the AUC and the balanced accuracy to its test scores. */
   @Internal public static final String METRICS = "metrics";
 
-  /** The site undoes balanced batches, by fitting the model's output bias to its own examples. */
+  /** The site fits the output bias of the model that it keeps to its own examples. */
   @Internal public static final String OWN_BIAS = "own-bias";
+
+  /**
+   * The site tells how many examples of each class it has, so that the server can undo balanced
+   * batches. It scores the server's models as they are.
+   */
+  @Internal public static final String CLASS_COUNTS = "class-counts";
 
   /** The site knows this argument of the stage momentum. */
   @Internal public static final String LOOK_AHEAD = "look-ahead";

@@ -1,5 +1,6 @@
 package dev.garrison.cluster.internal.hub;
 
+import com.google.common.primitives.Ints;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.internal.federation.Federation;
 import dev.garrison.cluster.internal.federation.Member;
@@ -196,6 +197,10 @@ final class Handshake {
       session.seat = OptionalInt.empty();
     }
     if (session.seat.isPresent()) {
+      if (session.negotiation.wantsClassCounts()) {
+        // Before the site is seated, since the run may begin at once
+        seats.claimClasses(member, Ints.toArray(joined.getClassCountsList()));
+      }
       routes.get(session.seat.getAsInt()).attach(session, joined.getExamples());
       log.info(member, "joined in seat " + session.seat.getAsInt());
     } else {

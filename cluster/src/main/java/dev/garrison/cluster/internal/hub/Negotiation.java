@@ -28,7 +28,8 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
           SiteFeatures.VALIDATION,
           SiteFeatures.METRICS,
           SiteFeatures.OWN_BIAS,
-          SiteFeatures.LOOK_AHEAD,
+ SiteFeatures.CLASS_COUNTS,
+ SiteFeatures.LOOK_AHEAD,
           SiteFeatures.SETTINGS,
           SiteFeatures.HELD_TENSORS,
           SiteFeatures.EVALUATE_ONLY,
@@ -88,10 +89,20 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
    * Returns a line if the site cannot fit the bias that the run asks for. It joins all the same.
    */
   Optional<String> missingBias() {
-    return task.getFeaturesList().contains(SiteFeatures.OWN_BIAS) && !has(SiteFeatures.OWN_BIAS)
+    return task.getFeaturesList().contains(SiteFeatures.OWN_BIAS) && !mayFitBias()
         ? Optional.of(
-            "fits no output bias, so its scores and probabilities ignore its own class shares; it needs Garrison 0.6.0 or later, or --personal")
+            "fits no output bias, so its probabilities ignore its own class shares; it needs Garrison 0.9.0 or later, or --personal")
         : Optional.empty();
+  }
+
+  /** Without class-counts, a site would score its fitted model in place of the server's. */
+  private boolean mayFitBias() {
+    return has(SiteFeatures.OWN_BIAS) && has(SiteFeatures.CLASS_COUNTS);
+  }
+
+  /** Returns whether the run needs this site's class counts. Only sites with a seat tell them. */
+  boolean wantsClassCounts() {
+    return task.getFeaturesList().contains(SiteFeatures.CLASS_COUNTS) && !evaluatesOnly();
   }
 
   /** Whether the task's momentum looks ahead, and the site cannot do that. */
@@ -117,6 +128,10 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
     if (lacksLookAhead() && !admitsPlainMomentum && !evaluatesOnly()) {
       return Optional.of(
           "the run needs the feature look-ahead, which the site lacks; upgrade the site to Garrison 0.8.0 or later, or ask for a run with --look-ahead auto");
+    }
+    if (wantsClassCounts() && !has(SiteFeatures.CLASS_COUNTS)) {
+      return Optional.of(
+          "the run needs the feature class-counts, which the site lacks; upgrade the site to Garrison 0.9.0 or later, or ask for a run with --validation-data or --class-weights none");
     }
     List<String> lacking = evaluatesOnly() ? new ArrayList<>() : lackingForUpdates();
     if (task.getFeaturesList().contains(SiteFeatures.LABELS) && !has(SiteFeatures.LABELS)) {
@@ -166,7 +181,8 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
     task.getFeaturesList().stream()
         .filter(name -> !name.equals(SiteFeatures.VALIDATION) || validates())
         .filter(name -> !name.equals(SiteFeatures.METRICS) || has(name))
-        .filter(name -> !name.equals(SiteFeatures.OWN_BIAS) || has(name))
+        .filter(name -> !name.equals(SiteFeatures.OWN_BIAS) || mayFitBias())
+        .filter(name -> !name.equals(SiteFeatures.CLASS_COUNTS) || wantsClassCounts())
         .forEach(agreed::addFeatures);
     if (!validates()) {
       agreed.clearValidationShare();

@@ -2,6 +2,7 @@ package dev.garrison.cluster.internal.hub;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.util.HashMap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
@@ -47,6 +48,9 @@ final class Seats {
 
   /** By the hash of the member's token. */
   private final Map<String, SiteStatus> statuses = new LinkedHashMap<>();
+
+  /** By the hash of the member's token. No checkpoint holds them. */
+  private final Map<String, int[]> classCounts = new HashMap<>();
 
   private String run = UUID.randomUUID().toString().replace("-", "");
   private List<Member> active = List.of();
@@ -119,6 +123,18 @@ final class Seats {
     if (tenure != null && tenure.member().equals(member.tokenHash())) {
       held.put(seat, tenure.with(tenure.present(), examples));
     }
+  }
+
+  /** Replaces the number of examples of each class that a member claims. */
+  synchronized void claimClasses(Member member, int[] counts) {
+    classCounts.put(member.tokenHash(), counts);
+  }
+
+  /** Returns the claim of each seat's holder; empty for one that has not joined this process. */
+  synchronized List<Optional<int[]>> classCounts() {
+    return held.values().stream()
+        .map(tenure -> Optional.ofNullable(classCounts.get(tenure.member())))
+        .toList();
   }
 
   synchronized void left(int seat) {

@@ -106,11 +106,6 @@ final class AcceptedTask implements AutoCloseable {
                     model, tensors -> set.loss(replica(), tensors, experiment.evalBatchSize())));
   }
 
-  /** Returns the model to score for the server; empty if fitting its bias fails. */
-  Optional<ModelValues> toReport(ModelValues model) {
-    return measure(model, tensors -> bias.forServer(model));
-  }
-
   /** Tells the member the scores of the run's result, as the home keeps it. */
   void scoreResult(ModelValues model) {
     score("final model", kept.orElse(model));

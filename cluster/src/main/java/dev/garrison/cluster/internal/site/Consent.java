@@ -104,11 +104,6 @@ final class Consent {
     return onlyEvaluates() && updates.get() == 0;
   }
 
-  /** Returns whether the member limits how many answers may depend on the training examples. */
-  boolean limitsUpdates() {
-    return onlyEvaluates() || limits.has(Limit.MAX_STEPS);
-  }
-
   boolean approvesEachTask() {
     return limits.has(Limit.APPROVE);
   }

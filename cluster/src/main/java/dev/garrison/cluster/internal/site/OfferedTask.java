@@ -62,6 +62,18 @@ record OfferedTask(Task task, ByteString files, SiteRecipe recipe, UpdateSpec up
     return task.getFeaturesList().contains(SiteFeatures.OWN_BIAS) && !isPrivate();
   }
 
+  /**
+   * Returns whether the site is to tell its class counts. No noise covers them, so a private task
+   * never does. Nor does one that asks for no update, which would evade the limits on updates.
+   */
+  boolean tellsClassCounts() {
+    return task.getFeaturesList().contains(SiteFeatures.CLASS_COUNTS)
+        && update.balancesClasses()
+        && !isPrivate()
+        && !onlyEvaluates()
+        && stepsLeft().orElse(1) > 0;
+  }
+
   /** Returns whether training treats all classes as equally common. */
   boolean isBalanced() {
     return update.balancesClasses() || update.names().contains("offset-gradient");

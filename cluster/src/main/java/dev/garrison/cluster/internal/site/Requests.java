@@ -120,11 +120,10 @@ final class Requests implements DialledCall.Handler {
   private void evaluate(ModelValues model) {
     Evaluated.Builder answer = Evaluated.newBuilder().setStep(model.step());
     // Even the time that scoring takes would tell the number of test examples
-    Optional<ModelValues> reported =
-        task.offer().isPrivate() ? Optional.empty() : task.toReport(model);
-    Optional<Evaluation> scores = reported.flatMap(own -> task.score("step " + model.step(), own));
+    Optional<Evaluation> scores =
+ task.offer().isPrivate() ? Optional.empty() : task.score("step " + model.step(), model);
     if (scores.isPresent()) {
-      answer.setLoss(scores.get().loss()).putAllMetrics(task.metrics(reported.orElseThrow()));
+      answer.setLoss(scores.get().loss()).putAllMetrics(task.metrics(model));
       scores.get().accuracy().ifPresent(answer::setAccuracy);
     } else {
       answer.setProblem(Departure.UNDISCLOSED);

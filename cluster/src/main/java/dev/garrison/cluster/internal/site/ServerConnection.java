@@ -1,5 +1,7 @@
 package dev.garrison.cluster.internal.site;
 
+import com.google.common.primitives.Ints;
+import dev.garrison.experiments.internal.sites.ClassCounts;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.internal.federation.SiteFeatures;
 import dev.garrison.cluster.internal.federation.SiteMethods;
@@ -40,6 +42,7 @@ final class ServerConnection implements AutoCloseable {
             .addFeatures(SiteFeatures.EVALUATE_ONLY)
             .addFeatures(SiteFeatures.VALIDATION)
             .addFeatures(SiteFeatures.OWN_BIAS)
+.addFeatures(SiteFeatures.CLASS_COUNTS)
             .addFeatures(SiteFeatures.LOOK_AHEAD)
             .addFeatures(SiteFeatures.AWAIT_RESULT);
     member.metrics().ifPresent(scorer -> hello.addFeatures(SiteFeatures.METRICS));
@@ -99,6 +102,9 @@ final class ServerConnection implements AutoCloseable {
     }
     if (!offer.onlyEvaluates() && !joined.getSpent()) {
       joined.setExamples(task.experiment().train().size());
+      if (offer.tellsClassCounts()) {
+        joined.addAllClassCounts(Ints.asList(ClassCounts.of(task.experiment().train()).toArray()));
+      }
       try {
         worker =
             Optional.of(

@@ -22,7 +22,7 @@ final class SiteBias {
   private static final int MAX_NAMES = 10;
 
   private final OfferedTask offer;
-  private final Consent consent;
+  
   private final Supplier<Replica> replica;
   private final int batchSize;
   private final Experiment training;
@@ -30,7 +30,7 @@ final class SiteBias {
 
   SiteBias(OfferedTask offer, Consent consent, Experiment training, Supplier<Replica> replica) {
     this.offer = offer;
-    this.consent = consent;
+    
     this.replica = replica;
     this.training = training;
     batchSize = training.evalBatchSize();
@@ -52,14 +52,6 @@ final class SiteBias {
       BiasShift shift = fit.get().orElseThrow().of(replica.get(), tensors, batchSize);
       return new ModelValues(model.step(), shift.addedTo(model.parameters()), model.state());
     }
-  }
-
-  /**
-   * Returns the model whose scores the server gets. The fit makes them depend on the training
-   * examples, so it is left out where that would evade a limit on updates.
-   */
-  ModelValues forServer(ModelValues model) {
-    return consent.limitsUpdates() ? model : forHome(model);
   }
 
   /** Returns whether the home's model differs from the server's. */

@@ -128,9 +128,10 @@ final class TaskText {
         + (offer.isPrivate()
             ? "will send: at each step a clipped and noised update of the parameters (%s); for checkpoints, state computed from those updates; no loss, score or number of examples"
                 .formatted(codec)
-            : "will send: at each step an update of the parameters (%s) and its loss%s; the optimizer's state for checkpoints; the loss and accuracy on the test examples; the number of training examples\nThe examples stay here, but updates can reveal them to the server."
+            : "will send: at each step an update of the parameters (%s) and its loss%s; the optimizer's state for checkpoints; the loss and accuracy on the test examples; the number of training examples%s\nThe examples stay here, but updates can reveal them to the server."
                 .formatted(
                     codec,
-                    offer.task().getStateSize() > 0 ? ", with the batches' statistics" : ""));
+                    offer.task().getStateSize() > 0 ? ", with the batches' statistics" : "",
+ offer.tellsClassCounts() ? " of each class" : ""));
   }
 }

@@ -37,6 +37,14 @@ class NegotiationTest {
   }
 
   @Test
+  void aSiteThatCannotTellItsClassCountsIsRefused() {
+    Task task = task().addFeatures(SiteFeatures.CLASS_COUNTS).build();
+    Hello earlier = Hello.newBuilder().addProtocols(2).addCodecs("top-k").build();
+
+    assertTrue(new Negotiation(earlier, task, false).refusal().orElseThrow().contains("class-counts"));
+  }
+
+  @Test
   void onlyASiteThatKnowsTheOrderOfTensorsGetsIt() {
     Task task = task().addOrder(1).addOrder(0).build();
     Hello knowing = Hello.newBuilder().addProtocols(2).addFeatures("order").build();

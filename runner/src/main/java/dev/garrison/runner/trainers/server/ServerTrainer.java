@@ -77,6 +77,9 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
 
   @Override
   public void initialize(float[] parameters) {
+    if (server != null) {
+      server.close();
+    }
     parts.graph.initialize(parameters);
     server = server(0);
   }

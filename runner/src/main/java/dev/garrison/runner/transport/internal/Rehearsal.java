@@ -57,19 +57,12 @@ public final class Rehearsal implements Transport {
     if (sites.serverData().isPresent()) {
       return here;
     }
-    RehearsedBiases biases = new RehearsedBiases(config, sites, run.replica());
-    return (step, joint) -> {
-      try (RehearsedModels models = biases.applyTo(joint)) {
-        return MedianScores.of(
-            Streams.zip(
-                    models.bySite().stream(),
-                    sites.rehearsed().stream(),
-                    (model, site) ->
-                        run.replica().evaluate(model, site.test(), sites.evalBatchSize()))
+    return (step, model) ->
+        MedianScores.of(
+            sites.rehearsed().stream()
+                .map(site -> run.replica().evaluate(model, site.test(), sites.evalBatchSize()))
                 .toList(),
             config.population().declared());
-      }
-    };
   }
 
   @Override

@@ -246,6 +246,20 @@ public final class SiteTransport implements Transport {
     return reported.getOrDefault(step, Map.of());
   }
 
+  /** See {@link SitePool#requireClassCounts}. A late delivery needs none. */
+  @Internal
+  public void requireClassCounts() {
+    if (!HostFlags.DELIVER_TO.isGiven(config.options())) {
+      pool.requireClassCounts();
+    }
+  }
+
+  /** See {@link SitePool#classCounts}. */
+  @Internal
+  public List<Optional<int[]>> classCounts() {
+    return pool.classCounts();
+  }
+
   /** See {@link SitePool#validationLosses}. */
   @Internal
   public List<SiteLoss> validationLosses(long step, Parameters model) {

@@ -134,14 +134,58 @@ class ProbabilitiesTest extends SiteCommands {
   }
 
   @Test
-  void aServerUsesItsOwnSharesOrSaysThatItHasNone() throws Exception {
+  void aServerUsesItsOwnSharesOrElseThoseOfItsSites() throws Exception {
     export(SITES + " --test-data csv,file:@test.csv", "informed");
     assertArrayEquals(USUAL, means("informed", "test"), TOLERANCE);
     assertFalse(printed.err().contains(WARNING), printed::err);
 
     export(SITES, "uninformed");
-    assertTrue(means("uninformed", "test")[0] < 0.5);
-    assertTrue(printed.err().contains(WARNING), printed::err);
+    assertArrayEquals(USUAL, means("uninformed", "test"), TOLERANCE);
+    assertFalse(printed.err().contains(WARNING), printed::err);
+  }
+
+  @Test
+  void aFederationExportsTheModelThatItScores() throws Exception {
+    String options = "--model jvm-logistic --f 1 --until-step 20";
+    List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
+    train(options + served() + " --export-dir @export");
+    assertComplete(sites);
+
+    assertArrayEquals(USUAL, means("export", "test"), TOLERANCE);
+    assertArrayEquals(weights("export"), weights("real"));
+    assertArrayEquals(weights("export"), weights("a-home/model/joint"));
+    assertFalse(printed.err().contains(WARNING), printed::err);
+    assertRehearsalIsTheSame(options, TABLE);
+
+    // No site is left to tell its counts
+    train(options + served() + " --export-dir @later");
+    assertArrayEquals(weights("export"), weights("later"));
+  }
+
+  @Test
+  void theScoredAccuracyIsThatOfTheExport() throws Exception {
+    write("c", UNUSUAL);
+    String sites = SITES.replace(".csv", ".csv,test-file:@test.csv");
+    run(sites + TASK + "--checkpoint-dir @run --export-dir @export");
+
+    List<String> answers = predictions("@export");
+    List<String> rows = Files.readAllLines(dir.resolve("test.csv"));
+    long right =
+        IntStream.range(1, rows.size())
+            .filter(row -> rows.get(row).endsWith("," + answers.get(row).substring(0, 2)))
+            .count();
+    assertEquals(right / (rows.size() - 1.0), scores("run").accuracy().orElseThrow(), 1e-6);
+  }
+
+  @Test
+  void aFederationThatStartsFromAModelDoesNotShiftItTwice() throws Exception {
+    export(SITES, "first");
+    List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
+    train("--model jvm-logistic --f 1 --until-step 1 --init-from @first --lr 1e-12" + served());
+    assertComplete(sites);
+
+    // The shift is subtracted and added in single precision
+    assertArrayEquals(weights("first"), weights("real"), 1e-6f);
   }
 
   @Test
@@ -223,7 +267,7 @@ class ProbabilitiesTest extends SiteCommands {
   }
 
   @Test
-  void aSiteThatLimitsItsUpdatesFitsOnlyTheModelThatItKeeps() throws Exception {
+  void aSiteThatLimitsItsUpdatesStillFitsTheModelThatItKeeps() throws Exception {
     String options = "--model jvm-logistic --f 1 --until-step 20";
     List<Future<Integer>> sites =
         NAMES.stream().map(name -> join(name, TABLE + " --max-steps 99")).toList();
@@ -231,7 +275,7 @@ class ProbabilitiesTest extends SiteCommands {
     assertComplete(sites);
 
     assertArrayEquals(USUAL, means("a-home/model", "a"), TOLERANCE);
-    assertRehearsalIsTheSame(options + " --class-weights balanced", TABLE);
+    assertRehearsalIsTheSame(options, TABLE);
   }
 
   @Test
