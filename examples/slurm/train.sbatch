@@ -22,7 +22,8 @@ while kill -0 $deploy 2>/dev/null; do wait $deploy; done
 wait $deploy
 status=$?
 
-if [ -n "$warned" ] && [ $status -eq 0 ] && [ ! -e "$run/model.ckpt-$steps.index" ]; then
+# A run that SIGTERM has stopped before its last step ends with 143
+if [ -n "$warned" ] && [ $status -eq 143 ]; then
   scontrol requeue "$SLURM_JOB_ID"
 fi
 exit $status

@@ -5,9 +5,9 @@ from pathlib import Path
 from garrison._errors import GarrisonError
 
 # Java reads or writes these files too. A test compares the numbers with StoredFormat.java.
-RUN = 7
+RUN = 8
 SCHEMA = 5
-OUTCOME = 3
+OUTCOME = 4
 HOME = 4
 HOME_RECORDS = 1
 PRIVACY_LEDGER = 2

@@ -115,7 +115,7 @@ final class DeployCommand {
       await(CompletableFuture.anyOf(started, signals.asked()));
       if (signals.asked().isDone()) {
         System.err.println(DOWN);
-        return 0;
+        return request.runner().isPresent() ? signals.asked().join() : 0;
       }
       ImmutableList<TaskId> wanted =
           ImmutableList.<TaskId>builder()
@@ -161,7 +161,9 @@ final class DeployCommand {
         runner.stop();
         return FAILED;
       }
-      return runner.stop();
+      int status = runner.stop();
+      // The runner gets SIGTERM, whichever signal this process got
+      return status == RunnerProcess.TERMINATED ? signals.asked().getNow(status) : status;
     }
   }
 

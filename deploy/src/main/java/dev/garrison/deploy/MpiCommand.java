@@ -1,6 +1,7 @@
 package dev.garrison.deploy;
 
 import com.google.common.io.Closer;
+import com.google.common.primitives.Longs;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.MpirunLauncher;
@@ -27,8 +28,6 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
 
   /** The runner gives itself a minute after the end of its input. Then mpirun is told to abort. */
   private static final int END_SECONDS = 75;
-
-  private static final int TERMINATED = 143;
 
   /**
    * @throws UserException for options that do not go with one MPI job
@@ -83,9 +82,21 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
             Files.exists(status)
                 ? Integer.parseInt(Files.readString(status).strip())
                 : Math.max(1, ended);
-        // As with every launcher, a deployer that was asked to stop has not failed
-        return server == TERMINATED && signals.asked().isDone() ? 0 : server;
+        if (server != RunnerProcess.TERMINATED || !signals.asked().isDone()) {
+          return server;
+        }
+        return isEndless() ? 0 : signals.asked().join();
       }
     }
+  }
+
+  /** Rank 0 reports every stop as SIGTERM, also that of a run without a length. */
+  private boolean isEndless() {
+    return request
+        .runnerOption("max-step")
+        .or(() -> request.runnerOption("max-steps"))
+        .map(Longs::tryParse)
+        .filter(steps -> steps <= 0)
+        .isPresent();
   }
 }

@@ -77,7 +77,9 @@ final class PeersCommand {
           request.folder());
     }
     if (stopped) {
-      return 0;
+      boolean cutShort =
+          results.size() < request.addresses().size() || PeersSummary.wasStopped(results);
+      return cutShort ? signals.asked().join() : 0;
     }
     if (results.size() < request.addresses().size()) {
       return FAILED;

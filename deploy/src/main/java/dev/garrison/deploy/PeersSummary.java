@@ -16,9 +16,18 @@ final class PeersSummary {
 
   /** Whether any node's result says that it did not do its work. */
   static boolean isDegraded(Map<Integer, String> results) {
+    return anySays(results, Degradation.KEY + "=");
+  }
+
+  /** Whether any node was stopped before its last step. */
+  static boolean wasStopped(Map<Integer, String> results) {
+    return anySays(results, Degradation.KEY + "=" + Degradation.Kind.STOPPED.label());
+  }
+
+  private static boolean anySays(Map<Integer, String> results, String pair) {
     return results.values().stream()
         .map(result -> result.replaceFirst(" dir=.*", ""))
-        .anyMatch(result -> result.contains(" " + Degradation.KEY + "="));
+        .anyMatch(result -> result.contains(" " + pair));
   }
 
   /**

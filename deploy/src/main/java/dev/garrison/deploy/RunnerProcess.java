@@ -21,8 +21,11 @@ public final class RunnerProcess implements AutoCloseable {
   private static final int LAST_SIGNAL = 64;
   private static final int SIGKILL = 9;
 
-  /** SIGHUP, SIGINT and SIGTERM, which ask a run to end. */
-  private static final ImmutableSet<Integer> REQUESTS = ImmutableSet.of(1, 2, 15);
+  /** SIGHUP, SIGINT, SIGUSR1, SIGUSR2 and SIGTERM, which ask a run to end. */
+  private static final ImmutableSet<Integer> REQUESTS = ImmutableSet.of(1, 2, 10, 12, 15);
+
+  /** The status of a run that SIGTERM or the end of its input has cut short. */
+  static final int TERMINATED = SIGNALLED + 15;
 
   private final Process process;
   private final CompletableFuture<Integer> ended;

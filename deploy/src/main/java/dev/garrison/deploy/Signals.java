@@ -10,18 +10,18 @@ import java.util.concurrent.CompletableFuture;
  * need the cluster to save their state. Any thread.
  */
 final class Signals {
-  private final CompletableFuture<Void> asked = new CompletableFuture<>();
+  private final CompletableFuture<Integer> asked = new CompletableFuture<>();
 
   /** Handles the signals of this process from now on. */
   static Signals install() {
     Signals signals = new Signals();
-    EndSignals.handle(() -> signals.asked.complete(null));
+    EndSignals.handle(signals.asked::complete);
     EndSignals.ignoreWarnings();
     return signals;
   }
 
-  /** Completes when a signal asks to take the cluster down. */
-  CompletableFuture<Void> asked() {
+  /** Completes when a signal asks to take the cluster down, with 128 plus its number. */
+  CompletableFuture<Integer> asked() {
     return asked;
   }
 }

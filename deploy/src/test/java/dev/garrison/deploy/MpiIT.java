@@ -58,7 +58,7 @@ class MpiIT extends EngineSuite {
     kill(3);
     awaitStep("run", false);
     job.terminate();
-    assertEquals(0, job.status(), job::text);
+    assertEquals(143, job.status(), job::text);
     assertEndedInOrder("run");
   }
 
@@ -91,7 +91,7 @@ class MpiIT extends EngineSuite {
     job.await("cluster is up");
     awaitLossAndReturn("run", () -> processes("NodeMain").get(0).destroyForcibly());
     job.terminate();
-    assertEquals(0, job.status(), job::text);
+    assertEquals(143, job.status(), job::text);
     assertEndedInOrder("run");
   }
 

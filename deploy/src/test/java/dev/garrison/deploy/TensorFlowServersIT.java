@@ -34,7 +34,7 @@ class TensorFlowServersIT extends EngineSuite {
     int before = steps("run").size();
     until("the run goes on", () -> steps("run").size() > before + 20);
     job.terminate();
-    assertEquals(0, job.status(), job::text);
+    assertEquals(143, job.status(), job::text);
     assertEndedInOrder("run");
   }
 }

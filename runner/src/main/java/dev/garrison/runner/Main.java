@@ -42,8 +42,9 @@ import java.util.stream.Stream;
 
 /**
  * The runner program: trains an experiment under a gradient aggregation rule. Exit status 0 if the
- * run completed or was asked to stop, 1 if the machine failed, 2 for a user error, 3 if the model
- * diverged, 130 if the client disconnected from a remote run, which continues.
+ * run completed, 1 if the machine failed, 2 for a user error, 3 if the model diverged, 128 plus the
+ * number of a signal that cut it short, 130 if the client disconnected from a remote run, which
+ * continues.
  */
 public final class Main {
   static {
@@ -206,8 +207,7 @@ public final class Main {
       boolean shortForm = fallback.form().isPresent();
       System.out.print(shortForm ? training.reportWithBestStep(result) : training.report(result));
       tellPython(training.outcome());
-      training.requireProgress(result);
-      return 0;
+      return training.status(result);
     } catch (RuntimeException | Error e) {
       // The ending gives the reason, which a person at a terminal need not read twice
       boolean said =

@@ -312,7 +312,7 @@ class ClusterRunTest {
     StopSignal stop = new StopSignal();
     stop.ask();
     outcome = Runs.run(stop, spread);
-    assertEquals(0, outcome.status(), outcome.err());
+    assertEquals(143, outcome.status(), outcome.err());
     assertTrue(outcome.err().contains("evaluating here from now on"), outcome.err());
   }
 

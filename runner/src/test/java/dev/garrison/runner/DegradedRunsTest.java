@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
@@ -15,6 +16,7 @@ import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
@@ -112,12 +114,60 @@ class DegradedRunsTest {
   }
 
   @Test
+  void aStoppedRunExportsNothingUntilItsPrintedCommandHasFinishedIt() throws IOException {
+    StopSignal stop = new StopSignal();
+    stop.ask();
+    Path export = dir.resolve("export");
+    Path predictions = dir.resolve("predictions.csv");
+    String options = " --aggregator average --nb-workers 3 --max-step ";
+    assertEquals(0, run(options + 2).status());
+
+    String outputs = " --export-dir " + export + " --predictions " + predictions;
+    Outcome stopped = Runs.run(stop, words("run", options + 3 + outputs));
+
+    assertEquals(143, stopped.status(), stopped.err());
+    assertTrue(stopped.out().contains("stopped at 2 of 5"), stopped.out());
+    for (String file : List.of("report.html", "outcome.json")) {
+      assertTrue(Files.readString(dir.resolve("run").resolve(file)).contains("stopped at 2 of 5"));
+    }
+    assertEquals(RunOutcome.Verdict.UNKNOWN, RunOutcome.read(dir.resolve("run")).verdict());
+    assertFalse(Files.exists(export));
+    assertFalse(Files.exists(predictions));
+
+    String prefix = "resume: garrison train ";
+    String command =
+        stopped.out().lines().filter(line -> line.startsWith(prefix)).findFirst().orElseThrow();
+    Outcome resumed = Runs.run(RunFiles.words(command.substring(prefix.length())));
+
+    assertEquals(0, resumed.status(), resumed.err());
+    assertTrue(resumed.out().contains("result: step=5 "), resumed.out());
+    assertEquals(Optional.empty(), recorded());
+    assertTrue(Files.exists(export) && Files.exists(predictions));
+  }
+
+  @Test
+  void aRunOrAPeerThatIsStoppedBeforeItsFirstStepExportsNothing() throws IOException {
+    StopSignal stop = new StopSignal();
+    stop.ask();
+    Path export = dir.resolve("export");
+    for (String options : List.of(" --aggregator average --nb-workers 3", peers() + " --node 1")) {
+      Outcome outcome =
+          Runs.run(
+              stop, words("run", options + " --overwrite --max-step 9 --export-dir " + export));
+
+      assertEquals(143, outcome.status(), outcome.err());
+      assertTrue(outcome.out().contains("stopped at 0 of 9"), outcome.out());
+      assertFalse(Files.exists(export));
+    }
+  }
+
+  @Test
   void aPeerThatIsStoppedWhileItWaitsNeverStarted() throws IOException {
     StopSignal stop = new StopSignal();
     stop.ask();
     assertDegraded(
         "never-started",
         "it was stopped before it made a step",
-        Runs.run(stop, words("run", peers() + " --node 1")));
+        Runs.run(stop, words("run", peers() + " --node 1 --max-step 0")));
   }
 }

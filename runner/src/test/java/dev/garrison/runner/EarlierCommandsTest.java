@@ -99,7 +99,7 @@ class EarlierCommandsTest {
                 TINY
                     + "--aggregator average --checkpoint-dir - --insecure --resync 5 --server {\"ps\":[\"127.0.0.1:%d\"],\"workers\":[\"127.0.0.1:%d\"]}"
                         .formatted(ports[0], ports[1])));
-    assertEquals(0, outcome.status(), outcome.err());
+    assertEquals(143, outcome.status(), outcome.err());
     assertTrue(outcome.err().contains("warn: --resync: ignored"), outcome.err());
   }
 

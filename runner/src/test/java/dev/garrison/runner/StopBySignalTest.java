@@ -8,11 +8,13 @@ import dev.garrison.testing.QuickCases;
 import dev.garrison.testing.RunningProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The runner in a process of its own, and signals that end it in order. */
@@ -55,6 +57,21 @@ class StopBySignalTest {
       process.await("step 3:");
       process.signal(signal);
       endedInOrder(process);
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"TERM, 143", "INT, 130", "HUP, 129"})
+  @QuickCases(2)
+  void aRunWithALengthEndsWithTheSignalsStatus(String signal, int status) throws Exception {
+    IgnoredSignals.assumeNot(signal);
+    List<String> words = new ArrayList<>(words());
+    words.set(words.indexOf("--max-step") + 1, "1000000000");
+    try (RunningProgram process = Runs.start(words)) {
+      process.await("step 3:");
+      process.signal(signal);
+      process.await("result: step=");
+      assertEquals(status, process.status(), process.text());
     }
   }
 

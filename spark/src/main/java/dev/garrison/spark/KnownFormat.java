@@ -8,9 +8,9 @@ import com.fasterxml.jackson.databind.JsonNode;
  */
 enum KnownFormat {
   INDEX("spark.json", 1),
-  RUN("run.json", 7),
+  RUN("run.json", 8),
   SCHEMA("schema.json", 5),
-  OUTCOME("outcome.json", 3);
+  OUTCOME("outcome.json", 4);
 
   final String file;
   final int latest;

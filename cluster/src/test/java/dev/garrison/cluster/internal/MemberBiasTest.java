@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.Future;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -53,6 +54,7 @@ class MemberBiasTest extends MemberFixture {
     assertTrue(site.get());
 
     assertTrue(server.heard.stream().anyMatch(message -> message.hasJoined()));
-    assertTrue(server.heard.stream().allMatch(message -> message.getJoined().getClassCountsCount() == 0));
+    assertTrue(
+        server.heard.stream().allMatch(message -> message.getJoined().getClassCountsCount() == 0));
   }
 }

@@ -25,7 +25,7 @@ public final class TrialProcess {
    */
   public static void main(String[] words) throws InterruptedException {
     // A terminal or a batch system signals all processes, and the red team decides what to do
-    EndSignals.handle(() -> {});
+    EndSignals.handle(status -> {});
     EndSignals.ignoreWarnings();
     // While TensorFlow's threads work, only a halt ends the process safely
     EndOfInput.watch(() -> Runtime.getRuntime().halt(0));

@@ -15,7 +15,7 @@ public enum StoredFormat {
    * A run's folder, marked in {@code run.json}. A run is written in the lowest version, from 3 on,
    * that holds its contents.
    */
-  RUN(7),
+  RUN(8),
   /** A sweep, and the manifests and results in its store. */
   SWEEP(2),
   /** A red team's folder, marked in {@code redteam.json}. */
@@ -49,9 +49,12 @@ public enum StoredFormat {
   SCHEMA(5),
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
   SITES(1),
-  /** A run's {@code outcome.json}. One without sources is written as version 1. */
+  /**
+   * A run's {@code outcome.json}. Version 3 has sources, and version 4 is a stopped run's; others
+   * are written as version 1.
+   */
   @Internal
-  OUTCOME(3),
+  OUTCOME(4),
   /** A manifest of shards. One without newer contents is written as version 1. */
   @Internal
   MANIFEST(2),

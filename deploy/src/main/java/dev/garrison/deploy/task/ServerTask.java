@@ -53,13 +53,14 @@ record ServerTask(TaskRequest task, StopSignal stop) {
     }
   }
 
-  /** The status for the engine, which would take a stopped run's 0 for a complete job. */
+  /**
+   * The status for the engine, which would take the 0 of a run without a length for a complete job.
+   */
   static int reported(int status, StopSignal stop) {
     if (status != 0 || !stop.isAsked()) {
       return status;
     }
-    LOG.warn(
-        "stopped by a signal: the status is 143, so that the job does not look complete; before 0.2.0 it was 0");
+    LOG.warn("stopped by a signal: the status is 143, so that the job does not look complete");
     return TERMINATED;
   }
 

@@ -15,8 +15,8 @@ public final class HelpPage {
           + " rule. FILE is your own table, .npz file or folder of class folders: Garrison then chooses the options that you leave out, and prints the full command. Without FILE, give --nb-workers, and --f or --aggregator.";
   private static final String FOOTER =
       "\nPlugins are named like multi-krum or multi-krum,m:5; --aggregator-args m:5 is"
-          + " the same. Exit status: 0 done, or shut down gracefully on a signal; 1 the machine"
-          + " failed; 2 a mistake in the command; 3 the model diverged, most steps were skipped, or a peer ended alone or never started; 130 ended at once by a"
+          + " the same. Exit status: 0 done, or a signal ended a run without a length; 1 the machine"
+          + " failed; 2 a mistake in the command; 3 the model diverged, most steps were skipped, or a peer ended alone or never started; 128 plus the signal's number if it was stopped before its last step; 130 ended at once by a"
           + " second Ctrl-C; with --client, the run's, or 130 if the client detached and the"
           + " run continues.";
 

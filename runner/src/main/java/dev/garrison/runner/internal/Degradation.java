@@ -22,8 +22,10 @@ public record Degradation(Kind kind, String why) {
     SKIPPED,
     /** A peer made its last rounds without any neighbour. */
     ALONE,
-    /** The run was stopped before it made a step. */
+    /** A run without a length was stopped before it made a step. */
     NEVER_STARTED,
+    /** The run was stopped before its last step. */
+    STOPPED,
     /** A loss or the aggregate was not finite. */
     DIVERGED,
     /** An error ended the run before its last step. */

@@ -21,13 +21,13 @@ public final class EndSignals {
   /** Shells add this to a signal's number to get the exit status. */
   private static final int SIGNALLED = 128;
 
-  private final Runnable wish;
+  private final IntConsumer wish;
   private final LongSupplier nanoTime;
   private final IntConsumer halt;
   private boolean asked;
   private long askedAt;
 
-  EndSignals(Runnable wish, LongSupplier nanoTime, IntConsumer halt) {
+  EndSignals(IntConsumer wish, LongSupplier nanoTime, IntConsumer halt) {
     this.wish = wish;
     this.nanoTime = nanoTime;
     this.halt = halt;
@@ -36,10 +36,10 @@ public final class EndSignals {
   /**
    * Handles the signals of this process from now on.
    *
-   * @param wish called for the first signal, and for others that count as the same request; on any
-   *     thread
+   * @param wish gets the {@link #status} of the first signal, and of others that count as the same
+   *     request; on any thread
    */
-  public static void handle(Runnable wish) {
+  public static void handle(IntConsumer wish) {
     EndSignals signals = new EndSignals(wish, System::nanoTime, Runtime.getRuntime()::halt);
     // Not imported: Javadoc would warn of the import, and cannot be told not to
     for (String name : List.of("INT", "TERM", "HUP")) {
@@ -56,12 +56,17 @@ public final class EndSignals {
     }
   }
 
+  /** Returns the exit status of a process that the signal with this number has stopped. */
+  public static int status(int number) {
+    return SIGNALLED + number;
+  }
+
   /** Handles one signal. */
   void came(String name, int number) {
     if (isOrder(name)) {
-      halt.accept(SIGNALLED + number);
+      halt.accept(status(number));
     } else {
-      wish.run();
+      wish.accept(status(number));
     }
   }
 

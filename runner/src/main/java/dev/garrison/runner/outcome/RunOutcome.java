@@ -44,7 +44,7 @@ public final class RunOutcome {
     PASSED,
     /** The model does not beat the constant answer, or never predicts a class. */
     USELESS,
-    /** The run has no scores that allow the comparison. */
+    /** The run has no scores that allow the comparison, or was stopped before its last step. */
     UNKNOWN
   }
 
@@ -160,7 +160,7 @@ public final class RunOutcome {
 
   /** The verdict on the scored model. */
   public Verdict verdict() {
-    if (!scores.containsKey(Scores.USELESS)) {
+    if (wasStopped() || !scores.containsKey(Scores.USELESS)) {
       return Verdict.UNKNOWN;
     }
     return scores.get(Scores.USELESS) > 0 ? Verdict.USELESS : Verdict.PASSED;
@@ -168,7 +168,7 @@ public final class RunOutcome {
 
   /** Why the final model is useless, a clause for each reason. */
   public List<String> verdictReasons() {
-    return scores.isEmpty() ? List.of() : List.copyOf(card.useless());
+    return wasStopped() || scores.isEmpty() ? List.of() : List.copyOf(card.useless());
   }
 
   /** What may have harmed the training, and what the scores might hide. */
@@ -230,6 +230,12 @@ public final class RunOutcome {
    */
   public Optional<String> degraded() {
     return degradation.map(found -> found.kind().label());
+  }
+
+  /** Whether the run was stopped before its last step, and so has no final model. */
+  @Internal
+  public boolean wasStopped() {
+    return degradation.filter(found -> found.kind() == Degradation.Kind.STOPPED).isPresent();
   }
 
   /** The cause and remedy of a {@linkplain #degraded degraded} run. */

@@ -1,10 +1,12 @@
 package dev.garrison.runner.trainers;
 
+import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.EndSignals;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Asks a run to finish its step and shut down in order. SIGINT, SIGTERM and SIGHUP do this, and a
@@ -12,6 +14,9 @@ import java.util.concurrent.TimeUnit;
  * warn that a job's time is nearly over. Any thread.
  */
 public final class StopSignal {
+  private static final int SIGTERM = 15;
+
+  private final AtomicInteger status = new AtomicInteger();
   private final CountDownLatch asked = new CountDownLatch(1);
   private final List<Runnable> actions = new CopyOnWriteArrayList<>();
 
@@ -22,13 +27,19 @@ public final class StopSignal {
     // The JVM itself needs SIGUSR2 to suspend threads, unless told to use another signal, as
     // bin/launch does.
     for (String warning : List.of("USR1", "USR2")) {
-      sun.misc.Signal.handle(new sun.misc.Signal(warning), signal -> stop.ask());
+      sun.misc.Signal.handle(
+          new sun.misc.Signal(warning), signal -> stop.ask(EndSignals.status(signal.getNumber())));
     }
     return stop;
   }
 
   /** Asks the run to stop. */
   public void ask() {
+    ask(EndSignals.status(SIGTERM));
+  }
+
+  private void ask(int exitStatus) {
+    status.compareAndSet(0, exitStatus);
     asked.countDown();
     actions.forEach(Runnable::run);
   }
@@ -44,6 +55,15 @@ public final class StopSignal {
   /** Whether the run was asked to stop. */
   public boolean isAsked() {
     return asked.getCount() == 0;
+  }
+
+  /**
+   * Returns the exit status of a run that the first request cut short: 128 plus the signal's
+   * number. A request without a signal counts as SIGTERM. It is 0 before any request.
+   */
+  @Internal
+  public int status() {
+    return status.get();
   }
 
   /** Waits for a stop request. */

@@ -1,7 +1,5 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.runner.state.internal.StoredShift;
-import dev.garrison.runner.state.Checkpoint;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.core.PluginSpec;
@@ -26,6 +24,8 @@ import dev.garrison.experiments.partitions.Similarity;
 import dev.garrison.experiments.partitions.Sorted;
 import dev.garrison.runner.internal.vote.PackedModels;
 import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.internal.StoredShift;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.ClassBalance;
@@ -58,7 +58,7 @@ final class ClassCorrection {
           PytorchHalves.class);
 
   private static final String TOPIC = "probabilities";
-  
+
   private final boolean balances;
   private final Optional<SiteShares> sites;
   private BiasShift shift;
@@ -96,7 +96,6 @@ final class ClassCorrection {
     sites.ifPresent(shares -> shift = shares.shift(before));
     return !shift.equals(before);
   }
-
 
   /** Finds a run's correction, and describes it in the run's notes. */
   static ClassCorrection of(TrainerParts parts, Trainer trainer) {

@@ -2,16 +2,21 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.ShellWords;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.diagnostics.RowOwners;
 import dev.garrison.runner.diagnostics.UnusedRows;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.outcome.OutcomeBuilder;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.WorkerTotals;
+import dev.garrison.runner.state.internal.InitialWeights;
 import dev.garrison.runner.suspects.SimulatedWorkers;
 import dev.garrison.runner.transport.Evaluator;
 import java.io.IOException;
@@ -20,6 +25,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
@@ -95,6 +101,30 @@ final class Conclusion {
     return outcome;
   }
 
+  /**
+   * Says how to make the missing steps. A run that another program started needs that one again.
+   */
+  private String resumption(Path folder) {
+    OptionValues rest =
+        OptionValues.none()
+            .with(HostFlags.CHECKPOINT_DIR.name(), folder)
+            .with(Flags.UNTIL_STEP.name(), run.span.lastStep());
+    if (run.config.behaviour().endWithInput() || run.config.peers().isPresent()) {
+      return "give the command again, with "
+          + ShellWords.join(rest.words())
+          + " as its folder and length";
+    }
+    Set<String> spent =
+        Set.of(
+            Flags.MAX_STEP.name(),
+            Flags.MAX_STEPS.name(),
+            Flags.MAX_EPOCH.name(),
+            HostFlags.OVERWRITE.name(),
+            InitialWeights.OPTION);
+    return "garrison train "
+        + ShellWords.join(run.config.options().without(spent).with(rest).words());
+  }
+
   /** Returns whether several workers train one model, and are real or under attack. */
   private boolean mayHaveLiars() {
     return run.config.population().workers() > 1
@@ -158,6 +188,9 @@ final class Conclusion {
           RunResult.NOT_JUDGED + "A run without a folder names no liar; give --checkpoint-dir.\n");
     }
     reached.degradation().map(Degradation::line).ifPresent(summary::append);
+    if (reached.wasStopped() && dir.isPresent() && run.config.checkpoint().isEnabled()) {
+      line.accept("resume", resumption(dir.get()));
+    }
     reached.privacyStatement().ifPresent(text -> line.accept("privacy", text));
     return new RunResult(
         reached.step(),

@@ -28,7 +28,7 @@ final class Degradations {
    *
    * @param made steps of this command
    * @param skipped those of them without an update
-   * @param stopped whether it ended before its last step
+   * @param stopped whether it has no length, and was asked to end
    */
   static Optional<Degradation> of(
       RunConfig config, PreparedRun run, long made, long skipped, boolean stopped) {
@@ -59,6 +59,11 @@ final class Degradations {
                     .flatMap(dir -> ofRecords(run.identity, dir, trainer.step())));
   }
 
+  /** Describes a run that was stopped before its last step. */
+  static Degradation stopped(long step, long last) {
+    return new Degradation(Kind.STOPPED, "stopped at %d of %d".formatted(step, last));
+  }
+
   /** Describes the failure that ended a run. */
   static Degradation of(Throwable failure) {
     return new Degradation(
@@ -75,6 +80,7 @@ final class Degradations {
                 run.get(json -> json.has("last-step") && json.get("last-step").getAsLong() == step))
         .flatMap(Degradation::of)
         .filter(found -> found.kind() != Kind.FAILED && found.kind() != Kind.NEVER_STARTED)
+        .filter(found -> found.kind() != Kind.STOPPED)
         // This command's own limit decides that
         .filter(found -> found.kind() != Kind.UNUSED_ROWS)
         .or(() -> ofRecords(identity, dir, step));

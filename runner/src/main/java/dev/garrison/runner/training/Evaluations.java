@@ -61,7 +61,8 @@ final class Evaluations implements AutoCloseable {
    */
   Evaluations(
       Evaluator evaluator,
-      Supplier<BiasShift> shift, Cadence cadence,
+      Supplier<BiasShift> shift,
+      Cadence cadence,
       boolean wait,
       int room,
       long step,

@@ -1,7 +1,5 @@
 package dev.garrison.runner.training;
 
-import java.util.Collections;
-import dev.garrison.runner.internal.scores.Scoring;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
@@ -19,6 +17,7 @@ import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.runner.internal.scores.Scoring;
 import dev.garrison.runner.internal.scores.SiteComparison;
 import dev.garrison.runner.internal.vote.Ballots;
 import dev.garrison.runner.internal.vote.VoteScores;
@@ -28,6 +27,7 @@ import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.Transport;
 import dev.garrison.runner.transport.internal.RehearsedBiases;
 import dev.garrison.runner.transport.internal.RehearsedModels;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -187,9 +187,7 @@ final class FurtherScores {
     if (!kept.isEmpty()
         && kept.size() < sites.size()
         && sites.size() - kept.size() <= parts.config().population().declared()) {
-      card =
-          card.withUnsuspected(
-              scoreParts(joint, Lists.transform(kept, sites::get)).pooled());
+      card = card.withUnsuspected(scoreParts(joint, Lists.transform(kept, sites::get)).pooled());
     }
   }
 
@@ -249,13 +247,11 @@ final class FurtherScores {
     Map<String, Double> worst = new LinkedHashMap<>();
     if (!heldOutBySite.isEmpty()) {
       Scorecard joint =
-          Scorecard.empty(step)
-              .withSites(siteNames, scoreParts(model, heldOutBySite));
+          Scorecard.empty(step).withSites(siteNames, scoreParts(model, heldOutBySite));
       Map<String, Double> all =
           own.map(
                   models ->
-                      joint.withPersonal(
-                          here.scoring().ofParts(models, heldOutBySite).each()))
+                      joint.withPersonal(here.scoring().ofParts(models, heldOutBySite).each()))
               .orElse(joint)
               .named();
       Stream.concat(

@@ -1,6 +1,5 @@
 package dev.garrison.runner.training;
 
-import java.util.function.Supplier;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.runner.state.internal.StoredShift;
@@ -8,6 +7,7 @@ import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.Trainer;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Keeps a recent state from between two steps, in case the run fails in the middle of one. Workers,
@@ -32,7 +32,8 @@ final class LatestState implements AutoCloseable {
   /**
    * @param saving whether the run saves checkpoints; if not, only the model's vectors matter
    */
-  LatestState(Trainer trainer, ModelSelection selection, boolean saving, Supplier<BiasShift> shift) {
+  LatestState(
+      Trainer trainer, ModelSelection selection, boolean saving, Supplier<BiasShift> shift) {
     this.shift = shift;
     this.selection = selection;
     this.trainer = trainer;
@@ -56,7 +57,9 @@ final class LatestState implements AutoCloseable {
 
   private Moment take(Map<String, float[]> beside) {
     return new Moment(
-        trainer.step(), trainer.snapshot(), StoredShift.addTo(selection.addTo(beside), shift.get()));
+        trainer.step(),
+        trainer.snapshot(),
+        StoredShift.addTo(selection.addTo(beside), shift.get()));
   }
 
   /** Keeps the state after a step, if there is any beside the vectors and the time has come. */

@@ -21,7 +21,11 @@ import java.util.stream.IntStream;
  * @param offset whether the run trains with the logit offset
  */
 record SiteShares(
-    Supplier<List<Optional<int[]>>> claims, OutputBias bias, int classes, int liars, boolean offset) {
+    Supplier<List<Optional<int[]>>> claims,
+    OutputBias bias,
+    int classes,
+    int liars,
+    boolean offset) {
 
   /** Counts the examples of rehearsed sites, and has real ones tell their counts as they join. */
   static SiteShares of(TrainerParts parts, Federated sites, OutputBias bias) {

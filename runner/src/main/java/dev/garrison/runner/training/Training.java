@@ -195,7 +195,7 @@ public final class Training implements AutoCloseable {
     try {
       run.parts.transport().beforeWaiting(() -> opened.get().runDir());
       run.trainer.awaitReady(PATIENCE);
- run.correctToSites();
+      run.correctToSites();
       return train(opened.get());
     } catch (RuntimeException | Error e) {
       failure = Optional.of(PluginBlame.reason(e, run.parts.registry()));
@@ -340,6 +340,21 @@ public final class Training implements AutoCloseable {
             found -> {
               throw new DivergedException(found.why());
             });
+  }
+
+  /**
+   * Returns a program's exit status for the result that {@link #run} returned: 0, or that of the
+   * signal which stopped the run before its last step.
+   *
+   * @throws DivergedException if the run is degraded in another way
+   */
+  @Internal
+  public int status(RunResult result) {
+    if (outcome().wasStopped()) {
+      return run.parts.stop().status();
+    }
+    requireProgress(result);
+    return 0;
   }
 
   /** How the run ended, if {@link #run} threw a failure after training had begun. */

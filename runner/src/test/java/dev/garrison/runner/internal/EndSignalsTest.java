@@ -14,7 +14,7 @@ class EndSignalsTest {
   private final List<String> done = new ArrayList<>();
   private long now = Long.MAX_VALUE - SECOND / 2;
   private final EndSignals signals =
-      new EndSignals(() -> done.add("wish"), () -> now, status -> done.add("halt " + status));
+      new EndSignals(status -> done.add("wish"), () -> now, status -> done.add("halt " + status));
 
   @ParameterizedTest
   @CsvSource({"TERM, 15, 143", "HUP, 1, 129", "INT, 2, 130"})

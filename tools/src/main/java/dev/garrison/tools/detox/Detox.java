@@ -12,8 +12,8 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * {@code garrison detox}. Exit status 0 if the run completed or was asked to stop, 1 if the machine
- * failed, 2 for a user error, 3 if the model diverged.
+ * {@code garrison detox}. Exit status 0 if the run completed, 128 plus the number of a signal that
+ * cut it short, 1 if the machine failed, 2 for a user error, 3 if the model diverged.
  */
 public final class Detox {
   static {
@@ -59,8 +59,7 @@ public final class Detox {
           if (request.hosts().isPresent()) {
             return Deployer.run(home.resolve("bin").resolve("deploy"), request.words(), stop);
           }
-          RunHere.make(request.run(), stop, DetoxRequest.WORDS);
-          return 0;
+          return RunHere.make(request.run(), stop, DetoxRequest.WORDS);
         });
   }
 }

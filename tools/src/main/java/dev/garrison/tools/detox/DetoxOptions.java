@@ -24,7 +24,7 @@ final class DetoxOptions {
           + " command.\n\nOptions:";
   private static final String FOOTER =
       "\ngarrison evaluate scores the checkpoints. The same command resumes a stopped run."
-          + " Exit status: 0 done, or shut down gracefully on a signal; 1 the machine failed; 2"
+          + " Exit status: 0 done; 128 plus the number of a signal that stopped it; 1 the machine failed; 2"
           + " a mistake in the command; 3 the model diverged; 130 ended at once by a second"
           + " Ctrl-C.";
 

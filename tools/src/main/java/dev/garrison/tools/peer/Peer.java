@@ -13,8 +13,8 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /**
- * {@code bin/peer}. Exit status 0 if the run completed or was asked to stop, 1 if the machine
- * failed, 2 for a user error, 3 if the model diverged.
+ * {@code bin/peer}. Exit status 0 if the run completed, 128 plus the number of a signal that cut it
+ * short, 1 if the machine failed, 2 for a user error, 3 if the model diverged.
  */
 public final class Peer {
   static {
@@ -52,8 +52,7 @@ public final class Peer {
           request.notices().forEach(notice -> LOG.warn("{}", notice));
           System.out.println("bin/runner " + ShellWords.join(words(request.run().options())));
           System.out.flush();
-          RunHere.make(request.run(), stop, PeerRequest.WORDS);
-          return 0;
+          return RunHere.make(request.run(), stop, PeerRequest.WORDS);
         });
   }
 

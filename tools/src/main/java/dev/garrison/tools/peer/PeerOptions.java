@@ -42,8 +42,8 @@ final class PeerOptions {
           + " adam, for one node alone. NODE is a name in NODE_LIST, whose addresses are in"
           + " HOSTS.\n\nOptions:";
   private static final String FOOTER =
-      "\nThe same command resumes a stopped run. Exit status: 0 done, or shut down"
-          + " gracefully on a signal; 1 the machine failed; 2 a mistake in the command; 3 the"
+      "\nThe same command resumes a stopped run. Exit status: 0 done; 128 plus the number"
+          + " of a signal that stopped it; 1 the machine failed; 2 a mistake in the command; 3 the"
           + " model diverged; 130 ended at once by a second Ctrl-C.";
 
   private PeerOptions() {}

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * {@code bin/signsgd}. Exit status 0 if the run completed or was asked to stop, 1 if the machine
- * failed, 2 for a user error, 3 if the model diverged.
+ * {@code bin/signsgd}. Exit status 0 if the run completed, 128 plus the number of a signal that cut
+ * it short, 1 if the machine failed, 2 for a user error, 3 if the model diverged.
  */
 public final class SignSgd {
   static {
@@ -40,9 +40,10 @@ public final class SignSgd {
             return 0;
           }
           try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
-            System.out.println(new StudyRun(request.get(), registry, stop).run());
+            StudyRun run = new StudyRun(request.get(), registry, stop);
+            System.out.println(run.run());
+            return run.isFinished() ? 0 : stop.status();
           }
-          return 0;
         });
   }
 }

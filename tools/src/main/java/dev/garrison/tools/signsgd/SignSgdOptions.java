@@ -12,8 +12,8 @@ final class SignSgdOptions {
   private static final String FOOTER =
       "\nOptions may also begin with one hyphen, like -net. linreg goes with linregnet,"
           + " logreg with logregnet, mnist with torchnet and mnistnet, imagenet with resnet18"
-          + " and resnet50. garrison plot draws what is saved. Exit status: 0 done, or shut"
-          + " down gracefully on a signal; 1 the machine failed; 2 a mistake in the command; 3"
+          + " and resnet50. garrison plot draws what is saved. Exit status: 0 done; 128 plus the"
+          + " number of a signal that stopped it; 1 the machine failed; 2 a mistake in the command; 3"
           + " the model diverged; 130 ended at once by a second Ctrl-C.";
 
   private SignSgdOptions() {}

@@ -54,6 +54,11 @@ final class StudyRun {
     return kept().orElseGet(this::makeAlone);
   }
 
+  /** Returns whether the run's folder has the result of all epochs. */
+  boolean isFinished() {
+    return StudyFile.read(request.folder()).filter(StudyFile::isFinished).isPresent();
+  }
+
   private String makeAlone() {
     OutputPlace.checkFolder("results", request.results());
     try (FolderLock lock = lock(request.folder())) {

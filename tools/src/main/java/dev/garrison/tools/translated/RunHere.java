@@ -18,22 +18,23 @@ public final class RunHere {
    * Trains and prints the result.
    *
    * @param words of the program that was called
+   * @return the exit status
    * @throws UserException if the run is not possible
    */
-  public static void make(RunConfig run, StopSignal stop, OwnWords words) {
+  public static int make(RunConfig run, StopSignal stop, OwnWords words) {
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of());
         Training training = Training.prepare(registry, run, stop, Terminal.width(0))) {
-      make(training);
+      return make(training);
     } catch (UserException e) {
       throw words.of(e);
     }
   }
 
-  private static void make(Training training) {
+  private static int make(Training training) {
     try {
       RunResult result = training.run();
       System.out.print(training.report(result));
-      training.requireProgress(result);
+      return training.status(result);
     } catch (RuntimeException | Error e) {
       training.ending().ifPresent(ending -> System.out.print(ending.report()));
       throw e;

@@ -211,7 +211,7 @@ class SignSgdTest {
     StopSignal stop = new StopSignal();
     stop.ask();
     Outcome stopped = run(stop, SMALL);
-    assertEquals(0, stopped.status(), stopped.err());
+    assertEquals(143, stopped.status(), stopped.err());
     assertTrue(stopped.out().startsWith("result: epoch=0 dir="), stopped.out());
     assertTrue(stopped.err().contains("stopped after epoch 0 of 2"), stopped.err());
     assertFalse(StudyFile.read(only()).orElseThrow().isFinished());
@@ -225,7 +225,7 @@ class SignSgdTest {
   void aRunThatCannotGoOnIsNotOverwrittenUnlessAskedFor() throws IOException {
     StopSignal stop = new StopSignal();
     stop.ask();
-    assertEquals(0, run(stop, SMALL).status());
+    assertEquals(143, run(stop, SMALL).status());
     new CheckpointStore(only(), 1, 1).clear();
     Outcome outcome = run(SMALL);
     assertEquals(2, outcome.status());
@@ -241,7 +241,7 @@ class SignSgdTest {
   void aRunThatIsBeingMadeIsNotMadeAgainMeanwhile() throws IOException {
     StopSignal stop = new StopSignal();
     stop.ask();
-    assertEquals(0, run(stop, SMALL).status());
+    assertEquals(143, run(stop, SMALL).status());
     Path lock = only().resolve(FolderLock.FILE);
     Object before = Files.readAttributes(lock, BasicFileAttributes.class).fileKey();
     try (FolderLock held = FolderLock.tryLock(only()).orElseThrow()) {

@@ -205,7 +205,7 @@ class StudyResumeTest {
                 }
               },
               WORDS);
-      assertEquals(0, outcome.status(), outcome.err());
+      assertEquals(143, outcome.status(), outcome.err());
       assertTrue(outcome.err().contains("the same command resumes from there"), outcome.err());
     }
     Outcome others = run(stopped, new StopSignal(), epoch -> {}, WORDS.replace("-v 2", "-v 1"));

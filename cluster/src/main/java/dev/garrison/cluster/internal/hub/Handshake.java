@@ -1,7 +1,7 @@
 package dev.garrison.cluster.internal.hub;
 
-import com.google.common.primitives.Ints;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.Ints;
 import dev.garrison.cluster.internal.federation.Federation;
 import dev.garrison.cluster.internal.federation.Member;
 import dev.garrison.cluster.internal.federation.SiteFeatures;

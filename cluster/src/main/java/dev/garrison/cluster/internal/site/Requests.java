@@ -121,7 +121,7 @@ final class Requests implements DialledCall.Handler {
     Evaluated.Builder answer = Evaluated.newBuilder().setStep(model.step());
     // Even the time that scoring takes would tell the number of test examples
     Optional<Evaluation> scores =
- task.offer().isPrivate() ? Optional.empty() : task.score("step " + model.step(), model);
+        task.offer().isPrivate() ? Optional.empty() : task.score("step " + model.step(), model);
     if (scores.isPresent()) {
       answer.setLoss(scores.get().loss()).putAllMetrics(task.metrics(model));
       scores.get().accuracy().ifPresent(answer::setAccuracy);

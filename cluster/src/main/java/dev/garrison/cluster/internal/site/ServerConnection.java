@@ -1,7 +1,6 @@
 package dev.garrison.cluster.internal.site;
 
 import com.google.common.primitives.Ints;
-import dev.garrison.experiments.internal.sites.ClassCounts;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.internal.federation.SiteFeatures;
 import dev.garrison.cluster.internal.federation.SiteMethods;
@@ -13,6 +12,7 @@ import dev.garrison.cluster.wire.proto.Refused;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.internal.sites.ClassCounts;
 import io.grpc.Channel;
 import io.grpc.Status;
 import java.io.IOException;
@@ -42,7 +42,7 @@ final class ServerConnection implements AutoCloseable {
             .addFeatures(SiteFeatures.EVALUATE_ONLY)
             .addFeatures(SiteFeatures.VALIDATION)
             .addFeatures(SiteFeatures.OWN_BIAS)
-.addFeatures(SiteFeatures.CLASS_COUNTS)
+            .addFeatures(SiteFeatures.CLASS_COUNTS)
             .addFeatures(SiteFeatures.LOOK_AHEAD)
             .addFeatures(SiteFeatures.AWAIT_RESULT);
     member.metrics().ifPresent(scorer -> hello.addFeatures(SiteFeatures.METRICS));

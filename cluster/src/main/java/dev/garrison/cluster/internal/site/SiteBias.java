@@ -22,7 +22,7 @@ final class SiteBias {
   private static final int MAX_NAMES = 10;
 
   private final OfferedTask offer;
-  
+
   private final Supplier<Replica> replica;
   private final int batchSize;
   private final Experiment training;
@@ -30,7 +30,7 @@ final class SiteBias {
 
   SiteBias(OfferedTask offer, Consent consent, Experiment training, Supplier<Replica> replica) {
     this.offer = offer;
-    
+
     this.replica = replica;
     this.training = training;
     batchSize = training.evalBatchSize();

@@ -108,7 +108,7 @@ public record SitePolicy(
               || feature.equals(SiteFeatures.AWAIT_RESULT)
               || feature.equals(SiteFeatures.VALIDATION)
               || feature.equals(SiteFeatures.OWN_BIAS)
- || feature.equals(SiteFeatures.CLASS_COUNTS)
+              || feature.equals(SiteFeatures.CLASS_COUNTS)
               || feature.equals(SiteFeatures.METRICS),
           "the site lacks the feature \"" + feature + "\"; upgrade it");
     }

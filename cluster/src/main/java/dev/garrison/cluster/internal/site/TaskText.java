@@ -132,6 +132,6 @@ final class TaskText {
                 .formatted(
                     codec,
                     offer.task().getStateSize() > 0 ? ", with the batches' statistics" : "",
- offer.tellsClassCounts() ? " of each class" : ""));
+                    offer.tellsClassCounts() ? " of each class" : ""));
   }
 }

@@ -41,7 +41,8 @@ class NegotiationTest {
     Task task = task().addFeatures(SiteFeatures.CLASS_COUNTS).build();
     Hello earlier = Hello.newBuilder().addProtocols(2).addCodecs("top-k").build();
 
-    assertTrue(new Negotiation(earlier, task, false).refusal().orElseThrow().contains("class-counts"));
+    assertTrue(
+        new Negotiation(earlier, task, false).refusal().orElseThrow().contains("class-counts"));
   }
 
   @Test

@@ -34,7 +34,7 @@ public final class CellProcess {
    */
   public static void main(String[] args) {
     // A terminal signals all processes, and the leaderboard decides what to do
-    EndSignals.handle(() -> {});
+    EndSignals.handle(status -> {});
     EndSignals.ignoreWarnings();
     // While TensorFlow's threads work, only a halt ends the process safely
     EndOfInput.watch(() -> Runtime.getRuntime().halt(0));

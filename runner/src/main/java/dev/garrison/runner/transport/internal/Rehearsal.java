@@ -1,6 +1,5 @@
 package dev.garrison.runner.transport.internal;
 
-import com.google.common.collect.Streams;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.internal.Internal;

@@ -181,7 +181,10 @@ class ProbabilitiesTest extends SiteCommands {
   void aFederationThatStartsFromAModelDoesNotShiftItTwice() throws Exception {
     export(SITES, "first");
     List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
-    train("--model jvm-logistic --f 1 --until-step 1 --init-from @first --lr 1e-12" + served());
+    run(
+        "--schema @schema.json --init-from @first --lr 1e-12"
+            + TASK.replace("100", "1")
+            + served());
     assertComplete(sites);
 
     // The shift is subtracted and added in single precision
@@ -231,7 +234,7 @@ class ProbabilitiesTest extends SiteCommands {
   @Test
   void aHomeKeepsTheJointModelAndTheClassesThatItsSiteLacks() throws Exception {
     write("c", 0.1, 0.9, 0);
-    String options = "--model jvm-logistic --f 1 --until-step 20";
+    String options = "--model jvm-logistic --f 1 --until-step 100";
     List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
     train(options + served() + " --export-dir @export");
     assertComplete(sites);
