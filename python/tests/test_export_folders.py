@@ -10,7 +10,8 @@ from test_exports import in_own_folder, real, shift  # noqa: F401
 from test_pipelines import classifier, generator, image_classifier, recognizer
 from tiny_models import WORDS
 
-from garrison.torch import export
+from garrison import GarrisonError
+from garrison.torch import export, save
 
 
 def contents(folder):
@@ -38,6 +39,17 @@ def test_a_saved_tokenizer_stays(is_adapter, has_earlier_export, caplog):
         export(model, "own")
         assert tokens("good GOOD") == ["good", "[UNK]"]
     assert "own keeps its own tokenizer" in caplog.text
+
+
+def test_the_files_that_a_model_was_loaded_from_are_not_replaced():
+    _, model, _ = classifier()
+    Path("link").symlink_to(Path(model.name_or_path).absolute())
+    before = contents("link")
+    with pytest.raises(GarrisonError, match="this call reads"):
+        save(model, "link/model.safetensors")
+    with pytest.raises(GarrisonError, match="this call reads"):
+        export(peft.get_peft_model(model, peft.LoraConfig(task_type="SEQ_CLS")), "link")
+    assert contents("link") == before
 
 
 def test_a_saved_copy_of_the_bases_tokenizer_brings_no_warning_and_no_base_model(caplog):

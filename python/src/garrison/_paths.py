@@ -2,6 +2,7 @@
 
 import os
 import re
+from collections.abc import Iterable
 from pathlib import Path
 
 from garrison._errors import GarrisonError
@@ -22,3 +23,10 @@ def local_path(name: str, given: str | os.PathLike[str]) -> Path:
         # The rest may hold a password
         raise GarrisonError(f'{name}: "{url[0]}…" is a URL, not a local path; {remedy}')
     return Path(given)
+
+
+def refuse_replacing(name: str, output: Path, inputs: Iterable[Path]) -> None:
+    """Refuses the argument `name` if it is one of the inputs, under any spelling or link."""
+    for source in inputs:
+        if output.exists() and source.exists() and output.samefile(source):
+            raise GarrisonError(f"{name}: this call reads {source}; name another {name}")

@@ -11,7 +11,8 @@ from garrison._errors import GarrisonError
 from garrison._exports.companions import processors_of
 from garrison._exports.existing_files import ExistingFiles
 from garrison._exports.export import BASE, Export, check_include_base, has_loader
-from garrison._exports.loaders import LoadFailed
+from garrison._exports.loaders import LoadFailed, source_folders
+from garrison._paths import refuse_replacing
 from garrison._sites.model.labels import Labels
 from garrison._sites.storage.files import accessing, sync, sync_folder
 
@@ -26,6 +27,9 @@ def write_export(
     if not has_loader(module):
         raise GarrisonError(f"expected a PeftModel or a plain model of Transformers; {remedy}")
     check_include_base(module, include_base)
+    if hasattr(module, "get_base_model"):
+        # An adapter is compared with its base model's files, and cannot be loaded without them
+        refuse_replacing("folder", folder, source_folders(module))
     processors = processors_of(processor)
     with accessing(folder):
         folder.mkdir(parents=True, exist_ok=True)

@@ -51,6 +51,23 @@ def load_with_base(model: Any, folder: Path) -> Any:
         return type(base).from_pretrained(folder, dtype=base.dtype)
 
 
+def source_folders(model: Any) -> list[Path]:
+    """The local folder that a model of Transformers, or an adapter's base, was loaded from."""
+    name = getattr(model, "name_or_path", "")
+    return [Path(name)] if isinstance(name, str) and name and Path(name).is_dir() else []
+
+
+def source_files(model: Any) -> list[Path]:
+    """The files in that folder which `from_pretrained` reads."""
+    patterns = "*.json", "model*.safetensors", "pytorch_model*.bin"
+    return [
+        file
+        for folder in source_folders(model)
+        for pattern in patterns
+        for file in folder.glob(pattern)
+    ]
+
+
 def pretrained_base(model: Any) -> Any:
     """A PEFT model's base, anew from its files. Nothing is downloaded."""
     base = model.get_base_model()

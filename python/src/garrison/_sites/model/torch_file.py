@@ -12,8 +12,9 @@ from safetensors.numpy import save_file
 
 from garrison._errors import GarrisonError
 from garrison._exports.at_server import export_marks
+from garrison._exports.loaders import source_files
 from garrison._header import sort_header
-from garrison._paths import local_path
+from garrison._paths import local_path, refuse_replacing
 from garrison._sites.model.description import arrays_of, refuse_sharded, state_of
 from garrison._sites.model.labels import labels_of
 from garrison._sites.model.loading import note_shared
@@ -55,6 +56,7 @@ def save(
         GarrisonError: If a layer does not exist, or the server could not hold a value.
     """
     file = local_path("file", file)
+    refuse_replacing("file", file, source_files(model))
     refuse_sharded(model)
     tensors, marks = state_of(model)
 

@@ -4,7 +4,9 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.runner.config.CommandInputs;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
@@ -52,6 +54,7 @@ record CloudRequest(
     Path out = Arguments.path("out", arguments.text("out").orElse(HOSTS));
     if (verb == Verb.GET_HOSTS) {
       OutputPlace.checkFile("out", out);
+      new CommandInputs().addWithNamed(UserPath.parse(config)).checkFile("out", out);
     }
     return new CloudRequest(
         verb,

@@ -58,6 +58,13 @@ class HostsFileTest {
   }
 
   @Test
+  void doesNotReplaceTheConfiguration() throws IOException {
+    String before = Files.readString(cloud.config);
+    assertEquals(2, cloud.run("get_hosts", "--out", cloud.config.toString()).status());
+    assertEquals(before, Files.readString(cloud.config));
+  }
+
+  @Test
   void isWhatTheDeployerTakes() {
     write();
     assertEquals(

@@ -9,6 +9,7 @@ import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.internal.Flags;
@@ -90,6 +91,11 @@ public record RedTeamRequest(
     int seeds = arguments.integer("seeds", 1, 1);
     Path reportDir = Arguments.path("report-dir", arguments.text("report-dir").orElse("redteam"));
     OutputPlace.checkFolder("report-dir", reportDir);
+    CommandInputs.ofRun(arguments)
+        .checkFolder(
+            "report-dir",
+            reportDir,
+            entry -> Report.files(reportDir).contains(entry) || entry.endsWith(KeptRuns.FOLDER));
     return Optional.of(
         new RedTeamRequest(
             RunConfig.plugins(arguments),

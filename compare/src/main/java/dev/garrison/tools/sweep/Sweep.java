@@ -9,6 +9,7 @@ import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.Terminal;
@@ -99,10 +100,10 @@ public final class Sweep {
   private static void query(Arguments arguments, Path given) throws IOException {
     if (KeptRuns.holdsRedTeams(given) && !Files.exists(given.resolve(SweepFile.NAME))) {
       refuseWhatRedTeamsLack(arguments);
-      query(arguments, KeptRuns.asSweep(given), new RunStore(given));
+      query(arguments, given, KeptRuns.asSweep(given), new RunStore(given));
     } else {
       Path folder = SweepLookup.folder(arguments, given);
-      query(arguments, SweepFile.read(folder), RunStore.beside(folder));
+      query(arguments, folder, SweepFile.read(folder), RunStore.beside(folder));
     }
   }
 
@@ -118,7 +119,7 @@ public final class Sweep {
     }
   }
 
-  private static void query(Arguments arguments, SweepFile sweep, RunStore store)
+  private static void query(Arguments arguments, Path folder, SweepFile sweep, RunStore store)
       throws IOException {
     TextTable.Format format = TextTable.Format.of(arguments, "as");
     if (arguments.has("sql")) {
@@ -151,6 +152,10 @@ public final class Sweep {
                   .orElseThrow()
                   .replaceFirst("\\.(png|svg|pdf|csv)$", ""));
       OutputPlace.checkFile("out", Path.of(name + ".csv"));
+      CommandInputs inputs = new CommandInputs().addWithNamed(folder.resolve(SweepFile.NAME));
+      for (String ending : Chart.ENDINGS) {
+        inputs.checkFile("out", Path.of(name + "." + ending));
+      }
       chart.get().write(name, width);
       System.err.println("wrote " + name + ".png, .svg, .pdf, .csv");
     }

@@ -15,11 +15,13 @@ import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.internal.Machine;
 import dev.garrison.runner.pages.Html;
 import dev.garrison.runner.pages.PageServer;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.tools.common.Chart;
 import dev.garrison.tools.common.TextTable;
 import dev.garrison.tools.internal.Criterion;
 import dev.garrison.tools.internal.EarlierResults;
@@ -50,6 +52,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -108,6 +111,14 @@ final class SweepRun implements AutoCloseable {
         "runs");
     folder = SweepOptions.folder(arguments, file, !limits().isEmpty());
     OutputPlace.checkFolder("dir", folder);
+    new CommandInputs()
+        .addWithNamed(file)
+        .checkFolder(
+            "dir",
+            folder,
+            entry ->
+                entry.endsWith(SweepFile.NAME)
+                    || Chart.ENDINGS.contains(MoreFiles.getFileExtension(entry)));
     store = RunStore.beside(folder);
     origin = GridOrigin.of(folder, file);
     tables =
@@ -199,7 +210,12 @@ final class SweepRun implements AutoCloseable {
       if (arguments.has("serve")) {
         PageServer server =
             new PageServer(
-                arguments.text("serve").orElseThrow(), folder.getParent(), folder, this::page);
+                arguments.text("serve").orElseThrow(),
+                folder.getParent(),
+                folder,
+                this::page,
+                this::isServed,
+                Map.of());
         resources.register(server::close);
         System.err.println("live: " + server.url());
       }
@@ -368,6 +384,13 @@ final class SweepRun implements AutoCloseable {
 
   private SweepReport report() {
     return new SweepReport(folder, ordered, mainQuery().text("metric"));
+  }
+
+  /** The sweep's figures, and its runs' pages and logs, but none of their models or records. */
+  private boolean isServed(Path file) {
+    return file.endsWith(RunPage.FILE)
+        || file.endsWith(StoredRun.LOG)
+        || file.getParent().endsWith(folder.getFileName());
   }
 
   private Optional<Html> page(Path place) throws IOException {

@@ -10,9 +10,13 @@ import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -35,6 +39,17 @@ class RedTeamRequestTest {
     assertEquals("redteam", request.reportDir().toString());
     assertEquals("--nb-real-byz-workers 2", request.attacked().toString());
     assertTrue(request.progress());
+  }
+
+  @Test
+  void theReportDoesNotReplaceTheData(@TempDir Path dir) throws IOException {
+    Path table = Files.writeString(dir.resolve("redteam.csv"), "x,y\n");
+    String line =
+        "--experiment csv,label:y,file:%s --report-dir %s --overwrite".formatted(table, dir);
+    assertTrue(
+        assertThrows(UserException.class, () -> parse(line))
+            .getMessage()
+            .contains("would replace it"));
   }
 
   @Test

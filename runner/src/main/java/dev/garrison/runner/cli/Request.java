@@ -7,6 +7,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.runner.config.OutputChecks;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunFileNames;
 import dev.garrison.runner.options.internal.Flags;
@@ -82,7 +83,10 @@ public record Request(
     Arguments given = arguments(words);
     OptionValues options = ReplacedDefence.complete(given);
     try {
-      return of(options, warnings);
+      Request request = of(options, warnings);
+      // The given options also name the file that the others came from.
+      OutputChecks.check(options.with(given));
+      return request;
     } catch (UserException e) {
       throw ConfigLines.locate(e, given);
     }

@@ -4,6 +4,8 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.options.internal.HostFlags;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,9 +31,21 @@ public final class RunFileNames {
    * @param option the option that names the file
    */
   public static void refuse(String option, Path file) {
-    if (include(file) && Files.exists(file) && Files.exists(file.resolveSibling("run.json"))) {
+    if (Files.isRegularFile(file) && (isRecord(file) || isRecord(real(file)))) {
       throw new UserException(
           "--%s %s: a run's records are there; name another file".formatted(option, file));
+    }
+  }
+
+  private static boolean isRecord(Path file) {
+    return include(file) && Files.exists(file.resolveSibling("run.json"));
+  }
+
+  private static Path real(Path file) {
+    try {
+      return file.toFile().getCanonicalFile().toPath();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

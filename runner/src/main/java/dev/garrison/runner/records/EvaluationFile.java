@@ -1,18 +1,29 @@
 package dev.garrison.runner.records;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.UserException;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 
 /**
  * The evaluations of a run, one line each. A line is in the file when {@link #append} returns. One
  * thread at a time.
  */
 public final class EvaluationFile implements AutoCloseable {
+  /** How a line begins, with the time and the step, even if a killed run has cut it short. */
+  private static final Pattern START =
+      Pattern.compile("(\\d{10}(\\.\\d*)?(\\t\\d*(\\t[^\\n]*)?)?)?");
+
+  private static final int LONGEST_LINE = 1 << 16;
+
   private final BufferedWriter writer;
 
   /**
@@ -33,6 +44,35 @@ public final class EvaluationFile implements AutoCloseable {
     if (Files.exists(file)) {
       LineFiles.cutAfterLast(
           file, text -> EvaluationLine.parse(text).map(line -> line.step() <= step).orElse(true));
+    }
+  }
+
+  /**
+   * Refuses a file that begins with anything but an evaluation.
+   *
+   * @param option the option that names the file
+   */
+  public static void refuseOtherContent(String option, Path file) {
+    if (!Files.isRegularFile(file) || file.toString().matches("/dev/(std...|fd/.*)")) {
+      return;
+    }
+    String text;
+    try (InputStream in = Files.newInputStream(file)) {
+      text = new String(in.readNBytes(LONGEST_LINE), StandardCharsets.UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    int end = text.indexOf('\n');
+    boolean isEvaluation =
+        end < 0
+            ? START.matcher(text).matches()
+            : EvaluationLine.parse(text.substring(0, end))
+                .filter(
+                    line -> !line.metrics().isEmpty() || START.matcher(line.toString()).matches())
+                .isPresent();
+    if (!isEvaluation) {
+      throw UserException.option(
+          option, file, "holds something other than evaluations; name another file");
     }
   }
 

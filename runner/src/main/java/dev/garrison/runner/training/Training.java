@@ -10,12 +10,15 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelFailure;
+import dev.garrison.runner.config.OutputChecks;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.outcome.RunOutcome;
+import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
@@ -163,6 +166,7 @@ public final class Training implements AutoCloseable {
     RunFolder folder = new RunFolder(parts.config().outputs());
     Optional<Trainer> trainer = Optional.empty();
     try {
+      checkOutputs(parts.config());
       parts.transport().reportTo(parts.notes());
       trainer = Optional.of(RunPlugins.trainer(parts));
       return new Training(PreparedRun.open(observer, parts, trainer.get(), folder), terminalWidth);
@@ -172,6 +176,14 @@ public final class Training implements AutoCloseable {
       parts.close();
       throw e;
     }
+  }
+
+  private static void checkOutputs(RunConfig config) {
+    OutputChecks.check(config.options());
+    HostFlags.EVALUATION_FILE
+        .get(config.options())
+        .ifPresent(
+            file -> EvaluationFile.refuseOtherContent(HostFlags.EVALUATION_FILE.name(), file));
   }
 
   /**
@@ -190,7 +202,7 @@ public final class Training implements AutoCloseable {
       }
     }
     run.parts.transport().begin(run.firstStep);
-    Supplier<Outputs> opened = Suppliers.memoize(run.folder::open);
+    Supplier<Outputs> opened = Suppliers.memoize(this::openFolder);
     Optional<String> failure = Optional.empty();
     try {
       run.parts.transport().beforeWaiting(() -> opened.get().runDir());
@@ -203,6 +215,14 @@ public final class Training implements AutoCloseable {
     } finally {
       run.parts.transport().ended(failure);
     }
+  }
+
+  private Outputs openFolder() {
+    Outputs outputs = run.folder.open();
+    if (HostFlags.SITES.isGiven(run.config.options())) {
+      outputs.runDir().ifPresent(FederationFolder::makePrivate);
+    }
+    return outputs;
   }
 
   private RunResult train(Outputs outputs) {

@@ -1,11 +1,15 @@
 package dev.garrison.tools.evaluate;
 
+import com.google.common.io.MoreFiles;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.runner.config.RunFileNames;
+import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.tools.detox.DatasetName;
 import dev.garrison.tools.detox.NetworkName;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -53,7 +57,8 @@ record EvaluateRequest(
     csv.ifPresent(
         file -> {
           OutputPlace.checkFile(CSV, file);
-          RunFileNames.refuse(CSV, file);
+          new CommandInputs().addModel(modelDir).checkFile(CSV, file);
+          refuseOtherTable(file);
         });
     return Optional.of(
         new EvaluateRequest(
@@ -66,5 +71,19 @@ record EvaluateRequest(
             arguments.text("dataset").map(DatasetName::parse),
             arguments.integer("last-step", Integer.MAX_VALUE, 0),
             csv));
+  }
+
+  private static void refuseOtherTable(Path file) {
+    try {
+      if (file.toFile().length() > 0
+          && !MoreFiles.asCharSource(file, StandardCharsets.UTF_8)
+              .readFirstLine()
+              .startsWith(Scores.SHORT_HEADER)) {
+        throw UserException.option(
+            CSV, file, "holds something other than scores; name another file");
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

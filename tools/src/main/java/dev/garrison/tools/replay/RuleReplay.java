@@ -16,8 +16,8 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.check.PluginChecks;
+import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.config.RunFileNames;
 import dev.garrison.runner.figures.Axes;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.Means;
@@ -63,7 +63,7 @@ final class RuleReplay {
     }
     out = asked.path("out").orElse(dir.resolve("replay"));
     OutputPlace.checkFile("out", Path.of(out + ".csv"));
-    RunFileNames.refuse("out", Path.of(out + ".csv"));
+    CommandInputs.ofRun(run).addModel(dir).checkFile("out", Path.of(out + ".csv"));
     if (run.text(Flags.WEIGHTS.name()).orElse("").equals("examples")) {
       System.err.println("warn: the run's weights are not recorded; all rows count the same");
     }

@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.logging.log4j.LogManager;
 
 /** Answers {@code /metrics} and {@code /healthz} for one run. Any thread. */
 final class Monitor {
@@ -74,7 +75,14 @@ final class Monitor {
   private Answer health() throws IOException {
     Optional<RunStatus> status = status();
     if (status.isPresent()) {
-      return Answer.line(status.get().state().isHealthy() ? 200 : 503, status.get().text());
+      RunStatus now = status.get();
+      // An error may quote paths and data, so only the page has it
+      String text =
+          now.state() == RunStatus.State.FAILED
+              ? "Failed since %s, at step %s. The page says why."
+                  .formatted(now.since(), now.sites().step())
+              : now.text();
+      return Answer.line(now.state().isHealthy() ? 200 : 503, text);
     }
     // Without a heartbeat, only the records tell
     SavedRun run = SavedRun.read(dir);
@@ -99,7 +107,8 @@ final class Monitor {
     try {
       answer = route.get();
     } catch (IOException | RuntimeException e) {
-      answer = Answer.line(500, Reason.of(e));
+      LogManager.getLogger().warn("the run's records cannot be read: {}", Reason.of(e));
+      answer = Answer.line(500, "The run's records cannot be read. The log of watch says why.");
     }
     byte[] body = answer.text().getBytes(UTF_8);
     HttpPort.send(exchange, answer.status(), answer.type(), ByteSource.wrap(body), body.length);

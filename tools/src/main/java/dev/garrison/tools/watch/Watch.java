@@ -57,7 +57,7 @@ public final class Watch {
           HelpText.of(
               Terminal.pageWidth(),
               "garrison watch DIR",
-              "Shows the run in a folder in the browser, while it trains or afterwards, and serves /metrics for Prometheus and /healthz. Every user of this machine can open the page.\n\nOptions:",
+              "Shows the run in a folder in the browser, while it trains or afterwards, and serves /metrics for Prometheus and /healthz. The page opens only at the secret address that is printed.\n\nOptions:",
               options.options(),
               ""));
       return 0;
@@ -86,6 +86,7 @@ public final class Watch {
             folder ->
                 RunPage.of(
                     folder, Files.isSameFile(folder, dir) ? monitor.status() : Optional.empty()),
+            file -> false,
             monitor.routes())) {
       System.out.println(server.url());
       stop.await();

@@ -225,6 +225,13 @@ class EvaluateTest {
   }
 
   @Test
+  void scoresAreNotAppendedToAnotherTable() throws IOException {
+    Path csv = Files.writeString(folder.resolve("mine.csv"), "x,y\n1,2\n");
+    assertEquals(2, evaluate(done, "--csv", csv.toString(), "--last-step", "1").status());
+    assertEquals("x,y\n1,2\n", Files.readString(csv));
+  }
+
+  @Test
   void aTableOfFourColumnsKeepsThem() throws IOException {
     Path csv = Files.writeString(folder.resolve("short.csv"), "step,loss,prec1,prec5\n");
     assertEquals(0, evaluate(done, "--csv", csv.toString(), "--last-step", "1").status());

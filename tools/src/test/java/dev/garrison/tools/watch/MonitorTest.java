@@ -78,7 +78,12 @@ class MonitorTest {
 
   private PageServer serve(Monitor monitor) throws IOException {
     return new PageServer(
-        "127.0.0.1:0", dir, dir, folder -> RunPage.of(folder, monitor.status()), monitor.routes());
+        "127.0.0.1:0",
+        dir,
+        dir,
+        folder -> RunPage.of(folder, monitor.status()),
+        file -> false,
+        monitor.routes());
   }
 
   @ParameterizedTest
@@ -119,7 +124,7 @@ class MonitorTest {
       for (String url :
           List.of(
               server.url() + "healthz",
-              server.url() + "status.json",
+              server.url() + "report.html",
               "http://" + address + "/metrics")) {
         URI uri = URI.create(url);
         for (int i = 0; i < 4; i++) {
@@ -259,7 +264,10 @@ class MonitorTest {
           "awaited{site=\"a\"} 0.0\ngarrison_site_awaited{site=\"b\"} 1.0",
           get(server.url() + "metrics"));
       Files.writeString(dir.resolve(RunStatus.FILE), "{format: 2}");
-      assertTrue(get(server.url() + "healthz").matches("500 .*upgrade Garrison\n"));
+      assertTrue(get(server.url()).matches("500 .*upgrade Garrison"));
+      assertEquals(
+          "500 The run's records cannot be read. The log of watch says why.\n",
+          get(server.url() + "healthz"));
     }
   }
 
@@ -271,11 +279,26 @@ class MonitorTest {
     String address = "127.0.0.1:" + FreePorts.take(1)[0];
     try (PageServer server = serve(monitor);
         MonitorPort port = new MonitorPort(address, monitor.routes())) {
-      assertHas("403 ", get(server.url() + "proposals/step-1.gz"));
+      assertHas("404 ", get(server.url() + "proposals/step-1.gz"));
+      assertHas("404 ", get(server.url() + "status.json"));
       assertHas("200 Waiting", get("http://" + address + "/healthz"));
       assertEquals("404 ", get("http://" + address + "/status.json"));
       assertThrows(UserException.class, () -> new MonitorPort(address, Map.of()));
       assertThrows(UserException.class, () -> new MonitorPort("127.0.0.1", Map.of()));
+    }
+  }
+
+  @Test
+  void withoutTheSecretOnlyHealthAndMetricsAnswerAndNeitherQuotesAnError() throws IOException {
+    try (PageServer server = serve(monitor("failed", 0, 60))) {
+      String open = URI.create(server.url()).resolve("/").toString();
+      assertEquals(
+          "503 Failed since 2030-01-31T11:00:00Z, at step 7. The page says why.\n",
+          get(open + "healthz"));
+      assertHas("200 ", get(open + "metrics"));
+      for (String path : List.of("", "report.html", "status.json")) {
+        assertHas("404 ", get(open + path));
+      }
     }
   }
 }

@@ -20,6 +20,7 @@ import dev.garrison.experiments.internal.tables.TableCache;
 import dev.garrison.runner.cli.CommandLineOptions;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.ConfigFile;
+import dev.garrison.runner.config.OutputChecks;
 import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.scores.LatestScore;
 import dev.garrison.runner.internal.sources.TypedCommand;
@@ -105,6 +106,7 @@ public final class ShortForm {
               .formatted(paths.get(1 + arguments.size()), paths.get(0)));
     }
     OptionValues options = ConfigFile.complete(given.without(foreign));
+    OutputChecks.check(options.with(given));
     for (RunOption<?> option : List.of(Flags.EXPERIMENT, Flags.SCHEMA, HostFlags.SITES)) {
       option.refuseIfGiven(
           options,

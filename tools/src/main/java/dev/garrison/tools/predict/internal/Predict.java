@@ -19,13 +19,11 @@ import dev.garrison.experiments.internal.output.CsvWriter;
 import dev.garrison.experiments.internal.output.OutputEndings;
 import dev.garrison.experiments.internal.output.ParquetWriter;
 import dev.garrison.experiments.internal.output.TableWriter;
-import dev.garrison.experiments.schema.Schema;
-import dev.garrison.runner.config.RunFileNames;
+import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.internal.Libraries;
 import dev.garrison.runner.internal.Terminal;
-import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.training.TrainedModel;
 import java.io.BufferedOutputStream;
 import java.io.BufferedWriter;
@@ -164,9 +162,20 @@ public final class Predict {
     Path input = arguments.path("input").orElse(Path.of("/dev/stdin"));
     Optional<Path> output = arguments.path(OUTPUT);
     if (output.isPresent()) {
-      for (Path dir : models) {
-        check(output.get(), input, dir, models.size() > 1);
+      OutputPlace.checkFile(OUTPUT, output.get());
+      CommandInputs inputs = new CommandInputs().addSpec(arguments.text("table").orElse(""));
+      // Of a folder, only the images are read.
+      if (!Files.isDirectory(input) || !output.get().toString().matches("(?i).*\\.(csv|parquet)")) {
+        inputs.add(input);
       }
+      Path real = output.get().toFile().getCanonicalFile().toPath();
+      for (Path dir : models) {
+        // A liar's link to the output must not stop a vote
+        if (models.size() == 1 || real.startsWith(dir.toFile().getCanonicalFile().toPath())) {
+          inputs.addModel(dir);
+        }
+      }
+      inputs.checkFile(OUTPUT, output.get());
     }
     return input;
   }
@@ -220,26 +229,6 @@ public final class Predict {
                 Escape.oneLine(String.join(", ", writer.untypedColumns())));
       }
       return rows;
-    }
-  }
-
-  private static void check(Path output, Path input, Path dir, boolean mayLie) throws IOException {
-    OutputPlace.checkFile(OUTPUT, output);
-    RunFileNames.refuse(OUTPUT, output);
-    for (Path needed :
-        List.of(
-            input,
-            dir.resolve(Schema.FILE_NAME),
-            dir.resolve("saved_model.pb"),
-            dir.resolve(EnsembleFile.NAME))) {
-      if (mayLie && !needed.equals(input) && Files.isSymbolicLink(needed)) {
-        // A liar's link to the output must not stop a vote
-        continue;
-      }
-      if (Files.exists(output) && Files.exists(needed) && Files.isSameFile(output, needed)) {
-        throw UserException.option(
-            OUTPUT, output, "this command reads that file; name another one");
-      }
     }
   }
 

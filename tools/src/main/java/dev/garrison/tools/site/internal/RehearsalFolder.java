@@ -18,6 +18,7 @@ import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.ProcessLock;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
+import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.state.CheckpointStore;
 import java.io.Closeable;
 import java.io.File;
@@ -53,7 +54,10 @@ final class RehearsalFolder implements Closeable {
     this.plan = plan;
     dir = plan.dir();
     OutputPlace.checkFolder("dir", dir);
-    Durable.createFolders(dir.toAbsolutePath());
+    if (!Files.isDirectory(dir)) {
+      Durable.createFolders(dir.toAbsolutePath().getParent());
+      Durable.createFolders(dir.toAbsolutePath(), Durable.permissions("rwx------"));
+    }
     if (!Files.exists(dir.resolve(FILE))
         && !Files.exists(dir.resolve(LOCK))
         && !MoreFiles.listFiles(dir).isEmpty()) {
@@ -111,8 +115,9 @@ final class RehearsalFolder implements Closeable {
   void prepare() throws IOException {
     Path file = dir.resolve(FILE);
     if (plan.overwrite() || roundsDone() == 0) {
+      inputs().checkFolder("dir", dir, RehearsalFolder::isResult);
       for (Path old : MoreFiles.listFiles(dir)) {
-        if (RESULTS.matcher(old.getFileName().toString()).matches()) {
+        if (isResult(old)) {
           MoreFiles.deleteRecursively(old, RecursiveDeleteOption.ALLOW_INSECURE);
         }
       }
@@ -120,6 +125,19 @@ final class RehearsalFolder implements Closeable {
       compareWith(file);
     }
     Durable.write(file, (description() + "\n").getBytes(UTF_8));
+  }
+
+  private static boolean isResult(Path entry) {
+    return RESULTS.matcher(entry.getFileName().toString()).matches();
+  }
+
+  /** Returns what the server's options and the script's command name. */
+  private CommandInputs inputs() {
+    CommandInputs inputs = CommandInputs.ofRun(plan.server());
+    for (String word : plan.command()) {
+      inputs.addPaths(List.of(word.replaceFirst("^--?[\\w-]+=", ""))).addSpec(word);
+    }
+    return inputs;
   }
 
   private void compareWith(Path file) throws IOException {

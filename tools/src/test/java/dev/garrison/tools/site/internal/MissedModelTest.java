@@ -11,6 +11,7 @@ import dev.garrison.tools.predict.internal.Predicting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
@@ -33,6 +34,9 @@ class MissedModelTest extends SiteCommands {
     Future<Integer> site = join(name, TABLE);
     assertEquals(0, server(run, options), printed::err);
     assertComplete(List.of(site));
+    assertEquals(
+        "rwx------",
+        PosixFilePermissions.toString(Files.getPosixFilePermissions(dir.resolve(run))));
   }
 
   private String predictions(String model) {

@@ -3,14 +3,17 @@ package dev.garrison.tools.site.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Printed;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -73,6 +76,23 @@ class RehearsalTest {
     Path own = Files.writeString(dir.resolve("initial.safetensors"), "mine");
     assertTrue(rehearse(2, "--overwrite -- true").contains("name another folder"));
     assertEquals("mine", Files.readString(own));
+  }
+
+  @Test
+  void aRehearsalIsPrivateAndDeletesNothingThatItsScriptNames() throws Exception {
+    Path fresh = dir.resolve("fresh");
+    Path table = fresh.resolve("site-0/mine.csv");
+    RehearsalPlan plan =
+        RehearsalPlan.parse(List.of("--dir", fresh.toString(), "--", "true", "--data=" + table))
+            .orElseThrow();
+    try (RehearsalFolder folder = new RehearsalFolder(plan)) {
+      assertEquals(
+          "rwx------", PosixFilePermissions.toString(Files.getPosixFilePermissions(fresh)));
+      Files.createDirectory(table.getParent());
+      Files.writeString(table, "mine");
+      assertThrows(UserException.class, folder::prepare);
+    }
+    assertEquals("mine", Files.readString(table));
   }
 
   @Test

@@ -1,0 +1,43 @@
+package dev.garrison.runner.config;
+
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.internal.Internal;
+import dev.garrison.runner.internal.FallbackFile;
+import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.HostFlags;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** Compares each output of a run with the files that the run reads. */
+@Internal
+public final class OutputChecks {
+  private OutputChecks() {}
+
+  /** Refuses a run that would replace, delete or append to one of its inputs. */
+  public static void check(OptionValues options) {
+    CommandInputs inputs = CommandInputs.ofRun(options);
+    for (String option :
+        List.of(
+            HostFlags.PREDICTIONS.name(),
+            HostFlags.EVALUATION_FILE.name(),
+            HostFlags.TRACE.name(),
+            HostFlags.STDOUT_TO.name(),
+            HostFlags.STDERR_TO.name())) {
+      if (!options.all(option).isEmpty()) {
+        options.path(option).ifPresent(file -> inputs.checkNotRead(option, file));
+      }
+    }
+    Optional<Path> dir = HostFlags.CHECKPOINT_DIR.get(options);
+    // A run that resumes reads and continues its own files.
+    if (dir.isPresent()
+        && (HostFlags.OVERWRITE.isGiven(options)
+            || !Files.exists(dir.get().resolve(SavedRun.FILE)))) {
+      inputs.checkFolder(
+          HostFlags.CHECKPOINT_DIR.name(),
+          dir.get(),
+          entry -> RunFileNames.include(entry) || entry.endsWith(FallbackFile.FOLDER));
+    }
+  }
+}
