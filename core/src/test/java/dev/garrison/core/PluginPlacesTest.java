@@ -216,21 +216,27 @@ class PluginPlacesTest {
   }
 
   @Test
-  void twoPluginsOfOneNameAreRefused() throws IOException {
-    Path folder = compile("Hey", Compiler.greeting("Hey", "hello"));
-    assertRefused(
-        "two greetings are called \"hello\": dev.garrison.core.samples.Hello and org.example.Hey",
-        folder);
+  void aUsersPluginTakesABundledName() throws IOException {
+    try (PluginRegistry registry = load(compile("Hey", Compiler.greeting("Hey", "hello")))) {
+      assertEquals("Hey", text(registry, "hello"));
+      assertEquals(
+          List.of(
+              "greeting \"hello\" now means org.example.Hey of --plugins; the bundled one is dev.garrison.core.samples.Hello"),
+          registry.replacements());
+    }
   }
 
   @Test
-  void anAliasThatIsAnothersNameIsRefused() throws IOException {
+  void aUsersAliasTakesABundledAlias() throws IOException {
     String annotation = "@Plugin(name = \"hey\", aliases = \"hi\", summary = \"a test\")";
     Path folder =
         compile("Hey", Compiler.greeting("public final", "Hey", annotation, "public Hey() {}"));
-    assertRefused(
-        "two greetings are called \"hi\": dev.garrison.core.samples.Hello and org.example.Hey",
-        folder);
+    try (PluginRegistry registry = load(folder)) {
+      assertEquals("Hey", text(registry, "hi"));
+      assertEquals(
+          "dev.garrison.core.samples.Hello",
+          registry.describe(Greeting.KIND, "hello").type().getName());
+    }
   }
 
   @Test

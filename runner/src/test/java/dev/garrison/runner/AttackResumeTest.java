@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,7 +41,6 @@ class AttackResumeTest {
     Map<String, float[]> resumed = train("parts", options, 9);
     assertEquals(whole.keySet(), resumed.keySet());
     whole.forEach((name, values) -> assertArrayEquals(values, resumed.get(name), name));
-    assertEquals(7, SavedRun.read(folder.resolve("whole")).format());
     assertTrue(whole.keySet().stream().anyMatch(name -> name.startsWith("attack/")));
   }
 

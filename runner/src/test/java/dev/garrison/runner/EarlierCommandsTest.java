@@ -2,7 +2,6 @@ package dev.garrison.runner;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -114,23 +113,5 @@ class EarlierCommandsTest {
     Outcome again = Runs.run("--from", dir.toString(), "--checkpoint-dir", "-");
     assertTrue(again.err().contains("warn: --aggregator-args: ignored"), again.err());
     assertEquals(first.result("loss"), again.result("loss"));
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-      --aggregator average --local-steps 2 --local-learning-rate 0.1 | --lr 1 | --lr 0.001
-      --aggregator average --trainer asynchronous | --trainer-args fair:true | fair:false
-      """)
-  void theOtherReadingIsNamedUntilTheCommandChooses(String options, String choice, String other) {
-    Outcome open = train(options);
-    Outcome chosen = train(options + " " + choice);
-    assertTrue(
-        open.err().lines().anyMatch(line -> line.startsWith("warn: ") && line.contains(other)),
-        open.err());
-    assertFalse(chosen.err().contains(other), chosen.err());
-    assertEquals(chosen.result("loss"), open.result("loss"));
   }
 }

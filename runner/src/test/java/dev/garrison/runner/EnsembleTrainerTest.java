@@ -20,7 +20,6 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.internal.vote.PackedModels;
 import dev.garrison.runner.internal.vote.VoteScores;
@@ -216,7 +215,6 @@ class EnsembleTrainerTest {
     String saved = run + " --max-step 4 --checkpoint-dir " + folder;
     train(saved);
     assertEquals(train(run).models, train(saved).models);
-    assertEquals(4, SavedRun.read(folder).format());
   }
 
   @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
-import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
@@ -55,13 +54,11 @@ class LookAheadRunsTest {
     train(attacked + 3, "parts");
     train(attacked + 6, "parts");
     assertEquals(checksums("whole"), checksums("parts"));
-    assertEquals(7, SavedRun.read(folder.resolve("parts")).format());
   }
 
   @Test
   void aStoredRunKeepsItsPlainMomentum() {
     train(MOMENTUM + "--until-step 2", "plain");
-    assertEquals(SavedRun.USUAL_FORMAT, SavedRun.read(folder.resolve("plain")).format());
     Outcome changed = run(AHEAD + "--until-step 4", "plain");
     assertEquals(2, changed.status());
     assertTrue(changed.err().contains("look-ahead"), changed.err());

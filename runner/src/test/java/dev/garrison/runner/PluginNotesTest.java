@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.MoreFiles;
-import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.records.MetricsFile;
 import dev.garrison.runner.records.NotesFile;
 import dev.garrison.runner.records.NotesFile.Row;
@@ -71,7 +70,6 @@ class PluginNotesTest {
       assertEquals(steps.get((int) row.step() - 1).gradientNorm(), row.value(), 1e-6);
     }
     assertEquals(4 * 9, rows("id").size());
-    assertEquals(6, SavedRun.findIntact(dir).orElseThrow().format());
     String report = Files.readString(dir.resolve("report.html"));
     assertTrue(report.contains("Notes of the rule") && report.contains("Byzantine mean"));
   }

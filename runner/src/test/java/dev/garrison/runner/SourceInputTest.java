@@ -131,9 +131,8 @@ class SourceInputTest {
     Path again = folder.resolve("again");
     Outcome repeated = Runs.run("--from", run.toString(), "--checkpoint-dir", again.toString());
     assertEquals(first.result("r2"), repeated.result("r2"), repeated.err());
-    assertEquals(7, format(again.resolve("run.json")));
+
     assertEquals(2, format(again.resolve(FallbackFile.PATH)));
-    assertEquals(6, format(again.resolve(FallbackFile.FOLDER).resolve("run.json")));
   }
 
   private static int format(Path file) throws IOException {

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ObjectArrays;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.cli.internal.ShortForm;
-import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.training.TrainedModel;
 import dev.garrison.testing.Outcome;
@@ -89,12 +88,6 @@ class TextFallbackTest {
   void theRunWarnsOfTheLeakAndPrintsOneCommand() {
     assertTrue(first.err().contains("column remark alone nearly gives the label"), first.err());
     assertEquals(1, first.out().lines().filter(line -> line.startsWith("command:")).count());
-  }
-
-  @Test
-  void onlyARunWithRevisedTextGetsTheLaterFormat() {
-    assertEquals(6, SavedRun.read(folder.resolve("run")).format());
-    assertEquals(SavedRun.USUAL_FORMAT, SavedRun.read(folder.resolve("control")).format());
   }
 
   @Test

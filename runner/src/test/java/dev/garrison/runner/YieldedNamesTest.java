@@ -8,7 +8,6 @@ import dev.garrison.aggregators.Aggregator;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.ReservedNames;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.transport.Transport;
 import dev.garrison.testing.Outcome;
@@ -21,7 +20,7 @@ import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A plugin that was written for a release keeps its name when Garrison bundles that name later. */
+/** A user's plugin takes the name of a bundled one. */
 class YieldedNamesTest {
   @TempDir private Path dir;
 
@@ -57,14 +56,12 @@ class YieldedNamesTest {
   }
 
   @Test
-  void namesOfLaterReleasesGoToTheUsersPlugins() throws IOException {
-    try (PluginRegistry registry =
-        load(transport("sites"), transport("rehearsal"), rule("foolsgold"))) {
+  void bundledNamesGoToTheUsersPlugins() throws IOException {
+    try (PluginRegistry registry = load(transport("sites"), transport("rehearsal"), rule("krum"))) {
       assertEquals("org.example.Own0", registry.describe(Transport.KIND, "sites").type().getName());
       assertEquals(
           "org.example.Own1", registry.describe(Transport.KIND, "rehearsal").type().getName());
-      assertEquals(
-          "org.example.Own2", registry.describe(Aggregator.KIND, "foolsgold").type().getName());
+      assertEquals("org.example.Own2", registry.describe(Aggregator.KIND, "krum").type().getName());
     }
     Outcome outcome =
         Runs.run(
@@ -72,12 +69,8 @@ class YieldedNamesTest {
                 "--dataset logreg --aggregator median --nb-workers 3 --max-step 1 --checkpoint-dir - --plugins "
                     + dir));
     assertEquals(0, outcome.status(), outcome.err());
-  }
-
-  @Test
-  void aNameThatWasNeverFreeClashes() {
-    String message = assertThrows(UserException.class, () -> load(rule("krum"))).getMessage();
-    assertTrue(message.startsWith("two aggregators are called \"krum\""), message);
+    assertTrue(
+        outcome.err().contains("aggregator \"krum\" now means org.example.Own2"), outcome.err());
   }
 
   @Test
@@ -86,14 +79,5 @@ class YieldedNamesTest {
         assertThrows(UserException.class, () -> load(rule("foolsgold"), rule("foolsgold")))
             .getMessage();
     assertTrue(message.contains("Own0") && message.contains("Own1"), message);
-  }
-
-  @Test
-  void everyKindYieldsItsFutureNames() {
-    Kinds.ALL.forEach(
-        kind ->
-            assertTrue(
-                ReservedNames.wasFree(kind.name(), "future"),
-                kind.name() + ": add it to ReservedNames"));
   }
 }

@@ -9,15 +9,9 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.net.HostAndPort;
-import dev.garrison.cluster.dial.Destination;
-import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.Reasons;
 import dev.garrison.cluster.listen.ConnectionLimits;
 import dev.garrison.cluster.listen.Listener;
-import dev.garrison.cluster.wire.Frame;
-import dev.garrison.cluster.wire.proto.ToServer;
-import dev.garrison.core.Version;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
@@ -39,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What a server learns when the other end is not the node that it expects. */
 @Tag("gate")
 class GreetingTest extends LinkSuite {
+  private static final String NO_NODE =
+      "it is no node of this release; an older release or another program may have that port";
   private static final Timing HASTY = PATIENT.withGreeting(Duration.ofMillis(100));
 
   private static String reason(Dialled server) {
@@ -75,7 +71,7 @@ class GreetingTest extends LinkSuite {
     ServerSocket other = closing(new ServerSocket(0, 9, LOOPBACK));
     Dialled answered = dial(other.getLocalPort(), Optional.empty(), PATIENT);
     closing(other.accept()).getOutputStream().write("SSH-2.0-x\r\n".getBytes(US_ASCII));
-    assertEquals("it is no node; another program may have that port", reason(answered));
+    assertEquals(NO_NODE, reason(answered));
     assertEquals(
         "no greeting; another program may have that port",
         reason(dial(other.getLocalPort(), Optional.empty(), HASTY)));
@@ -106,13 +102,9 @@ class GreetingTest extends LinkSuite {
     assertTrue(server.ended.join().isOk());
   }
 
-  private static String refusal(Dialled server) throws InterruptedException {
-    return ((Frame.Control<ToServer>) server.frames.take()).message().getRefused().getReason();
-  }
-
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void aNodeThatSpeaksGrpcCountsAsRefusing(boolean encrypted) throws Exception {
+  void aNodeThatSpeaksGrpcMayBeOfAnOlderRelease(boolean encrypted) throws Exception {
     NettyServerBuilder builder =
         closing(new Listener("earlier", ConnectionLimits.DEFAULT))
             .at(new InetSocketAddress(LOOPBACK, 0));
@@ -123,27 +115,6 @@ class GreetingTest extends LinkSuite {
     closing(earlier::shutdownNow);
     Optional<SslContext> tls =
         encrypted ? Optional.of(dialling(SERVER, SslProvider.OPENSSL)) : Optional.empty();
-    assertEquals(
-        "runs Garrison 0.7.0 or earlier, the parameter server %s; give both the same release"
-            .formatted(Version.read()),
-        refusal(dial(earlier.getPort(), tls, PATIENT)));
-  }
-
-  @ParameterizedTest
-  @ValueSource(booleans = {true, false})
-  void aServerThatSpeaksGrpcIsRefusedInGrpc(boolean encrypted) throws Exception {
-    Optional<SslContext> tls =
-        encrypted ? Optional.of(listening(NODE, SslProvider.OPENSSL)) : Optional.empty();
-    HostAndPort address =
-        HostAndPort.fromParts(LOOPBACK.getHostAddress(), node(tls, PATIENT).port());
-    Destination node =
-        encrypted
-            ? new Destination(address, dialling(SERVER, SslProvider.OPENSSL))
-            : new Destination(address, Optional.empty(), NODE);
-    assertEquals(
-        "runs Garrison %s, the parameter server 0.7.0 or earlier; give both the same release"
-            .formatted(Version.read()),
-        refusal(dial(Dialler.forFrames(node.channel()))));
-    assertTrue(accepted.isEmpty());
+    assertEquals(NO_NODE, reason(dial(earlier.getPort(), tls, PATIENT)));
   }
 }

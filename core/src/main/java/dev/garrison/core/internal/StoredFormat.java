@@ -11,10 +11,7 @@ import java.util.OptionalInt;
  * _formats.py} and Spark's {@code KnownFormat} repeat the numbers of the files that they read.
  */
 public enum StoredFormat {
-  /**
-   * A run's folder, marked in {@code run.json}. A run is written in the lowest version, from 3 on,
-   * that holds its contents.
-   */
+  /** A run's folder, marked in {@code run.json}. */
   RUN(8),
   /** A sweep, and the manifests and results in its store. */
   SWEEP(2),

@@ -459,7 +459,6 @@ class FileMetadataTest {
         ((TableInputs) table.schema().inputs()).columns().stream().map(Column::name).toList());
     assertEquals(new Label.Classes("y", ImmutableList.of("no", "yes")), table.schema().label());
     Tables.assertSays("one name too few", table.notes());
-    assertFalse(table.notes().toString().contains("version 0.1"));
   }
 
   @ParameterizedTest

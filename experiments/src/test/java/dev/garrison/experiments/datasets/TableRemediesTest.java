@@ -192,7 +192,6 @@ class TableRemediesTest {
     follow(column(k -> k % 2 == 0 ? "1.52" + k % 9 : k), "", "if it means", 1);
     Path latin = Files.writeString(folder.resolve("l.csv"), "x,y\n1,é\n2,e\n3,e\n", ISO_8859_1);
     follow(latin, "", "is not UTF-8", 1, "latin1");
-    follow(column(k -> k % 9 + "%"), "", "version 0.1 read", 1);
   }
 
   @Test

@@ -33,8 +33,8 @@ public final class SavedRun {
   /** The file that describes a run. */
   public static final String FILE = "run.json";
 
-  /** The format of a run that has none of the contents of a later one. */
-  @Internal public static final int USUAL_FORMAT = 3;
+  /** The first format whose options and results need no migration. */
+  public static final int USUAL_FORMAT = 3;
 
   /** The property that holds {@link #inherited}. */
   public static final String INHERITED = "inherited";

@@ -18,7 +18,7 @@ public final class ServerRate {
   private ServerRate() {}
 
   /** Whether the rate is 1 although the options do not say so. */
-  public static boolean isImplied(OptionValues options) {
+  private static boolean isImplied(OptionValues options) {
     return Flags.LOCAL_STEPS.isGiven(options)
         && Flags.LEARNING_RATE.names().stream().noneMatch(options::has)
         && Flags.OPTIMIZER.get(options).name().matches("sgd|dev\\.garrison\\..*\\.Sgd")

@@ -1,7 +1,6 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.internal.ResetWarning;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -13,21 +12,18 @@ import java.util.Optional;
  *
  * @param config with its lengths in steps
  * @param restored whether the run has a checkpoint to resume from
- * @param restoredResets whether that checkpoint records resets of workers
  */
 record RunSpan(
     RunConfig config,
     TrainerParts parts,
     ModelSelection selection,
     long firstStep,
-    boolean restored,
-    boolean restoredResets) {
+    boolean restored) {
 
   static RunSpan from(
       Optional<Checkpoint> latest, RunConfig config, TrainerParts parts, ModelSelection selection) {
     long firstStep = latest.map(Checkpoint::step).orElse(0L);
-    boolean hasResets = latest.isPresent() && !latest.get().under(ResetWarning.PART).isEmpty();
-    return new RunSpan(config, parts, selection, firstStep, latest.isPresent(), hasResets);
+    return new RunSpan(config, parts, selection, firstStep, latest.isPresent());
   }
 
   /** Whether the run had all its steps before this command. */

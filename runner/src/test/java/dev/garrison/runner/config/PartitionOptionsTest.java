@@ -43,9 +43,4 @@ class PartitionOptionsTest {
         Optional.of(option),
         assertThrows(UserException.class, () -> RunConfig.experiment(options)).option());
   }
-
-  @Test
-  void olderOptionsKeepTheirAbbreviations() {
-    assertEquals(options("--version --client a:1"), options("--v --cl=a:1"));
-  }
 }

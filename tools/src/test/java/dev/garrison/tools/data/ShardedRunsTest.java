@@ -13,7 +13,6 @@ import dev.garrison.cluster.node.NodeServer;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.Main;
-import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.records.EvaluationFile;
 import dev.garrison.runner.records.EvaluationLine;
@@ -101,7 +100,6 @@ class ShardedRunsTest {
       assertTrue(train(0, until + 2).out().contains(" unused-share=0.2500 dir="));
       assertEquals(0.25, RunOutcome.read(run).unusedShare());
       assertTrue(RunOutcome.read(run).warnings().toString().contains("25.0% of the training rows"));
-      assertEquals(3, SavedRun.read(run).format());
       // The second command finds the run complete
       for (int command = 0; command < 2; command++) {
         assertTrue(
@@ -110,7 +108,6 @@ class ShardedRunsTest {
                 .contains(" unused-share=0.2500 degraded=unused-rows "));
       }
       assertEquals(Optional.of("unused-rows"), RunOutcome.read(run).degraded());
-      assertEquals(4, SavedRun.read(run).format());
       train(0, until + "4 --max-unused-share 0.25");
     }
   }

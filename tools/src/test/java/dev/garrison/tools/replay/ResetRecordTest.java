@@ -13,7 +13,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.ResetWarning;
-import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
@@ -121,7 +120,6 @@ class ResetRecordTest {
     train("float32", 5, this::restartNode);
     assertEquals(List.of(), resets());
     verify(0, "..");
-    assertEquals(SavedRun.USUAL_FORMAT, SavedRun.read(folder).format());
   }
 
   @Test
@@ -131,7 +129,6 @@ class ResetRecordTest {
     assertEquals(List.of(RESET), resets());
     assertTrue(Files.readString(folder.resolve("outcome.json")).contains(RESET));
     assertTrue(Files.readString(folder.resolve("report.html")).contains("eset at step 4: "));
-    assertEquals(6, SavedRun.read(folder).format());
     String replay = verify(1, "..");
     assertTrue(replay.contains(RESET + "\ndiffers: step 4 "), replay);
     assertFalse(verify(0, "5..").contains("reset"));
@@ -153,7 +150,6 @@ class ResetRecordTest {
   @Test
   void aCheckpointMadeWithoutTheNodeResetsItsWorkersOnResume() throws IOException {
     train("top-k", 3, node::close);
-    assertEquals(6, SavedRun.read(folder).format());
     assertEquals(List.of(), resets());
     node = startNode();
     train("top-k", 4, () -> {});

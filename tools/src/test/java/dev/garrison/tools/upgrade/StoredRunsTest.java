@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.hash.HashCode;
+import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.config.ClusterConfig;
@@ -73,7 +74,7 @@ class StoredRunsTest {
       assertTrue(after.get(i).startsWith(before.get(i)), after.get(i));
     }
     SavedRun saved = SavedRun.read(run.dir());
-    assertEquals(SavedRun.USUAL_FORMAT, saved.format());
+    assertEquals(StoredFormat.RUN.current(), saved.format());
     assertEquals(List.of(), saved.get(RunChange::all));
     assertEquals(
         SavedRun.read(run.original()).identity(),
@@ -386,7 +387,7 @@ class StoredRunsTest {
       assertEquals(137, program.status());
     }
     // The description is migrated, but the latest checkpoint is still the release's
-    assertEquals(SavedRun.USUAL_FORMAT, SavedRun.read(run.dir()).format());
+    assertEquals(StoredFormat.RUN.current(), SavedRun.read(run.dir()).format());
     run.again(0);
     assertResumedLikeItsRelease(run);
   }

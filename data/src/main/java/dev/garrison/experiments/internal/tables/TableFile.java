@@ -48,7 +48,6 @@ final class TableFile implements AutoCloseable {
   private UnreachedColumns unreached = UnreachedColumns.NONE;
   private boolean narrow = true;
   private Row last;
-  private boolean differsFromLiteral;
   private boolean rowNames;
   private boolean closed;
   private boolean reordered;
@@ -81,9 +80,6 @@ final class TableFile implements AutoCloseable {
                 ? layout.literal(named, expected, separator())
                 : layout.find(named, expected, numericNames);
     Row top = first.get(start.titles());
-    differsFromLiteral =
-        start.titles() == 0
-            && !start.equals(layout.literal(format.header(), expected, separator()));
     if (start.titles() > 0) {
       notes.info("the table begins in line %d; the text above it is skipped".formatted(top.line()));
     }
@@ -379,7 +375,6 @@ final class TableFile implements AutoCloseable {
         last = row;
         return sources.attach(row, names.size());
       }
-      differsFromLiteral = true;
       skip(row);
     }
   }
@@ -524,16 +519,6 @@ final class TableFile implements AutoCloseable {
   /** The first examples, which {@link #next} gives too. */
   List<Row> sample() {
     return sample;
-  }
-
-  /** Whether the literal reading takes a header for an example, or the reverse. */
-  boolean differsFromLiteral() {
-    return differsFromLiteral;
-  }
-
-  /** Whether its first column has no cell in the header. */
-  boolean hasRowNames() {
-    return rowNames;
   }
 
   /** Whether it is read under a privacy budget. */

@@ -46,8 +46,7 @@ class TrialOptionTest {
           "error: --seedlings: sites raise their own", dir, "--seedlings 3 --schema s --sites fed");
       assertTrue(Circumstance.REAL_SITES.refused().anyMatch(SEEDLINGS::equals));
 
-      // --see stays an abbreviation of --seed
-      assertSays("seedlings: 3 were raised", dir, "--dataset blobs --see 7 --seedlings 3");
+      assertSays("seedlings: 3 were raised", dir, "--dataset blobs --seed 7 --seedlings 3");
       assertEquals("3 were raised", RunOutcome.read(dir).notes().get("seedlings"));
       assertTrue(Files.readString(dir.resolve("report.html")).contains("3 were raised"));
       assertEquals(new JsonPrimitive(3), SavedRun.read(dir).identity().get("seedlings"));

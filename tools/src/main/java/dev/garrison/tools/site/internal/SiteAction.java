@@ -14,7 +14,6 @@ import dev.garrison.core.internal.Escape;
 import dev.garrison.runner.internal.Terminal;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.Stream;
 import org.apache.commons.cli.Options;
 
 /** The actions of {@code garrison site}, with their options. */
@@ -148,18 +147,9 @@ enum SiteAction {
     return all.options();
   }
 
-  /** Parses a command line. Except in a merge, {@code --f} abbreviates {@code --federation}. */
+  /** Parses a command line. */
   static Arguments parse(String... words) {
-    List<String> any = Collections.nCopies(words.length, "NAME");
-    Arguments given = Arguments.parse(options(), any, words);
-    return given.operands().stream().limit(1).anyMatch("merge"::equalsIgnoreCase)
-        ? given
-        : Arguments.parse(
-            options(),
-            any,
-            Stream.of(words)
-                .map(word -> word.replaceFirst("^--?f(?==|$)", "--federation"))
-                .toArray(String[]::new));
+    return Arguments.parse(options(), Collections.nCopies(words.length, "NAME"), words);
   }
 
   static String help() {

@@ -52,7 +52,7 @@ class OperatorTest extends SiteCommands {
     assertFalse(Files.exists(dir.resolve("mail")));
     assertSite(0, "invited e", "invite d e" + rest);
     assertEquals("d", Invitation.read(dir.resolve("mail/d.invite")).name());
-    assertSite(0, "\ne  ", "list --f @fed");
+    assertSite(0, "\ne  ", "list --federation @fed");
   }
 
   @Test

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.primitives.Doubles;
 import dev.garrison.runner.Main;
-import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.outcome.RunOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +66,6 @@ class SiteValidationTest extends SiteCommands {
     long kept = rehearsed.keptStep().orElseThrow();
     assertEquals(OptionalLong.of(kept), real.keptStep());
     assertEquals(kept + 20, real.step());
-    assertEquals(4, SavedRun.read(dir.resolve("real")).format());
     assertTrue(log().contains("saved the model of step " + kept + " "));
     assertTrue(
         log().contains("the AUC and balanced accuracy") && log().contains("balanced-accuracy"));
