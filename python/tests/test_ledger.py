@@ -95,7 +95,7 @@ def test_the_first_charge_fixes_the_unit(home, first, later):
     with pytest.raises(GarrisonError, match="does not give that guarantee"):
         set_budget(home, parse_budget(f"epsilon:3,delta:1e-5{later}"))
     assert read(home.path).budget() == f"epsilon:3,delta:1e-5{first}"
-    assert f'"format": {2 if first else 1}' in (home.path / "privacy.json").read_text()
+    assert '"format": 2' in (home.path / "privacy.json").read_text()
 
 
 def test_a_damaged_lost_or_later_ledger_is_never_started_anew(home):

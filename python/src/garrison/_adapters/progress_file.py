@@ -44,8 +44,7 @@ class ProgressFile:
 
     def write(self, run: str, progress: dict[str, Any]) -> None:
         contents = io.BytesIO()
-        format = _FORMAT if "other_processes" in progress else 1
-        torch.save(_plain({"format": format, "run": run, **progress}), contents)
+        torch.save(_plain({"format": _FORMAT, "run": run, **progress}), contents)
         try:
             write_private(self._file, [contents.getbuffer()])
         except OSError as error:

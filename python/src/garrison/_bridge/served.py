@@ -17,8 +17,6 @@ from garrison._bridge.rows import Rows, floats, unpack
 from garrison._errors import GarrisonError, NotEnoughRows
 
 _FORMAT = 1
-# An attack's state has the next format if it holds what its search has learnt of the rule
-_LEARNT = "learnt/"
 # Makes a release that would ignore their states refuse them
 _WITH_OBJECTS = ", and Python objects"
 
@@ -78,8 +76,12 @@ class Served:
         parts = np.split(values, np.cumsum(list(sizes.values()), dtype=int))
         # By default, torch.load refuses NumPy's arrays, and also empty bytes
         memory = {name: part.tobytes() or None for name, part in zip(sizes, parts, strict=False)}
-        number = self._LATEST_FORMAT if any(k.startswith(_LEARNT) for k in memory) else _FORMAT
-        state = {"format": number, "of": self._identity(), "step": step, "memory": memory}
+        state = {
+            "format": self._LATEST_FORMAT,
+            "of": self._identity(),
+            "step": step,
+            "memory": memory,
+        }
         objects = {k: kept for k in self._functions if (kept := self._functions.part(k).state())}
         if objects:
             state |= {"of": self._identity() + _WITH_OBJECTS, "objects": objects}

@@ -67,7 +67,7 @@ def read(home: Path) -> Account:
     try:
         stored = json.loads(data)
         _formats.check_format(file, stored["format"], _formats.PRIVACY_LEDGER)
-        kind = Account if stored["format"] == 1 else GroupAccount
+        kind = GroupAccount if "unit" in stored else Account
         account = kind(*(stored[field.name] for field in fields(kind)))
         if stored["checksum"] != _checksum(account):
             raise ValueError("the checksum differs")
@@ -77,8 +77,7 @@ def read(home: Path) -> Account:
 
 
 def _write(home: Path, account: Account) -> None:
-    # Garrison 0.3.0 reads only format 1, so it refuses a unit that it would ignore
-    stored = {"format": _formats.PRIVACY_LEDGER if account.unit else 1, **asdict(account)}
+    stored = {"format": _formats.PRIVACY_LEDGER, **asdict(account)}
     write_json(home / _FILE, {**stored, "checksum": _checksum(account)})
 
 

@@ -3,7 +3,6 @@ package dev.garrison.aggregators;
 import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.core.Provided;
 import java.util.Arrays;
-import java.util.SortedSet;
 
 /**
  * The workers that are known to be honest: what a rule may rely on that singles out a worker. A
@@ -13,18 +12,13 @@ import java.util.SortedSet;
  * @param ids of those that are trusted, may be empty
  */
 @Provided(value = "workers declared trusted", option = "--trusted-workers")
-public record TrustedWorkers(int count, ImmutableSortedSet<Integer> ids) implements SortedIds {
+public record TrustedWorkers(int count, ImmutableSortedSet<Integer> ids) {
   /** Checks the ids. */
   public TrustedWorkers {
     ids = ImmutableSortedSet.copyOf(ids);
     if (!ids.isEmpty() && (ids.first() < 0 || ids.last() >= count)) {
       throw new IllegalArgumentException("ids: expected 0 to " + (count - 1) + ", got " + ids);
     }
-  }
-
-  /** Copies and checks the ids. */
-  public TrustedWorkers(int count, SortedSet<Integer> ids) {
-    this(count, ImmutableSortedSet.copyOf(ids));
   }
 
   /** Trusts these of {@code count} workers. */

@@ -45,9 +45,4 @@ public record LocalWork(int steps, float rate, int shift, float momentum) {
       throw new IllegalArgumentException("momentum: expected a number in [0, 1), got " + momentum);
     }
   }
-
-  /** Number of batches that a worker uses in one step of the server, at least 1. */
-  public int batches() {
-    return Math.max(1, steps);
-  }
 }

@@ -6,7 +6,6 @@ import com.google.common.io.ByteSource;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -39,22 +38,10 @@ public record SharedSetup(
   }
 
   /**
-   * Hashes of the files that the user's plugins were loaded from, by kind and name; only for
-   * plugins that nodes build too. Reads these files.
+   * Hashes of the code of the user's plugins, which an edit of an unrelated class leaves unchanged;
+   * only for plugins that nodes build too. Reads their files.
    */
   public static ImmutableMap<String, String> plugins(PluginRegistry registry) {
-    return registry.hashes(BUILT_ON_NODES);
-  }
-
-  /**
-   * Returns the hashes of each plugin's own code, which an edit of an unrelated class leaves
-   * unchanged. Adds those of {@link #plugins}, which earlier releases compare.
-   */
-  @Internal
-  public static ImmutableMap<String, String> code(PluginRegistry registry) {
-    return ImmutableMap.<String, String>builder()
-        .putAll(plugins(registry))
-        .putAll(registry.codeHashes(BUILT_ON_NODES))
-        .buildKeepingLast();
+    return registry.codeHashes(BUILT_ON_NODES);
   }
 }

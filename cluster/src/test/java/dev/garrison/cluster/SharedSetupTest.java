@@ -99,7 +99,7 @@ class SharedSetupTest {
     try (PluginRegistry registry = registry(plugin(1));
         NodeServer node = NodeServer.start(registry, options)) {
       assertEquals(
-          "attack nobody is not the one that the parameter server has; deploy again, and give both the same --plugins",
+          "the code of attack nobody is not the one that the parameter server has; deploy again, and give both the same --plugins",
           open(node.port(), other).getRefused().getReason());
       assertTrue(open(node.port(), same).hasReady());
       // Plugins that only one of the two has are no harm until they are needed.

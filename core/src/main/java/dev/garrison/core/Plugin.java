@@ -10,8 +10,7 @@ import java.lang.annotation.Target;
  * Makes a public final class with one public constructor available by name.
  *
  * <p>The constructor's parameters are either arguments the user may give ({@link Arg}, {@link
- * ArgGroup}) or values the host provides, found by their exact type. Further public constructors
- * are allowed if they are {@link Deprecated}; the registry ignores them.
+ * ArgGroup}) or values the host provides, found by their exact type.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * The one public constructor of a plugin (or argument group), read by reflection. Deprecated
- * constructors beside it serve Java callers only.
+ * The one public constructor of a plugin (or argument group), read by reflection. Any {@link
+ * Shorthand} beside it serves Java callers only.
  */
 final class PluginConstructor {
   /** Kept for each class, since a new {@link Constructor} parses all its annotations again. */

@@ -221,7 +221,7 @@ class PluginPlacesTest {
       assertEquals("Hey", text(registry, "hello"));
       assertEquals(
           List.of(
-              "greeting \"hello\" now means org.example.Hey of --plugins; the bundled one is dev.garrison.core.samples.Hello"),
+              "greeting \"hello\" means org.example.Hey of --plugins; the bundled one is dev.garrison.core.samples.Hello"),
           registry.replacements());
     }
   }

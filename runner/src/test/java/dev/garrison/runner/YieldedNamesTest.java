@@ -69,8 +69,7 @@ class YieldedNamesTest {
                 "--dataset logreg --aggregator median --nb-workers 3 --max-step 1 --checkpoint-dir - --plugins "
                     + dir));
     assertEquals(0, outcome.status(), outcome.err());
-    assertTrue(
-        outcome.err().contains("aggregator \"krum\" now means org.example.Own2"), outcome.err());
+    assertTrue(outcome.err().contains("aggregator \"krum\" means org.example.Own2"), outcome.err());
   }
 
   @Test

@@ -158,14 +158,6 @@ public final class Vectors {
     kernels().matrices().sumSquaresWide(rows, from, length, centre, sums);
   }
 
-  /** Writes (b − less) / divisor for {@code length} unsigned bytes b. */
-  public static void fromBytes(
-      byte[] bytes, int from, float less, float divisor, float[] out, int at, int length) {
-    for (int k = 0; k < length; k++) {
-      out[at + k] = ((bytes[from + k] & 0xff) - less) / divisor;
-    }
-  }
-
   /** Adds {@code length} elements of one array to those of another. */
   public static void add(float[] a, int from, float[] out, int at, int length) {
     kernels().add(a, from, out, at, length);

@@ -117,15 +117,4 @@ class MatrixKernelsTest {
       }
     }
   }
-
-  @Test
-  void bytesAreUnsignedUpToTheArraysEnd() {
-    byte[] bytes = new byte[403];
-    random.nextBytes(bytes);
-    float[] out = new float[402];
-    Vectors.fromBytes(bytes, 3, 33.3f, 78.5f, out, 2, 400);
-    for (int k = 0; k < 400; k++) {
-      assertEquals((Byte.toUnsignedInt(bytes[3 + k]) - 33.3f) / 78.5f, out[2 + k], "seed 5");
-    }
-  }
 }

@@ -91,7 +91,7 @@ public final class NodeHost implements AutoCloseable {
     this.cache = cache;
     this.custody = custody;
     this.registry = registry.foundOnly();
-    this.plugins = SharedSetup.code(registry);
+    this.plugins = SharedSetup.plugins(registry);
     this.limits = limits;
     this.workshops = workshops;
     ScheduledThreadPoolExecutor one =
@@ -149,8 +149,7 @@ public final class NodeHost implements AutoCloseable {
 
   /** Refuses a plugin that a run builds here, if the server has other code for it. */
   private void checkPlugin(Class<?> type, Map<String, String> server) {
-    Map<String, String> here =
-        Maps.filterKeys(plugins, registry.hashNames(type, server.keySet())::contains);
+    Map<String, String> here = Maps.filterKeys(plugins, registry.hashNames(type)::contains);
     List<String> changed = CodeIdentity.differences(here, server);
     if (!changed.isEmpty()) {
       throw new UserException(

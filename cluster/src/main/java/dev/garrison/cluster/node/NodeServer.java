@@ -55,11 +55,6 @@ public final class NodeServer implements AutoCloseable {
     return host.hasRuns();
   }
 
-  /** Waits until the node is closed. */
-  public void await() throws InterruptedException {
-    server.await();
-  }
-
   /** Stops listening and ends all connections; gradients that are being computed are finished. */
   @Override
   public void close() {

@@ -239,11 +239,6 @@ public final class PeerNode implements Neighbours {
     }
   }
 
-  /** The port that the node listens on. */
-  public int port() {
-    return server.orElseThrow().getPort();
-  }
-
   @Override
   public void awaitAll(int radius, Duration patience, boolean alone, BooleanSupplier stop) {
     awaitAll(radius, patience, alone, Optional.empty(), stop);

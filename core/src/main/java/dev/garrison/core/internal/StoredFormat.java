@@ -32,47 +32,35 @@ public enum StoredFormat {
   HOME(4),
   /** A home's limits, the lines of its log, and its notes on its data and its model. */
   HOME_RECORDS(1),
-  /** The privacy ledger in a site's home. One without a unit is written as version 1. */
+  /** The privacy ledger in a site's home. */
   PRIVACY_LEDGER(2),
 
   /** A table's mapping, and a home's {@code split.json}. */
   SITE_DATA(1),
   /** A server's {@code status.json}. */
   STATUS(1),
-  /**
-   * A schema's JSON. Annotations need version 2, marks or filled merged cells 3, stretched images
-   * or text columns 4, and a revision of the encoding of text 5.
-   */
+  /** A schema's JSON. */
   SCHEMA(5),
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
   SITES(1),
-  /**
-   * A run's {@code outcome.json}. Version 3 has sources, and version 4 is a stopped run's; others
-   * are written as version 1.
-   */
+  /** A run's {@code outcome.json}. */
   @Internal
   OUTCOME(4),
-  /** A manifest of shards. One without newer contents is written as version 1. */
+  /** A manifest of shards. */
   @Internal
   MANIFEST(2),
-  /**
-   * The list of models in the run or the export of an ensemble. One without sources is written as
-   * version 1.
-   */
+  /** The list of models in the run or the export of an ensemble. */
   @Internal
   ENSEMBLE(2),
   /** A rehearsal's folder, marked in {@code rehearsal.json}. */
   @Internal
   REHEARSAL(1),
 
-  /**
-   * The file that ties a model without text to the model that it stands in for. Version 2 is for a
-   * model without the source.
-   */
+  /** The file that ties a model without text or source to the model that it stands in for. */
   @Internal
   TEXT_FALLBACK(2),
 
-  /** A table's summary. One without a text column is written as version 1. */
+  /** A table's summary. */
   @Internal
   SUMMARY(2),
 
@@ -92,6 +80,19 @@ public enum StoredFormat {
   /** The version that this release writes. */
   public int current() {
     return current;
+  }
+
+  /**
+   * Returns the text of a schema, a summary or a manifest with other version marks. Texts that are
+   * equal with equal marks have the same contents, whichever releases wrote them.
+   */
+  public static String marked(String text, int version) {
+    return text.replaceAll("(?m)^( +\"format\": )\\d+,$", "$1" + version + ",");
+  }
+
+  /** Whether two such texts differ in nothing but their version marks. */
+  public static boolean haveSameContents(String one, String other) {
+    return marked(one, 1).equals(marked(other, 1));
   }
 
   /** A new object that has only the current version. */

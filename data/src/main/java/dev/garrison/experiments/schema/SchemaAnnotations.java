@@ -137,18 +137,8 @@ public final class SchemaAnnotations {
     return displayedImages;
   }
 
-  /** The text of a schema's file with these annotations, in the earliest format that holds them. */
+  /** The text of a schema's file with these annotations. */
   public String toJson(Schema schema) {
     return SchemaWriter.text(schema, this);
-  }
-
-  /**
-   * As {@link #toJson}, but marks of missing cells do not raise the format. Release 0.4.0 computes
-   * them and refuses format 3, so this is the text for tasks and manifests, which it has to read or
-   * match. It names no column of sources, since a site or a shard is one source.
-   */
-  @Internal
-  public String toEmbeddedJson(Schema schema) {
-    return SchemaWriter.text(schema, withSourceColumn(Optional.empty()), 1);
   }
 }

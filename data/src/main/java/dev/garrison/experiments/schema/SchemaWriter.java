@@ -15,14 +15,6 @@ final class SchemaWriter {
   /** The version of the JSON. */
   static final int FORMAT = StoredFormat.SCHEMA.current();
 
-  private static final int ANNOTATED = 2;
-  private static final int WITH_MARKS = 3;
-  private static final int FILLS_MERGED = 3;
-  private static final int SOURCE_COLUMN = 5;
-  private static final int STRETCHED_IMAGES = 4;
-  private static final int TEXT_COLUMNS = 4;
-  private static final int TEXT_REVISION_2 = 5;
-
   private final DoubleFunction<String> numbers;
 
   private final SchemaAnnotations annotations;
@@ -33,26 +25,10 @@ final class SchemaWriter {
   }
 
   static String text(Schema schema, SchemaAnnotations annotations) {
-    boolean marks =
-        schema.inputs() instanceof TableInputs table && !MissingMarks.sources(table).isEmpty();
-    if (annotations.sourceColumn().isPresent()) {
-      return text(schema, annotations, SOURCE_COLUMN);
-    }
-    return text(schema, annotations, marks ? WITH_MARKS : 1);
-  }
-
-  static String text(Schema schema, SchemaAnnotations annotations, int leastFormat) {
     boolean displayed = annotations.displayedImages() && schema.inputs() instanceof ImageInputs;
     SchemaWriter writer = new SchemaWriter(Double::toString, annotations);
     List<String> members = new ArrayList<>();
-    boolean annotated =
-        displayed || !annotations.units().isEmpty() || !annotations.constantWords().isEmpty();
-    members.add(
-        member(
-            "format",
-            Math.max(
-                Math.max(leastFormat, minFormat(schema.inputs())),
-                annotations.fillsMerged() ? FILLS_MERGED : annotated ? ANNOTATED : 1)));
+    members.add(member("format", FORMAT));
     members.addAll(writer.inputs(schema.inputs(), true));
     if (displayed) {
       members.add(member("as-displayed", true));
@@ -75,16 +51,6 @@ final class SchemaWriter {
       }
     }
     return "{\n  " + String.join(",\n  ", members) + "\n}\n";
-  }
-
-  /** Returns the first format whose readers can compute these inputs. */
-  private static int minFormat(Inputs inputs) {
-    if (inputs instanceof ImageInputs image && image.resize() == ImageInputs.Resize.STRETCH) {
-      return STRETCHED_IMAGES;
-    } else if (inputs instanceof TableInputs table && !table.textColumns().isEmpty()) {
-      return table.hasTextOfRevision(2) ? TEXT_REVISION_2 : TEXT_COLUMNS;
-    }
-    return 1;
   }
 
   /** What sites must agree on. Numbers are hexadecimal, since JDKs differ in decimal digits. */

@@ -59,13 +59,6 @@ public record TableInputs(
     return columns.stream().filter(Column.Sparse.class::isInstance).toList();
   }
 
-  /** Returns whether any column of free text is encoded by a revision. */
-  @Internal
-  public boolean hasTextOfRevision(int revision) {
-    return columns.stream()
-        .anyMatch(column -> column instanceof Column.Text text && text.revision() == revision);
-  }
-
   @Override
   public ImmutableList<Integer> shape() {
     return ImmutableList.of(width());

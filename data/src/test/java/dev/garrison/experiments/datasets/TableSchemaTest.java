@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.internal.tables.TableReader;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
@@ -62,7 +63,7 @@ class TableSchemaTest {
 
   @Test
   void everyKindOfSchemaIsReadAsItWasWritten() {
-    assertEquals(JSON, SCHEMA.toJson());
+    assertEquals(StoredFormat.marked(JSON, StoredFormat.SCHEMA.current()), SCHEMA.toJson());
     ImageInputs image =
         new ImageInputs(
             4,

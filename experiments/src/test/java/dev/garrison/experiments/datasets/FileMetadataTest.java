@@ -342,7 +342,7 @@ class FileMetadataTest {
     CsvTable table = Tables.read(merged, THOROUGH);
     assertEquals(Tables.fingerprint(Tables.read(plain, THOROUGH)), Tables.fingerprint(table));
     assertEquals(new Encoded(encode(table, plain).inputs(), List.of()), encode(table, merged));
-    assertTrue(TypedFiles.json(table).contains("\"format\": 3"));
+    assertTrue(TypedFiles.json(table).contains("\"fill-merged\": true"));
     Path schema = Files.writeString(folder.resolve("schema.json"), TypedFiles.json(table));
     assertEquals(
         Tables.fingerprint(table), Tables.fingerprint(Tables.read(merged, "schema:" + schema)));

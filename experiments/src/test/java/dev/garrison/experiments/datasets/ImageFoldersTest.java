@@ -119,7 +119,7 @@ class ImageFoldersTest {
     Path schema =
         Files.writeString(
             folder.resolve("schema.json"), train.annotations().toJson(train.schema()));
-    assertTrue(Files.readString(schema).contains("\"format\": 4"));
+    assertTrue(Files.readString(schema).contains("stretch"));
     float[] predicted = new float[inputs.length];
     try (ExampleEncoder encoder =
             new ExampleEncoder(Schema.read(schema), SchemaAnnotations.read(schema));

@@ -85,9 +85,6 @@ public record RunConfig(
     Optional<Arrivals> arrivals,
     RuntimeOptions behaviour,
     OptionValues options) {
-  /** The default of {@link #trainer}. */
-  public static final String PARAMETER_SERVER = "parameter-server";
-
   /** Whether a parameter server combines gradients by {@link #aggregator}. */
   public boolean isServed() {
     return Abilities.ofTrainer(options).declares(Feature.SERVER_RULE);

@@ -57,12 +57,7 @@ public record FallbackFile(String schemaDigest, boolean takesEmptyRows, boolean 
     JsonObject json = StoredFormat.TEXT_FALLBACK.newObject();
     json.addProperty("for-schema", schemaDigest);
     json.addProperty("empty-rows", takesEmptyRows);
-    if (omitsSource) {
-      json.addProperty("omits-source", true);
-    } else {
-      // Release 0.7.0 can read it
-      json.addProperty(StoredFormat.KEY, 1);
-    }
+    json.addProperty("omits-source", omitsSource);
     DurableFiles.write(dir.resolve(PATH), json + "\n");
   }
 }

@@ -46,7 +46,6 @@ final class OutcomeFile {
 
   static String text(RunOutcome outcome, JsonObject description) {
     JsonObject json = StoredFormat.OUTCOME.newObject();
-    json.addProperty(StoredFormat.KEY, outcome.sources().isEmpty() ? 1 : 3);
     if (description.has(ENDED)) {
       json.add(ENDED, description.get(ENDED));
     }
@@ -84,9 +83,6 @@ final class OutcomeFile {
         .filter(holdings -> !holdings.isEmpty())
         .ifPresent(holdings -> json.add("holdings", GSON.toJsonTree(holdings)));
     outcome.sources().ifPresent(report -> addSources(json, report));
-    if (outcome.wasStopped()) {
-      json.addProperty(StoredFormat.KEY, 4);
-    }
     return GSON.toJson(json) + "\n";
   }
 

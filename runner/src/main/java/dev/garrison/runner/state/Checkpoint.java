@@ -131,12 +131,6 @@ public record Checkpoint(long step, String run, ImmutableSortedMap<String, Param
       return this;
     }
 
-    /** Adds arrays under a prefix, each as by {@link #put(String, float[])}. */
-    public Builder putArrays(String prefix, Map<String, float[]> all) {
-      all.forEach((name, values) -> put(prefix + "/" + name, values));
-      return this;
-    }
-
     /**
      * Builds the checkpoint.
      *

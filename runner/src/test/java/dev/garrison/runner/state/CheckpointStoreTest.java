@@ -206,7 +206,8 @@ class CheckpointStoreTest {
     CheckpointStore store = store(1);
     try (Checkpoint saved =
         Checkpoint.builder(1, "run")
-            .putArrays("rule", Map.of("center", new float[] {1, 2}, "deep/name", new float[] {3}))
+            .put("rule/center", new float[] {1, 2})
+            .put("rule/deep/name", new float[] {3})
             .put("ruler", new float[] {9})
             .build()) {
       store.save(saved);

@@ -95,15 +95,6 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
       notices.add(
           "the run in %s resumes as it began, %s; --overwrite starts the published method"
               .formatted(dir, method.isAlone() ? "without --l2_lambda" : "with gossip for DSgd"));
-    } else if (method.isAlone()) {
-      notices.add(
-          "--l2_lambda applies, as published; before 0.2.0 a single node trained as with --l2_lambda 0"
-              + (method == Method.SGD
-                  ? ""
-                  : ", and with the epsilon of garrison train --optimizer adam"));
-    } else if (method == Method.DSGD) {
-      notices.add(
-          "DSgd is stale-gossip, as published; before 0.2.0 it was the algorithm gossip of garrison train --trainer peer-to-peer");
     }
     return new PeerRequest(run(arguments, rule, dir), notices.build());
   }

@@ -116,9 +116,7 @@ class PeerRequestTest {
   void optionsActUnderTheirMethod(String method, String more, String expected) {
     PeerRequest request = request(method, more);
     assertTrue(request.run().options().toString().contains(expected), request::toString);
-    assertEquals(
-        method.endsWith("ISVR") ? List.of() : List.of(true),
-        request.notices().stream().map(notice -> notice.contains("before 0.2.0")).toList());
+    assertEquals(List.of(), request.notices());
   }
 
   @Test
@@ -158,7 +156,7 @@ class PeerRequestTest {
     PeerRequest request = request(method, "--l2_lambda 1");
     assertTrue(request.run().options().text(option).get().endsWith(value));
     assertTrue(request.notices().get(0).contains("resumes as it began"));
-    assertTrue(request(method, "--overwrite").notices().get(0).contains("as published; before"));
+    assertEquals(List.of(), request(method, "--overwrite").notices());
   }
 
   @Test

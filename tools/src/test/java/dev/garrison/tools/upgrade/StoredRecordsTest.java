@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
+import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
@@ -69,7 +70,9 @@ class StoredRecordsTest {
   @ValueSource(strings = {"0532cd6c/schema.json", "93f77dac/schema.json", "1f7925a8/schema.json"})
   void aSchemaOfFormat3To5IsReadWhole(String name) throws IOException {
     Path file = StoredFolder.copy(name, folder).dir();
-    assertEquals(Files.readString(file), SchemaAnnotations.read(file).toJson(Schema.read(file)));
+    assertEquals(
+        StoredFormat.marked(Files.readString(file), StoredFormat.SCHEMA.current()),
+        SchemaAnnotations.read(file).toJson(Schema.read(file)));
   }
 
   @ParameterizedTest
@@ -100,7 +103,7 @@ class StoredRecordsTest {
   @Test
   void writingASchemaWithMarksAgainKeepsItsFile() throws IOException {
     StoredFolder schema = StoredFolder.copy("49a17966/schema.json", folder);
-    assertTrue(schema.again(0).out().contains("in format 1, and stays"));
+    schema.again(0);
     assertEquals(Files.readString(schema.original()), Files.readString(schema.dir()));
   }
 

@@ -29,7 +29,6 @@ import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.KeptTensor;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.sites.SiteRecipe;
-import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
@@ -69,8 +68,7 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
       return ofTensors(task, experiment.model(), experiment.train().shape());
     }
     SiteRecipe recipe = experiment.recipe().get();
-    ByteString schema =
-        ByteString.copyFromUtf8(SchemaAnnotations.NONE.toEmbeddedJson(recipe.schema()));
+    ByteString schema = ByteString.copyFromUtf8(recipe.schema().toJson());
     ByteString graph = ByteString.copyFrom(recipe.graph().orElse(ByteSource.empty()).read());
     task.setModel(recipe.model().map(PluginSpec::toString).orElse(""))
         .setObjective(recipe.objective().map(PluginSpec::toString).orElse(""))

@@ -9,6 +9,7 @@ import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -112,13 +113,18 @@ final class Admission {
   private boolean changesSchemaUnderBudget(OfferedTask offer) throws IOException {
     Optional<BudgetGuard> budget = member.consent().budget();
     return budget.isPresent()
-        && !member.home().schema().map(offer.schemaText()::equals).orElse(budget.get().isUnused());
+        && !member
+            .home()
+            .schema()
+            .map(stored -> StoredFormat.haveSameContents(stored, offer.schemaText()))
+            .orElse(budget.get().isUnused());
   }
 
   private void awaitApproval(DialledCall call, OfferedTask offer, String preface)
       throws IOException, InterruptedException {
     Approvals approvals = member.approvals();
     String id = offer.id();
+    approvals.carryOver(offer);
     if (approvals.isApproved(id)) {
       return;
     }

@@ -2,10 +2,12 @@ package dev.garrison.cluster.internal.site;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.MoreFiles;
+import com.google.protobuf.ByteString;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Durable;
 import dev.garrison.core.internal.Escape;
+import dev.garrison.core.internal.StoredFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,6 +67,22 @@ public final class Approvals {
       throw new UserException(
           "no task \"%s\" is waiting; leave the identifier out to read the one that is"
               .formatted(Escape.excerpt(id)));
+    }
+  }
+
+  /** Keeps the approval that a task was given while its schema had an earlier format number. */
+  void carryOver(OfferedTask offer) throws IOException {
+    int length = (int) offer.task().getSchemaLength();
+    String schema = offer.files().substring(0, length).toStringUtf8();
+    ByteString graph = offer.files().substring(length);
+    String id = offer.id();
+    for (int format = 1; format < StoredFormat.SCHEMA.current() && !isApproved(id); format++) {
+      ByteString files = ByteString.copyFromUtf8(StoredFormat.marked(schema, format)).concat(graph);
+      String earlier = new OfferedTask(offer.task(), files, offer.recipe(), offer.update()).id();
+      if (isApproved(earlier)) {
+        Durable.move(file(earlier, APPROVED), file(id, APPROVED));
+        remove(earlier);
+      }
     }
   }
 

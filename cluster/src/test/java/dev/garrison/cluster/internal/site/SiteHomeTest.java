@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -16,10 +17,13 @@ import dev.garrison.cluster.internal.federation.Invitation;
 import dev.garrison.cluster.internal.proto.Task;
 import dev.garrison.cluster.internal.site.SiteLimits.Limit;
 import dev.garrison.cluster.tls.Credentials;
+import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.schema.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -147,6 +151,28 @@ class SiteHomeTest {
     assertTrue(approvals.isApproved(id));
     assertRefused("no task", () -> approvals.approve("b".repeat(32)));
     assertRefused("no task", () -> approvals.approve("../tasks/" + id));
+  }
+
+  @Test
+  void anApprovalOutlastsANewFormatNumberButNoOtherSchema() throws IOException {
+    String schema = Schema.of(new DataShape(ImmutableList.of(2), 4)).toJson();
+    Approvals approvals = new Approvals(dir);
+    String stored = offer(StoredFormat.marked(schema, 1)).id();
+    approvals.submit(stored, "task", "{}");
+    approvals.approve(stored);
+
+    OfferedTask other = offer(Schema.of(new DataShape(ImmutableList.of(3), 4)).toJson());
+    approvals.carryOver(other);
+    assertFalse(approvals.isApproved(other.id()));
+    approvals.carryOver(offer(schema));
+    assertTrue(approvals.isApproved(offer(schema).id()));
+    assertFalse(approvals.isApproved(stored));
+  }
+
+  /** A task's identifier depends only on its message and its files. */
+  private static OfferedTask offer(String schema) {
+    Task task = Task.newBuilder().setSchemaLength(schema.length()).build();
+    return new OfferedTask(task, ByteString.copyFromUtf8(schema + "graph"), null, null);
   }
 
   @Test

@@ -17,11 +17,6 @@ public record Table(Schema schema, Dataset train, Dataset test, ImmutableList<St
    * @throws dev.garrison.core.UserException naming file, line and column of a mistake, and what to
    *     do
    */
-  public static Table load(TableRequest request) {
-    return load(request, TableOptions.DEFAULTS, SchemaAnnotations.NONE);
-  }
-
-  /** Reads a table with further options, and the annotations of an imposed schema. */
   public static Table load(
       TableRequest request, TableOptions options, SchemaAnnotations annotations) {
     return Fallbacks.read(request, options, annotations).logged();

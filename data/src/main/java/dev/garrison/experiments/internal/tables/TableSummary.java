@@ -89,9 +89,7 @@ public final class TableSummary {
         }
         """
         .formatted(
-            columns.values().stream().anyMatch(column -> column.kind() == Kind.TEXT)
-                ? StoredFormat.SUMMARY.current()
-                : 1,
+            StoredFormat.SUMMARY.current(),
             rows,
             minCount,
             missingValues

@@ -12,7 +12,6 @@ import com.google.common.hash.Hashing;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.schema.Schema;
-import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -60,13 +59,11 @@ class TextRevisionTest {
   }
 
   @Test
-  void onlyALaterRevisionChangesASchemasFormatAndDigest() {
+  void onlyALaterRevisionChangesASchemasDigest() {
     Schema first = schema("");
     Schema second = schema(", revision: 2");
     assertEquals(first, schema(", revision: 1"));
     assertFalse(first.toJson().contains("revision"));
-    assertTrue(first.toJson().contains("\"format\": 4"));
-    assertTrue(SchemaAnnotations.NONE.toEmbeddedJson(second).contains("\"format\": 5"));
     assertEquals(second, Schema.parse(second.toJson(), "test"));
     assertNotEquals(first.digest(), second.digest());
     String refusal = assertThrows(UserException.class, () -> schema(", revision: 3")).getMessage();

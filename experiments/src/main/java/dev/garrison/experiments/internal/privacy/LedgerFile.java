@@ -84,12 +84,7 @@ final class LedgerFile {
     for (int k = 0; k < FIELDS.size(); k++) {
       json.addProperty(FIELDS.get(k), values.get(k));
     }
-    // Release 0.3.0 reads only format 1, so it refuses a unit that it would ignore
-    account
-        .budget()
-        .unit()
-        .ifPresentOrElse(
-            unit -> json.addProperty("unit", unit), () -> json.addProperty(StoredFormat.KEY, 1));
+    account.budget().unit().ifPresent(unit -> json.addProperty("unit", unit));
     json.addProperty("checksum", checksum(account));
     Path temporary = file.resolveSibling(file.getFileName() + ".new");
     Durable.writePrivate(file, temporary, (json + "\n").getBytes(UTF_8));

@@ -29,6 +29,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -212,9 +213,7 @@ public final class Manifest {
   public String toJson() {
     return "{\n  \"format\": %s,\n  \"schema\": %s,\n  \"reading\": %s,\n  \"folders\": %s,%s\n  \"shards\": [\n    %s\n  ]\n}\n"
         .formatted(
-            reading.contains(RecordShards.FROM_ZERO) || !leftOut.isEmpty()
-                ? StoredFormat.MANIFEST.current()
-                : 1,
+            StoredFormat.MANIFEST.current(),
             schemaJson().indent(2).strip(),
             GSON.toJson(reading),
             GSON.toJson(folders),
@@ -232,9 +231,9 @@ public final class Manifest {
     }
   }
 
-  /** The text of its schema's own file. */
+  /** The text of its schema's own file. It names no sources, since a shard is one source. */
   public String schemaJson() {
-    return annotations.toEmbeddedJson(schema);
+    return annotations.withSourceColumn(Optional.empty()).toJson(schema);
   }
 
   /** How the shards' rows become examples. */
@@ -282,7 +281,7 @@ public final class Manifest {
 
   /** All that decides what a file's rows become. */
   String decoding() {
-    return schemaJson() + reading;
+    return StoredFormat.marked(schemaJson(), 1) + reading;
   }
 
   /** A hash of the examples and of their order, wherever the files lie. */

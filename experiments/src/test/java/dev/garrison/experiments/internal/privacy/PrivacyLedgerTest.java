@@ -90,7 +90,7 @@ class PrivacyLedgerTest {
     try (PrivacyLedger ledger = PrivacyLedger.create(home, BUDGET)) {
       assertTrue(ledger.charge(USUAL, 100));
     }
-    assertEquals(fixture(), Files.readString(file()));
+    assertEquals(fixture().replace("\"format\":1", "\"format\":2"), Files.readString(file()));
   }
 
   @Test

@@ -42,7 +42,7 @@ class SummariesTest extends SiteTables {
     String stored =
         """
         {
-          "format": 1,
+          "format": 2,
           "rows": 12,
           "min-count": 5,
           "columns": [

@@ -175,7 +175,6 @@ class TextColumnsTest extends SiteTables {
     TableSummary honest = TableSummary.read(write("s.json", json));
     TableSummary odd = data(file, "label:y", "text:x", "drop:body", "missing:mean").summary(5);
     String merged = new SummaryMerge(Map.of("a", honest, "b", honest, "c", odd), 0, 1).toJson();
-    assertTrue(merged.contains("\"format\": 4"), merged);
     assertEquals(
         List.of(new Column.Text("body", 4096), new Column.Text("title", 4096)),
         ((TableInputs) Schema.parse(merged, "merged").inputs()).textColumns());

@@ -70,10 +70,6 @@ public record EnsembleFile(
   /** Replaces a folder's file. */
   public void write(Path dir) {
     JsonObject json = StoredFormat.ENSEMBLE.newObject();
-
-    if (condition.isEmpty() && sourceColumn.isEmpty()) {
-      json.addProperty(StoredFormat.KEY, 1);
-    }
     condition.ifPresent(text -> json.addProperty("condition", text));
     sourceColumn.ifPresent(name -> json.addProperty("source", name));
     json.addProperty("f", f);

@@ -57,7 +57,7 @@ record ConnectedServer(TransportRun run, WorkerPool pool) {
         new SharedSetup(
             experiment.fingerprint(),
             ImmutableMap.<String, String>builder()
-                .putAll(SharedSetup.code(parts.registry()))
+                .putAll(SharedSetup.plugins(parts.registry()))
                 .putAll(parts.modelIdentity())
                 .buildOrThrow(),
             experiment.modelFile());
