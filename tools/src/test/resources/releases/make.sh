@@ -3,7 +3,8 @@
 # Runs NAME/commands.txt with the built release in HOME, and stores the folders in NAME.
 # A line has a folder, a program, and the words before the folder's path.
 # FOLDER.resumed is the evaluation that the release reached when given the command again, and FOLDER.checksum its last checksum.
-# A run with a searching attack has none, since the processor's rounding decides where a search ends.
+# A TensorFlow model under a searching attack has none, since the processor's rounding decides where a search ends.
+# Neither has a run named "retired-", whose later steps differ under today's values.
 # The run "rewound" loses its later checkpoints and resumes, so it has metric totals. "short" and "fallback" also predict,
 # and so do "table", "windows" and "text" of 14c95fac. The words of "deploy" are those of its run, which has three local nodes.
 # A leaderboard needs MNIST, Fashion-MNIST and Spambase, and keeps only its results.
@@ -53,7 +54,7 @@ while read -r -u 3 -a words; do
   elif [[ $name == leaderboard* ]]; then
     find "$name" -type f ! -path "$name/results.json" -delete
   fi
-  if [[ ${words[1]} == runner && ${words[*]} != *optimal-* ]]; then
+  if [[ ${words[1]} == runner && (${words[*]} != *optimal-* || ${words[*]} == *jvm-*) && $name != retired-* ]]; then
     cp -r "$name" "$name.again"
     "${command[@]}" "$name.again"
     tail -n 1 "$name.again/eval" >"$here/$1/$name.resumed"

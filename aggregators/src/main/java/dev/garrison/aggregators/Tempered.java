@@ -58,7 +58,7 @@ public final class Tempered implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    boolean full = EigenSolver.AUTO.isFull(proposals.count());
+    boolean full = proposals.count() <= RowGeometry.MAX_FULL_ROWS;
     double[] weights =
         Caf.ofDistances(proposals, rows, geometry, full).weights(rows.count() - 2 * rows.f());
     norms.compute(rows.all());

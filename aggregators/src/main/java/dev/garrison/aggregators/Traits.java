@@ -21,9 +21,6 @@ public @interface Traits {
   enum Trait {
     /** With f hostile rows, each coordinate of its result lies between honest values. */
     BOUNDS_COORDINATES,
-
-    /** It bounds coordinates, unless the first proposals of a run speak against that. */
-    MAY_BOUND_COORDINATES,
     /**
      * Every release has refused it on mostly zero rows. Other stages get a warning, since runs with
      * them were stored.

@@ -69,7 +69,7 @@ final class BitsOfEveryPlugin {
 
   /** With so many rows, threads share the eigenproblem. */
   private static String cafOfManyRows(int d) {
-    float[] out = new Caf(new Cohort(403, 30), EigenSolver.AUTO).aggregate(Rows.random(1, 403, d));
+    float[] out = new Caf(new Cohort(403, 30)).aggregate(Rows.random(1, 403, d));
     return Integer.toHexString(Arrays.hashCode(out));
   }
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 class CafTest extends AggregatorContract {
   CafTest() {
-    super("caf", "n >= 2f + 1", cohort -> new Caf(cohort, EigenSolver.AUTO), 0xbed7c936);
+    super("caf", "n >= 2f + 1", cohort -> new Caf(cohort), 0xbed7c936);
   }
 
   @Override
@@ -73,7 +73,7 @@ class CafTest extends AggregatorContract {
         Proposals.of(
             new float[] {0, 1}, new float[] {0, -1}, new float[] {0, 0}, new float[] {100, 0});
     float[] out = new float[2];
-    new Caf(new Cohort(4, 1), EigenSolver.AUTO).aggregate(proposals, out);
+    new Caf(new Cohort(4, 1)).aggregate(proposals, out);
     // About (25, 0) projections on (1, 0) are −25, −25, −25, 75: c becomes 8/9, 8/9, 8/9, 0. Their
     // mean's variance is 2/3 along (0, 1); c then becomes 0, 0, 8/9, 0, and that is below n − 2f
     assertArrayEquals(new float[] {0, 0}, out, 1e-6f);

@@ -13,11 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class DncTest extends AggregatorContract {
   DncTest() {
-    super(
-        "dnc",
-        "n >= 2f + 1",
-        cohort -> new Dnc(cohort, SEED, 5, 10_000, 1, EigenSolver.AUTO),
-        0x71fa738d);
+    super("dnc", "n >= 2f + 1", cohort -> new Dnc(cohort, SEED, 5, 10_000, 1), 0x71fa738d);
   }
 
   @Override
@@ -46,7 +42,7 @@ class DncTest extends AggregatorContract {
   private static float[] step(long step, int rounds, int sample, double c, float[][] rows) {
     int[] workers = IntStream.range(0, rows.length).toArray();
     float[] out = new float[rows[0].length];
-    new Dnc(new Cohort(rows.length, 2), SEED, rounds, sample, c, EigenSolver.AUTO)
+    new Dnc(new Cohort(rows.length, 2), SEED, rounds, sample, c)
         .aggregate(new Proposals(step, workers, rows), out);
     return out;
   }
@@ -57,7 +53,7 @@ class DncTest extends AggregatorContract {
         Proposals.of(
             new float[] {1, 0}, new float[] {3, 9}, new float[] {2, 1}, new float[] {3, -1});
     float[] out = new float[2];
-    new Dnc(new Cohort(4, 1), SEED, 1, 2, 1, EigenSolver.AUTO).aggregate(proposals, out);
+    new Dnc(new Cohort(4, 1), SEED, 1, 2, 1).aggregate(proposals, out);
     assertArrayEquals(new float[] {2, 0}, out);
     assertArrayEquals(new int[] {1}, proposals.excludedWorkers());
   }
@@ -113,8 +109,7 @@ class DncTest extends AggregatorContract {
     float[][] rows = Rows.random(97, 11, 60);
     for (double c : new double[] {0, 0.5, 0.9, 1, 1.5, 3}) {
       Proposals proposals = Proposals.of(rows);
-      new Dnc(new Cohort(11, 2), SEED, 5, 60, c, EigenSolver.AUTO)
-          .aggregate(proposals, new float[60]);
+      new Dnc(new Cohort(11, 2), SEED, 5, 60, c).aggregate(proposals, new float[60]);
       assertEquals((int) (2 * c), proposals.excludedWorkers().length, "c=" + c);
     }
   }
@@ -130,9 +125,7 @@ class DncTest extends AggregatorContract {
   void refusesToDropEveryRow() {
     Cohort cohort = new Cohort(5, 2);
     Exception e =
-        assertThrows(
-            IllegalArgumentException.class,
-            () -> new Dnc(cohort, SEED, 5, 10, 2.5, EigenSolver.AUTO));
+        assertThrows(IllegalArgumentException.class, () -> new Dnc(cohort, SEED, 5, 10, 2.5));
     assertEquals("dnc: needs c * f < n, got c=2.5, f=2, n=5", e.getMessage());
   }
 }

@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.aggregators.algorithms.CovarianceFilter;
+import dev.garrison.aggregators.algorithms.RowGeometry;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the rules on cohorts that are too large for the full solver to be the default. */
@@ -45,16 +48,34 @@ class EigenSolverTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"shifted", "equal", "noise", "scales", "huge", "nan"})
+  @CsvSource({
+    "shifted, -1927875434",
+    "equal, 2126949793",
+    "noise, -794572976",
+    "scales, -252308017",
+    "huge, 188472968",
+    "nan, 1935150194"
+  })
   @Tag("gate")
-  void agreesWithTheFullSolverOnHostileRows(String attack) {
+  void agreesWithTheFullSolverOnHostileRows(String attack, int hashOfFullDnc) {
+    int hash = 0;
     for (int d : new int[] {7, 90}) {
       float[][] rows = hostile(attack, d);
       // Short rows are measured in double, whereas the full solver has distances in float
       float tolerance = d == 7 ? 1e-5f : 1e-7f;
-      assertArrayEquals(aggregate("caf,solver:full", rows), aggregate("caf", rows), tolerance);
-      assertArrayEquals(aggregate("dnc,solver:full", rows), aggregate("dnc", rows));
+      assertArrayEquals(fullCaf(rows), aggregate("caf", rows), tolerance);
+      hash = 31 * hash + Arrays.hashCode(aggregate("dnc", rows));
     }
+    assertEquals(hashOfFullDnc, hash);
+  }
+
+  private static float[] fullCaf(float[][] rows) {
+    MeasuredRows measured = new MeasuredRows(Caf.class, new Cohort(rows.length, F));
+    CovarianceFilter filter =
+        Caf.ofDistances(Proposals.of(rows), measured, new RowGeometry(), true);
+    float[] out = new float[rows[0].length];
+    measured.sum(filter.weights(measured.count() - 2 * measured.f()), out);
+    return out;
   }
 
   @ParameterizedTest
@@ -90,9 +111,8 @@ class EigenSolverTest {
   }
 
   @Test
-  void smallCohortsAndTheFullSolverKeepTheBitsOfEarlierReleases() {
-    // Release 0.5.0 gave these hashes
+  void smallCohortsKeepTheBitsOfEarlierReleases() {
+    // Release 0.5.0 gave this hash
     assertEquals(1421049024, Arrays.hashCode(aggregate("caf", Rows.random(1, 64, 20))));
-    assertEquals(1622257230, Arrays.hashCode(aggregate("caf,solver:full", Rows.random(1, 80, 20))));
   }
 }

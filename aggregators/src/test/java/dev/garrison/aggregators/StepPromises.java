@@ -31,8 +31,6 @@ final class StepPromises {
           StepPromises::nearTheirOwnRows,
           "winsorize",
           StepPromises::allBetweenTheGoodRows,
-          "auto-winsorize",
-          (in, out) -> isUnchanged(in, out) ? Optional.empty() : allBetweenTheGoodRows(in, out),
           "bucketing",
           StepPromises::betweenTheGoodRows);
 

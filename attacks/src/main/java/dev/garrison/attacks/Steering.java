@@ -7,7 +7,6 @@ import dev.garrison.core.Arg;
  * constructor takes them as an {@link dev.garrison.core.ArgGroup}. Immutable.
  *
  * @param evaluations the most runs of the defence in one search; at least 1
- * @param clip whether rows are scaled down to the norm at which the defence would clip them
  * @param distinct whether the attackers send rows that differ, if that does more harm
  */
 public record Steering(
@@ -17,7 +16,5 @@ public record Steering(
             min = 1,
             help = "how many proposals a search tries at each step")
         int evaluations,
-    @Arg(name = "clip", value = "true", earlier = "false", help = GoalSearch.CLIP_HELP)
-        boolean clip,
     @Arg(name = "distinct", value = "true", earlier = "false", help = SeparationSearch.HELP)
         boolean distinct) {}

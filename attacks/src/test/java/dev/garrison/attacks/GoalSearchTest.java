@@ -95,8 +95,8 @@ class GoalSearchTest {
       })
   void aClippedRowIsWithinTheLimitAndGainsAsMuch(String rule) {
     AdversaryView view = Views.of(honest(1), COHORT, Rules.of(rule, 11, 2));
-    float[] whole = forged(new GoalSearch(), view, goal());
-    float[] clipped = forged(new GoalSearch(new Steering(20, true, false)), view, goal());
+    float[] clipped = forged(new GoalSearch(new Steering(20, false)), view, goal());
+    float[] whole = unclipped(rule);
     double longestHonest =
         Stream.of(view.honest().rows()).mapToDouble(GoalSearchTest::norm).max().orElseThrow();
     double limit = rule.contains("threshold") ? 5 : longestHonest;
@@ -111,9 +111,14 @@ class GoalSearchTest {
   @ValueSource(strings = {"caf", "nnm clipping,threshold:5 average", "clipping,threshold:1e6 caf"})
   void aRowThatTheDefenceWouldNotClipStaysAsItIs(String rule) {
     AdversaryView view = Views.of(honest(1), COHORT, Rules.of(rule, 11, 2));
-    assertArrayEquals(
-        forged(new GoalSearch(), view, goal()),
-        forged(new GoalSearch(new Steering(20, true, false)), view, goal()));
+    assertArrayEquals(unclipped(rule), forged(new GoalSearch(), view, goal()));
+  }
+
+  /** Searches against a defence that does not tell at which norm it clips. */
+  private static float[] unclipped(String rule) {
+    Aggregator defence = Rules.of(rule, 11, 2);
+    Aggregator opaque = (proposals, out) -> defence.aggregate(proposals, out);
+    return forged(new GoalSearch(), Views.of(honest(1), COHORT, opaque), goal());
   }
 
   private static double norm(float[] row) {

@@ -48,7 +48,7 @@ class InfluenceAttackTest extends SteeredAttackContract {
   void pushesUphillInProportionToTheInverseOfTheDampedCurvature(float momentum, boolean ahead) {
     // One evaluation, so that the row lies along the goal from the honest mean (1, 1)
     InfluenceAttack attack =
-        new InfluenceAttack(new Valley(momentum, ahead), new Steering(1, false, true));
+        new InfluenceAttack(new Valley(momentum, ahead), new Steering(1, true));
     Cohort cohort = new Cohort(3, 1);
     float[][] forged = new float[1][2];
     for (int step = 0; step < 400; step++) {

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,15 +144,6 @@ class MimicTest extends ColludingAttackContract {
     int[] workers = {0, 1, 2};
     assertEquals(9, copied(attack, workers, 1, 9, 2));
     assertEquals(4, copied(attack, workers, 3, 4, 50));
-  }
-
-  @Test
-  void retargetChoosesAnewAtEachStep() {
-    int[] workers = {0, 1, 2};
-    Mimic attack = (Mimic) AttackPlugins.create("mimic,retarget:true");
-    assertEquals(9, copied(attack, workers, 1, 9, 2));
-    assertEquals(50, copied(attack, workers, 3, 4, 50));
-    assertEquals(Map.of(), attack.state());
   }
 
   @Test

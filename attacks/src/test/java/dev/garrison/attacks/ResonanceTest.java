@@ -17,7 +17,7 @@ class ResonanceTest extends SteeredAttackContract {
   @Test
   void movesAModelFarBeyondTheBiasThatTheMedianAllows() {
     // The honest gradients of x²/2 are x − 1 and x + 1, so a steady pull ends at a distance of 1
-    Resonance attack = new Resonance(new Steering(20, true, true));
+    Resonance attack = new Resonance(new Steering(20, true));
     Aggregator median = Rules.of("median", 3, 1);
     float x = 0.1f;
     float momentum = 0;

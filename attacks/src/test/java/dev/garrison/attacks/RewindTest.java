@@ -16,9 +16,9 @@ class RewindTest extends ColludingAttackContract {
 
   @Test
   void opposesTheSumOfAllUpdatesAlsoAfterAResume() {
-    Rewind first = new Rewind(new Steering(20, true, false));
+    Rewind first = new Rewind(new Steering(20, false));
     first.applied(new float[] {3, -3});
-    Rewind resumed = new Rewind(new Steering(20, true, false));
+    Rewind resumed = new Rewind(new Steering(20, false));
     resumed.restore(first.state());
     resumed.applied(new float[] {-1, 1});
     float[][] honest = {{1, 1}, {5, 5}};

@@ -88,7 +88,7 @@ class SeparationSearchTest {
 
   private static float[][] steered(AdversaryView view, boolean distinct) {
     float[][] forged = new float[B][D];
-    new GoalSearch(new Steering(20, true, distinct)).forge(view, GOAL, forged);
+    new GoalSearch(new Steering(20, distinct)).forge(view, GOAL, forged);
     return forged;
   }
 
@@ -154,7 +154,7 @@ class SeparationSearchTest {
   @Test
   void triesAllSeparationsAtEvery25thSearchAlsoAfterARestore() {
     Aggregator sham = sham(0, "average");
-    GoalSearch search = new GoalSearch(new Steering(2, true, true));
+    GoalSearch search = new GoalSearch(new Steering(2, true));
     KnownDefence before = new KnownDefence(sham);
     for (int step = 0; step < 27; step++) {
       KnownDefence known = new KnownDefence(sham);
@@ -169,7 +169,7 @@ class SeparationSearchTest {
   void attackersWithoutAGoalStayApart() {
     AdversaryView view = Views.of(honest(1), COHORT, sham(0, "average"));
     float[][] forged = steered(view, true);
-    new GoalSearch(new Steering(20, true, true)).forge(view, new float[D], forged);
+    new GoalSearch(new Steering(20, true)).forge(view, new float[D], forged);
     assertFalse(Arrays.equals(forged[0], forged[1]));
   }
 }

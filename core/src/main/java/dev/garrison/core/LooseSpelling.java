@@ -19,7 +19,7 @@ record LooseSpelling(PluginRegistry registry) {
     String nested = null;
     for (Map.Entry<String, String> arg : given.args().entrySet()) {
       Optional<ArgDescription> own = argument(plugin, arg.getKey());
-      if (own.isEmpty() && nested != null && takes(args.get(nested), arg.getKey())) {
+      if (!has(plugin, arg.getKey()) && nested != null && takes(args.get(nested), arg.getKey())) {
         args.put(nested, with(args.get(nested), arg.getKey(), arg.getValue()));
         continue;
       }
@@ -43,10 +43,11 @@ record LooseSpelling(PluginRegistry registry) {
   private boolean takes(String spec, String key) {
     String name = PluginSpec.parse(spec).name();
     return registry.kinds().stream()
-        .anyMatch(
-            kind ->
-                registry.knows(kind, name)
-                    && argument(registry.describe(kind, name), key).isPresent());
+        .anyMatch(kind -> registry.knows(kind, name) && has(registry.describe(kind, name), key));
+  }
+
+  private static boolean has(PluginDescription plugin, String key) {
+    return argument(plugin, key).isPresent() || Retired.argumentsOf(plugin.type()).containsKey(key);
   }
 
   private static Optional<ArgDescription> argument(PluginDescription plugin, String key) {

@@ -88,7 +88,8 @@ final class PluginConstructor {
   Object create(String name, Map<String, String> args, Bindings bindings) {
     ImmutableList<ArgDescription> known = arguments();
     for (String key : args.keySet()) {
-      if (known.stream().noneMatch(argument -> argument.name().equals(key))) {
+      if (known.stream().noneMatch(argument -> argument.name().equals(key))
+          && !Retired.accepts(type, name, key, args.get(key))) {
         throw new UserException(
             name
                 + ": unknown argument \""

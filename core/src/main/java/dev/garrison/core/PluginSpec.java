@@ -154,7 +154,7 @@ public record PluginSpec(String name, ImmutableMap<String, String> args) {
 
   private boolean names(Class<?> type) {
     Plugin plugin = type.getAnnotation(Plugin.class);
-    return name.equals(type.getName())
+    return Retired.namesClass(name, type)
         || name.equals(plugin.name())
         || Stream.of(plugin.aliases()).anyMatch(this::isAlias);
   }

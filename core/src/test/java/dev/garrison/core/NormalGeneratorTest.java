@@ -24,15 +24,6 @@ class NormalGeneratorTest {
     assertEquals(-7118385161558704188L, doubleHash);
   }
 
-  @Test
-  void theEarlierGeneratorFollowsTheRunningJdk() {
-    SplittableRandom expected = new Seed(1).random();
-    SplittableRandom random = new Seed(1).random();
-    for (int i = 0; i < DRAWS; i++) {
-      assertEquals(expected.nextGaussian(), NormalGenerator.JDK.next(random));
-    }
-  }
-
   /** Runs rely on these too. JDK 17 and 25 agree on them, but a later JDK need not. */
   @Test
   void thisJdkDrawsUniformNumbersAndSumsStreamsLikeJdk17() {

@@ -57,12 +57,13 @@ class FederatedRulesTest {
   void onlyOldRunsThatACorrectionTouchesAreToldOfIt() {
     JsonObject identity =
         JsonParser.parseString("{aggregator: {name: fltrust, args: {}}}").getAsJsonObject();
-    assertEquals(List.of(), Corrections.since(2, identity));
+    assertEquals(List.of(), Corrections.since(Stepper.REGISTRY, 2, identity));
     assertEquals(Optional.empty(), Corrections.ofRunningAverages(2, identity));
     identity.addProperty("local-steps", 2);
-    assertLinesMatch(List.of("fltrust now makes .*"), Corrections.since(2, identity));
+    assertLinesMatch(
+        List.of("fltrust now makes .*"), Corrections.since(Stepper.REGISTRY, 2, identity));
     assertTrue(Corrections.ofRunningAverages(2, identity).isPresent());
-    assertEquals(List.of(), Corrections.since(3, identity));
+    assertEquals(List.of(), Corrections.since(Stepper.REGISTRY, 3, identity));
     assertEquals(Optional.empty(), Corrections.ofRunningAverages(3, identity));
   }
 }

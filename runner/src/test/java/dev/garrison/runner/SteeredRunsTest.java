@@ -82,13 +82,12 @@ class SteeredRunsTest {
         HIDDEN
       })
   @Tag("gate")
-  void sendNoMoreThanTheDefenceAcceptsUnlessToldTo(String attack) {
+  void sendNoMoreThanTheDefenceAccepts(String attack) {
     String command =
         LEAST
             + "--pre-aggregators clipping,threshold:0.01 winsorize --aggregator caf --attack "
             + attack;
     assertTrue(norm(firstForged(command)) <= 0.01);
-    assertTrue(norm(firstForged(command + ",clip:false")) > 0.02);
   }
 
   private static double norm(List<Float> row) {

@@ -1,13 +1,8 @@
 package dev.garrison.runner;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.attacks.AdversaryView;
-import dev.garrison.attacks.ColludingAttack;
-import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Experiment;
@@ -15,7 +10,6 @@ import dev.garrison.testing.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +21,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("gate")
 class UnsharedWeightsTest {
   private static final String DELTAS = "--local-steps 20 --local-learning-rate 0.5 ";
-  private static final String AUTO_WINSORIZE = "--pre-aggregators auto-winsorize ";
 
   @TempDir private Path folder;
   private String federation;
@@ -75,23 +68,6 @@ class UnsharedWeightsTest {
     assertTrue(outcome.out().contains("lets plain backdoors pass"), outcome.out());
   }
 
-  @Test
-  void aRunWithAutoWinsorizeLearnsThemAndKeepsItsChainOnResuming() throws IOException {
-    Outcome whole = train(DELTAS + AUTO_WINSORIZE + "--max-step 12", "-");
-    assertTrue(whole.out().contains("--learning-rate 1\n"), whole.out());
-    assertEquals(1, whole.result("top1-X-acc"));
-    assertTrue(whole.result("loss") < 0.1, whole.out());
-    assertTrue(whole.err().contains("plain backdoors get easier"), whole.err());
-
-    Path dir = folder.resolve("run");
-    train(DELTAS + AUTO_WINSORIZE + "--max-step 6", dir.toString());
-    Outcome resumed = train(DELTAS + "--max-step 6", dir.toString());
-    assertTrue(resumed.out().contains(AUTO_WINSORIZE), resumed.out());
-    assertEquals(whole.result("loss"), resumed.result("loss"));
-    assertTrue(
-        Files.readString(dir.resolve("outcome.json")).contains("plain backdoors get easier"));
-  }
-
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -106,33 +82,6 @@ class UnsharedWeightsTest {
     assertTrue(outcome.result("loss") > 0.5, outcome.out());
   }
 
-  /** Sends the sum of the honest updates, so that each seems to be shared. */
-  @Plugin(name = "echo-all", summary = "the sum of the honest proposals")
-  public static final class Echo implements ColludingAttack {
-    @Override
-    public void forge(AdversaryView view, float[][] forged) {
-      Arrays.fill(forged[0], 0);
-      for (float[] row : view.honest().rows()) {
-        Vectors.axpy(1, row, forged[0]);
-      }
-    }
-  }
-
-  @Test
-  void aLiarWhoKeepsTheClampingOnCausesAWarning() {
-    federation = federation.replace("--nb-workers 4", "--nb-workers 5");
-
-    Outcome outcome =
-        train(
-            DELTAS
-                + AUTO_WINSORIZE
-                + "--max-step 1 --nb-real-byz-workers 1 --attack "
-                + Echo.class.getName(),
-            "-");
-
-    assertTrue(outcome.err().contains("a liar may have kept the clamping on"), outcome.err());
-  }
-
   @ParameterizedTest
   @ValueSource(strings = {"", "--nb-real-byz-workers 1 --attack silent"})
   void likeWorkersGetCafWhetherOrNotOneIsSilent(String liar) {
@@ -140,14 +89,6 @@ class UnsharedWeightsTest {
     assertTrue(automatic.out().contains("chosen: --aggregator caf "), automatic.out());
     assertEquals(
         trainOnBlobs("--aggregator caf --lr 1 " + liar).result("loss"), automatic.result("loss"));
-  }
-
-  @Test
-  void autoWinsorizeClampsWorkersWithLikeData() {
-    Outcome automatic = trainOnBlobs(AUTO_WINSORIZE);
-    assertFalse(automatic.err().contains("winsorize"), automatic.err());
-    assertEquals(
-        trainOnBlobs("--pre-aggregators winsorize").result("loss"), automatic.result("loss"));
   }
 
   private static Outcome trainOnBlobs(String options) {

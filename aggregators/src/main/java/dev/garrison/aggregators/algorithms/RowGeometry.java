@@ -18,6 +18,9 @@ import java.util.Arrays;
  * <p>Reused from step to step, one thread at a time.
  */
 public final class RowGeometry {
+  /** So many rows get a full decomposition. Of more, only the top eigenvector is found. */
+  public static final int MAX_FULL_ROWS = 64;
+
   /** Each round's medoid is some 1e7 times nearer the others than the one before. */
   private static final int MOST_MEDOIDS = 5;
 

@@ -12,7 +12,6 @@ import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.aggregators.gossip.rules.Gossip;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.PeerView;
-import dev.garrison.core.NormalGenerator;
 import dev.garrison.core.Seed;
 import java.util.HashSet;
 import java.util.List;
@@ -118,8 +117,8 @@ class NeighbourhoodAttacksTest {
   @Test
   void theVictimIsNotAmongItsNeighbours() {
     assertEquals(7 / 3.0 + 0.674490 * Math.sqrt(7 / 3.0), message(new NeighboursLittle()), 1e-5);
-    assertEquals(7 / 3f, message(new NeighboursNoise(0, NormalGenerator.PORTABLE, new Seed(1))));
-    assertNotEquals(7 / 3f, message(new NeighboursNoise(1, NormalGenerator.PORTABLE, new Seed(1))));
+    assertEquals(7 / 3f, message(new NeighboursNoise(0, new Seed(1))));
+    assertNotEquals(7 / 3f, message(new NeighboursNoise(1, new Seed(1))));
   }
 
   @Test

@@ -68,8 +68,8 @@ enum Control {
     PluginTree plugins = new PluginTree(plan.registry());
     return plan.rehearsal().preAggregators().stream()
         .findFirst()
+        .filter(stage -> plan.registry().isOneOf(stage, Clipping.class))
         .map(stage -> (JsonObject) plugins.toJson(Flags.PRE_AGGREGATORS.name(), stage))
-        .filter(stage -> stage.get("class").getAsString().equals(Clipping.class.getName()))
         .map(stage -> stage.getAsJsonObject("args").get(THRESHOLD).getAsString());
   }
 }

@@ -1,5 +1,7 @@
 package dev.garrison.runner.config;
 
+import dev.garrison.aggregators.Average;
+import dev.garrison.aggregators.AverageNan;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.options.internal.Flags;
@@ -64,11 +66,6 @@ public record Arrivals(int buffer, OptionalInt maxStaleness, double power, Paces
     }
   }
 
-  /** Whether a run has an asynchronous server, and not with its argument {@code fair:false}. */
-  public static boolean areFair(RunConfig config) {
-    return config.arrivals().isPresent() && !"false".equals(config.trainer().args().get("fair"));
-  }
-
   /**
    * These as a run's pool applies them. It weighs rows only for a plain mean: other rules see them
    * as they were sent, and their aggregate is weighed.
@@ -76,11 +73,8 @@ public record Arrivals(int buffer, OptionalInt maxStaleness, double power, Paces
   public Arrivals beforeTheRule(RunConfig config) {
     boolean mean =
         config.preAggregators().isEmpty()
-            && config
-                .aggregator()
-                .name()
-                .matches("average(-nan)?|dev\\.garrison\\.aggregators\\.Average(Nan)?");
-    return mean || !areFair(config) ? this : new Arrivals(buffer, maxStaleness, 0, paces);
+            && config.aggregator().isOneOf(Average.class, AverageNan.class);
+    return mean ? this : new Arrivals(buffer, maxStaleness, 0, paces);
   }
 
   /** Whether a proposal counts at all. */

@@ -100,7 +100,7 @@ public final class ConfigFile {
         file.find(OPTIONS).orElse(file).members().forEach(ConfigFile::check);
       }
       return RunOptions.check(
-          SavedRun.of(Path.of(SavedRun.FILE), json)
+          SavedRun.of(runFolder(source).orElse(Path.of("")).resolve(SavedRun.FILE), json)
               .map(run -> RepeatedRun.options(run, given))
               .map(
                   stored ->

@@ -1,7 +1,6 @@
 package dev.garrison.runner.config;
 
 import com.google.common.collect.ImmutableSet;
-import dev.garrison.runner.options.internal.HostFlags;
 import java.util.Optional;
 
 /**
@@ -16,11 +15,7 @@ public interface Participation {
       return new DrawnWorkers(workers, config.rounds().participants(), config.numerics().seed());
     }
     // All are asked, and it depends on their answers who is first
-    return config.cluster().isPresent()
-            || HostFlags.SITES.isGiven(config.options())
-            || Arrivals.areFair(config)
-        ? new DrawnWorkers(workers, workers, config.numerics().seed())
-        : new Windows(config);
+    return new DrawnWorkers(workers, workers, config.numerics().seed());
   }
 
   /** Number n of all workers. */

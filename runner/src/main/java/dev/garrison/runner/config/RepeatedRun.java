@@ -8,6 +8,9 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.internal.Corrections;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.Abilities;
+import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.state.RetiredStage;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -29,13 +32,26 @@ final class RepeatedRun {
     if (!run.hasIdentity()) {
       return run.options();
     }
-    Corrections.since(run.format(), run.identity())
-        .forEach(text -> LOG.warn("since that run: {}", text));
     boolean replaced = ConfigFile.HOSTING.stream().anyMatch(given::has);
     // A missing jar is reported when the run starts, perhaps on another machine
     try (PluginRegistry registry = Abilities.pluginsAtHand(replaced ? given : run.options())) {
-      return withoutReplacedArguments(run.options(registry), run.options(), given);
+      // A resumed run says this itself
+      if (!isResumed(run, given)) {
+        run.get(json -> Corrections.since(registry, run.format(), run.identity()))
+            .forEach(text -> LOG.warn("since that run: {}", text));
+      }
+      OptionValues upgraded = RetiredStage.replacedIn(run.options(registry), run);
+      return withoutReplacedArguments(upgraded, run.options(), given);
     }
+  }
+
+  private static boolean isResumed(SavedRun run, OptionValues given) {
+    Path own = run.folder().toAbsolutePath().normalize();
+    return !HostFlags.OVERWRITE.isGiven(given)
+        && HostFlags.CHECKPOINT_DIR
+            .get(given)
+            .filter(dir -> dir.toAbsolutePath().normalize().equals(own))
+            .isPresent();
   }
 
   /**

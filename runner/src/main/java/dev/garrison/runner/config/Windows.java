@@ -43,7 +43,6 @@ public final class Windows implements Participation {
   private final long[] ends;
   private final long[] versions;
   private final long[] turns;
-  private final boolean fair;
   private long next;
   private long time;
   private Optional<Window> latest = Optional.empty();
@@ -52,22 +51,17 @@ public final class Windows implements Participation {
    * @param population who is Byzantine
    */
   public Windows(Arrivals arrivals, WorkerRoles population) {
-    this(arrivals, population, true);
-  }
-
-  /** The clock of a run with an asynchronous server. */
-  public Windows(RunConfig config) {
-    this(config.arrivals().orElseThrow(), config.population(), Arrivals.areFair(config));
-  }
-
-  private Windows(Arrivals arrivals, WorkerRoles population, boolean fair) {
-    this.fair = fair;
     this.turns = new long[population.workers()];
     this.arrivals = arrivals;
     this.population = population;
     this.ends = new long[population.workers()];
     this.versions = new long[population.workers()];
     begin();
+  }
+
+  /** The clock of a run with an asynchronous server. */
+  public Windows(RunConfig config) {
+    this(config.arrivals().orElseThrow(), config.population());
   }
 
   private void begin() {
@@ -112,23 +106,19 @@ public final class Windows implements Participation {
           unasked.put(worker, versions[worker]);
           done.add(worker);
         } else {
-          if (fair) {
-            workers.dropped(worker);
-          }
+          workers.dropped(worker);
           restart(worker, step);
         }
       } else if (unasked.isEmpty()) {
         break;
       } else {
         Set<Integer> silent = workers.ask(unasked);
-        came.keySet().removeIf(worker -> fair && silent.contains(worker));
+        came.keySet().removeAll(silent);
         unasked.clear();
       }
     }
     done.forEach(worker -> restart(worker, step + 1));
-    if (fair) {
-      takeTurns(done);
-    }
+    takeTurns(done);
     ImmutableSet.Builder<Long> needed = ImmutableSet.builder();
     for (int worker = 0; worker < versions.length; worker++) {
       if (!population.byzantine().contains(worker)) {

@@ -1,8 +1,7 @@
 package dev.garrison.runner.defence;
 
-import com.google.gson.JsonArray;
+import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.FillsRows;
 import dev.garrison.aggregators.KeepsWeights;
@@ -11,16 +10,18 @@ import dev.garrison.aggregators.SkipsNan;
 import dev.garrison.aggregators.Traits;
 import dev.garrison.aggregators.Traits.Trait;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Retired;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.OutlierRules;
+import dev.garrison.runner.internal.PluginTree;
 import dev.garrison.runner.options.internal.Flags;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * What follows from the annotations of a defence's stages, in their order. It refers to no rule's
@@ -92,26 +93,26 @@ public record DefenceProperties(
    * Whether a stage of a stored run has a trait. Reading a folder loads none of the user's jars.
    */
   public static boolean has(JsonObject identity, Trait trait) {
-    return Stream.of(Flags.PRE_AGGREGATORS, Flags.AGGREGATOR)
-        .flatMap(
-            option ->
-                identity.get(option.key()) instanceof JsonArray several
-                    ? several.asList().stream()
-                    : Stream.ofNullable(identity.get(option.key())))
-        .anyMatch(
-            stage ->
-                stage instanceof JsonObject plugin
-                    && plugin.get("class") instanceof JsonPrimitive name
-                    && hasOnClassPath(name.getAsString(), trait));
+    try (PluginRegistry bundled =
+        PluginRegistry.load(List.of(PreAggregator.KIND, Aggregator.KIND), List.of())) {
+      return has(bundled, PreAggregator.KIND, identity.get(Flags.PRE_AGGREGATORS.key()), trait)
+          || has(bundled, Aggregator.KIND, identity.get(Flags.AGGREGATOR.key()), trait);
+    }
   }
 
-  private static boolean hasOnClassPath(String name, Trait trait) {
-    try {
-      return has(Class.forName(name, false, Traits.class.getClassLoader()), trait);
-    } catch (ClassNotFoundException | LinkageError e) {
-      // Only bundled stages have traits
-      return false;
+  private static boolean has(
+      PluginRegistry bundled, PluginKind<?> kind, JsonElement stages, Trait trait) {
+    for (JsonObject stage : stages == null ? List.<JsonObject>of() : PluginTree.plugins(stages)) {
+      // A user's stage has no traits, whatever its name
+      String name = stage.get(stage.has("class") ? "class" : "name").getAsString();
+      if (Retired.isAutoWinsorize(name)) {
+        name = "winsorize";
+      }
+      if (bundled.knows(kind, name) && has(bundled.describe(kind, name).type(), trait)) {
+        return true;
+      }
     }
+    return false;
   }
 
   private Class<?> ruleType() {

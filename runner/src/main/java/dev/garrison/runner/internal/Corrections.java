@@ -3,7 +3,9 @@ package dev.garrison.runner.internal;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.gson.JsonObject;
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -103,8 +105,14 @@ public final class Corrections {
 
   private Corrections() {}
 
-  /** A sentence for each correction that affects a run of a format. */
-  public static List<String> since(int format, JsonObject identity) {
+  /** A sentence for each correction and each retired value that affects a run of a format. */
+  public static List<String> since(PluginRegistry registry, int format, JsonObject identity) {
+    List<String> all = new ArrayList<>(new RetiredForms(registry).effects(format, identity));
+    all.addAll(0, since(format, identity));
+    return all;
+  }
+
+  private static List<String> since(int format, JsonObject identity) {
     List<PluginSpec> used = used(identity);
     return ALL.stream()
         .filter(

@@ -11,6 +11,7 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Retired;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.StandardArguments;
@@ -33,7 +34,7 @@ public record PluginTree(PluginRegistry registry) {
   }
 
   /** The plugins in a value of an identity: none, one or a list. Not copies. */
-  static List<JsonObject> plugins(JsonElement value) {
+  public static List<JsonObject> plugins(JsonElement value) {
     return (value instanceof JsonArray list ? list.asList() : List.of(value))
         .stream()
             .filter(
@@ -56,6 +57,19 @@ public record PluginTree(PluginRegistry registry) {
     return new PluginSpec(
         spec.name(),
         ImmutableMap.copyOf(Maps.filterValues(spec.args(), value -> !value.equals("unset"))));
+  }
+
+  /** Returns a copy of an identity in which all plugins are rewritten. */
+  JsonObject rewrite(JsonObject identity, Rewrite rewrite) {
+    JsonObject copy = identity.deepCopy();
+    for (String option : copy.keySet()) {
+      for (JsonObject plugin : plugins(copy.get(option))) {
+        JsonObject args = new JsonObject();
+        rewrite(option, plugin, rewrite).args().forEach(args::addProperty);
+        plugin.add("args", args);
+      }
+    }
+    return copy;
   }
 
   /** Rewrites a plugin of an identity. */
@@ -103,10 +117,11 @@ public record PluginTree(PluginRegistry registry) {
   }
 
   /** The kind of plugin that an option or an argument is named after. */
-  private Optional<PluginKind<?>> kind(String key) {
+  public Optional<PluginKind<?>> kind(String key) {
     String name =
         switch (key) {
           case "rule", "state-aggregator" -> "aggregator";
+          case "measure-attack" -> "attack";
           case "pre-aggregators" -> "pre-aggregator";
           default -> key.replaceFirst("^local-", "");
         };
@@ -128,7 +143,7 @@ public record PluginTree(PluginRegistry registry) {
     }
   }
 
-  /** A plugin's name, class and all arguments, including defaults. */
+  /** A plugin's name and all arguments, including defaults, and the class of a user's plugin. */
   public JsonElement toJson(String option, PluginSpec spec) {
     PluginKind<?> kind = kind(option).orElseThrow();
     PluginDescription description = registry.describe(kind, spec.name());
@@ -143,7 +158,15 @@ public record PluginTree(PluginRegistry registry) {
     }
     JsonObject json = new JsonObject();
     json.addProperty("name", description.name());
-    json.addProperty("class", description.type().getName());
+    Class<?> type = description.type();
+    boolean bundled =
+        Retired.isOurs(type.getName())
+            && type.getClassLoader() == kind.type().getClassLoader()
+            && registry.knows(kind, description.name())
+            && registry.describe(kind, description.name()).type() == type;
+    if (!bundled) {
+      json.addProperty("class", type.getName());
+    }
     json.add("args", args);
     return json;
   }

@@ -3,6 +3,7 @@ package dev.garrison.runner.internal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
@@ -11,6 +12,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
+import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
@@ -18,6 +20,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -137,17 +141,55 @@ public final class SavedRun {
                 : OptionValues.of(run.getAsJsonObject("options")));
   }
 
-  /** The options that repeat the run: arguments added since have their earlier values. */
+  /**
+   * The options that repeat the run: arguments added since have their earlier values, and retired
+   * ones are left out.
+   */
   public OptionValues options(PluginRegistry registry) {
     return get(
-        run ->
-            new AddedArguments(registry)
-                .complete(
-                    ServerRate.asIn(
-                        identity(),
-                        OneDnnSetting.inherit(
-                            PrivacyClaim.inherit(options(), identity()), identity())),
-                    identity()));
+        run -> {
+          JsonObject identity = identity();
+          OptionValues options = PrivacyClaim.inherit(options(), identity);
+          options = ServerRate.asIn(identity, OneDnnSetting.inherit(options, identity));
+          options = new AddedArguments(registry).complete(options, identity);
+          return new RetiredForms(registry).removedFrom(options);
+        });
+  }
+
+  /** The descriptions of the ranges of steps that one command made, earliest first. */
+  public List<JsonObject> parts() {
+    return get(
+        run -> {
+          List<JsonObject> parts = new ArrayList<>();
+          if (run.has("history")) {
+            run.getAsJsonArray("history").forEach(part -> parts.add(part.getAsJsonObject()));
+          }
+          run.addProperty(StoredFormat.KEY, format);
+          parts.add(run);
+          return parts;
+        });
+  }
+
+  /** Returns the format that one of the {@link #parts} was written in. */
+  public static int formatOf(JsonObject part) {
+    if (part.has(StoredFormat.KEY)) {
+      return part.get(StoredFormat.KEY).getAsInt();
+    }
+    return part.has("options") ? 2 : 1;
+  }
+
+  /** Returns whether the run began under a release that took arguments which are retired. */
+  public boolean mayNameRetired() {
+    return format <= Retired.LAST_FORMAT
+        || (stored.get("history") instanceof JsonArray parts
+            && !parts.isEmpty()
+            && parts.get(0) instanceof JsonObject first
+            && get(run -> formatOf(first)) <= Retired.LAST_FORMAT);
+  }
+
+  /** The folder that it describes. */
+  public Path folder() {
+    return file.resolveSibling("");
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.garrison.runner.internal.DataPlaces;
 import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.state.RetiredStage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -65,7 +66,7 @@ public final class Changes {
    */
   public ImmutableList<String> between(JsonObject first, JsonObject second) {
     AddedArguments added = new AddedArguments(arguments.registry());
-    return compare(added.complete(first), added.complete(second));
+    return compare(added.complete(RetiredStage.asIn(second, first)), added.complete(second));
   }
 
   private ImmutableList<String> compare(JsonObject first, JsonObject second) {

@@ -1,10 +1,9 @@
 package dev.garrison.runner.provenance;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Longs;
-import com.google.common.reflect.Reflection;
-import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
@@ -13,10 +12,13 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Retired;
 import dev.garrison.core.internal.WholeNumbers;
+import dev.garrison.runner.internal.PluginTree;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -30,35 +32,30 @@ public record ResolvedArguments(PluginRegistry registry) {
   /** Returns a copy; the identity is not modified. */
   public JsonObject of(JsonObject identity) {
     JsonObject copy = identity.deepCopy();
-    copy.asMap().values().forEach(this::resolve);
+    copy.asMap().forEach(this::resolve);
     return copy;
   }
 
-  private void resolve(JsonElement value) {
-    if (value instanceof JsonArray several) {
-      several.forEach(this::resolve);
-    } else if (value instanceof JsonObject plugin && plugin.has("class")) {
+  private void resolve(String option, JsonElement value) {
+    Optional<PluginKind<?>> kind = new PluginTree(registry).kind(option);
+    for (JsonObject plugin : PluginTree.plugins(value)) {
       String name = plugin.get("name").getAsString();
+      List<ArgDescription> known =
+          kind.filter(one -> registry.knows(one, name))
+              .map(one -> registry.describe(one, name).arguments())
+              .orElse(ImmutableList.of());
       Map<String, JsonElement> args = plugin.getAsJsonObject("args").asMap();
-      kinds(name).stream()
-          .map(kind -> registry.describe(kind, name))
-          // A class may have been renamed since the run was stored
-          .filter(
-              known ->
-                  kinds(name).size() == 1
-                      || known
-                          .type()
-                          .getPackageName()
-                          .equals(Reflection.getPackageName(plugin.get("class").getAsString())))
-          .flatMap(known -> known.arguments().stream())
-          .forEach(
-              argument ->
-                  args.computeIfPresent(
-                      argument.name(),
-                      (key, text) ->
-                          text.isJsonPrimitive()
-                              ? new JsonPrimitive(value(argument, text.getAsString()))
-                              : text));
+      for (ArgDescription argument : known) {
+        if (args.get(argument.name()) instanceof JsonPrimitive text) {
+          args.put(argument.name(), new JsonPrimitive(value(argument, text.getAsString())));
+        }
+      }
+      // Some arguments name the class of a Java program's object, which may be a bundled one
+      args.replaceAll(
+          (key, text) ->
+              text.isJsonPrimitive()
+                  ? new JsonPrimitive(Retired.withoutPackages(text.getAsString()))
+                  : text);
     }
   }
 

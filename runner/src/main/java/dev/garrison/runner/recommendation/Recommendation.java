@@ -12,10 +12,12 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.internal.Quietly;
+import dev.garrison.runner.internal.RetiredForms;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.trainers.internal.RunRules;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -114,7 +116,8 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
     if (step.isEmpty()) {
       return false;
     }
-    run.choose(new DefenceSpec(saved.orElseThrow().options()));
+    OptionValues earlier = RetiredStage.replacedIn(saved.get().options(), saved.get());
+    run.choose(new DefenceSpec(new RetiredForms(run.registry).removedFrom(earlier)));
     run.notes.add("these options are those of the stored run");
     if (run.isOpen(Flags.LEARNING_RATE) || run.givenPeak().isPresent()) {
       Flags.LEARNING_RATE

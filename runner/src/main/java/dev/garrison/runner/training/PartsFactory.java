@@ -32,7 +32,7 @@ final class PartsFactory {
   /** Takes a Java program's own experiment, if there is one. */
   PartsFactory(PluginRegistry registry, RunConfig asked, Optional<Experiment> own) {
     this.registry = registry;
-    this.asked = asked;
+    this.asked = UpgradedRun.withoutRetired(registry, asked);
     object = own;
     experiment = own.map(given -> ExperimentObject.withOptions(given, asked.options()));
   }

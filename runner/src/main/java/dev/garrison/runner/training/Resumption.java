@@ -15,6 +15,7 @@ import dev.garrison.runner.provenance.ResolvedArguments;
 import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.state.internal.SchemaChanges;
 import dev.garrison.runner.state.internal.StoredModel;
 import dev.garrison.runner.trainers.Trainer;
@@ -62,11 +63,12 @@ record Resumption(PluginRegistry registry, RunConfig config, Trainer trainer) {
                   + " --resume-with-changes");
     }
     PrivacyClaim.checkResume(before, identity);
-    restore(checkpoint, !changes.isEmpty());
+    restore(RetiredStage.removedFrom(checkpoint, identity), !changes.isEmpty());
     if (!quietly) {
       LOG.info("resuming from the checkpoint of step {}", checkpoint.step());
     }
-    UpgradedRun.announce(config, before, !checkpoint.under(Checkpoint.MODEL_STATE).isEmpty());
+    UpgradedRun.announce(
+        registry, config, before, !checkpoint.under(Checkpoint.MODEL_STATE).isEmpty());
     changes.forEach(change -> LOG.warn("changed: {}", change));
     if (!Changes.knowsData(before)) {
       LOG.warn(

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.io.Closer;
 import dev.garrison.aggregators.Ledger;
 import dev.garrison.experiments.Evaluation;
-import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.scores.LossTrend;
@@ -243,7 +242,7 @@ final class RunRecorder implements AutoCloseable {
 
   /** The totals of every worker's proposals since the run's first step. */
   ImmutableList<WorkerTotals> workers() {
-    return workers.totals(trainer.counts(), Arrivals.areFair(config));
+    return workers.totals(trainer.counts(), config.arrivals().isPresent());
   }
 
   /** Waits until all steps so far are in the files, for at most {@code most}. Any thread. */

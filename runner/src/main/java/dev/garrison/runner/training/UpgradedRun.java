@@ -9,6 +9,7 @@ import dev.garrison.runner.internal.AddedArguments;
 import dev.garrison.runner.internal.Corrections;
 import dev.garrison.runner.internal.OneDnnSetting;
 import dev.garrison.runner.internal.PrivacyClaim;
+import dev.garrison.runner.internal.RetiredForms;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.internal.ServerRate;
 import dev.garrison.runner.options.Feature;
@@ -16,6 +17,7 @@ import dev.garrison.runner.options.internal.Abilities;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.provenance.Changes;
+import dev.garrison.runner.state.RetiredStage;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -65,6 +67,20 @@ final class UpgradedRun {
             String.join(" ", options.all(option)));
       }
     }
+    return withOptions(config, options);
+  }
+
+  /** Lets the command that made a stored run resume it, although it names something retired. */
+  static RunConfig withoutRetired(PluginRegistry registry, RunConfig config) {
+    Optional<SavedRun> saved = saved(config).filter(SavedRun::mayNameRetired);
+    if (saved.isEmpty()) {
+      return config;
+    }
+    OptionValues options = RetiredStage.replacedIn(config.options(), saved.get());
+    return withOptions(config, new RetiredForms(registry).removedFrom(options));
+  }
+
+  private static RunConfig withOptions(RunConfig config, OptionValues options) {
     if (options.equals(config.options())) {
       return config;
     }
@@ -78,7 +94,8 @@ final class UpgradedRun {
    * @param identity the checkpoint's
    * @param hasAverages whether its model has running averages
    */
-  static void announce(RunConfig config, JsonObject identity, boolean hasAverages) {
+  static void announce(
+      PluginRegistry registry, RunConfig config, JsonObject identity, boolean hasAverages) {
     Optional<SavedRun> saved = saved(config);
     Build build = Build.read();
     saved
@@ -89,7 +106,7 @@ final class UpgradedRun {
     int format =
         Changes.knowsData(identity) ? saved.map(SavedRun::format).orElse(SavedRun.USUAL_FORMAT) : 1;
     Stream.concat(
-            Corrections.since(format, identity).stream(),
+            Corrections.since(registry, format, identity).stream(),
             Corrections.ofRunningAverages(format, identity).filter(text -> hasAverages).stream())
         .forEach(text -> LOG.warn("since this checkpoint: {}", text));
   }

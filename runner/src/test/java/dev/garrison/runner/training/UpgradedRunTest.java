@@ -34,18 +34,21 @@ class UpgradedRunTest {
 
   @Test
   @Tag("gate")
-  void aProgramsOwnExperimentResumesWithTheEarlierValueOfAnAddedArgument() throws IOException {
+  void aProgramsOwnExperimentResumesUnderARetiredArgumentAndAMovedClass() throws IOException {
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
       Experiment own =
           Experiment.create(registry, PluginSpec.parse("blobs,model:logistic"), new Seed(1));
-      fit("caf,solver:full", own);
-      // Describe the run as a release without the argument did
-      JsonObject run = SavedRun.read(dir).json();
-      run.getAsJsonObject("identity").getAsJsonObject("aggregator").add("args", new JsonObject());
-      run.getAsJsonObject("options").addProperty("aggregator", "caf");
-      Files.writeString(dir.resolve(SavedRun.FILE), run.toString());
       fit("caf", own);
-      assertEquals(List.of("caf,solver:full"), SavedRun.read(dir).options().all("aggregator"));
+      // Describe the run as a release with other classes and arguments did
+      JsonObject run = SavedRun.read(dir).json();
+      run.addProperty("format", 7);
+      JsonObject rule = run.getAsJsonObject("identity").getAsJsonObject("aggregator");
+      rule.getAsJsonObject("args").addProperty("solver", "full");
+      Files.writeString(dir.resolve(SavedRun.FILE), run.toString());
+      fit("dev.garrison.elsewhere.Caf,solver:full", own);
+      assertEquals(1, SavedRun.read(dir).json().get("first-step").getAsInt());
+      assertEquals(
+          List.of("dev.garrison.elsewhere.Caf"), SavedRun.read(dir).options().all("aggregator"));
     }
   }
 }

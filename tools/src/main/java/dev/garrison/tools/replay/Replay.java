@@ -18,6 +18,7 @@ import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.Scope;
+import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.tools.common.RunFolders;
@@ -80,7 +81,9 @@ public final class Replay {
     Path dir = RunFolders.named(arguments);
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(arguments));
         PluginChecks checks = new PluginChecks(line -> System.err.println("warn: " + line))) {
-      OptionValues stored = RunOptions.check(SavedRun.read(dir).options(registry));
+      SavedRun saved = SavedRun.read(dir);
+      OptionValues stored =
+          RunOptions.check(RetiredStage.replacedIn(saved.options(registry), saved));
       if (arguments.has("verify") && HostFlags.SITES.isGiven(stored)) {
         throw UserException.option(
             "verify", "needs the training examples, which stayed at the sites; leave it out");

@@ -33,7 +33,6 @@ import dev.garrison.tools.common.ScratchFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -94,14 +93,11 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
               difference.get() + ", but the run had --use-gpu, and GPUs do not repeat their bits")
           .withRemedy("train on the CPU what you want to verify");
     }
-    List<String> corrected = Corrections.since(run.format(), run.identity());
-    if (difference.isPresent() && !corrected.isEmpty()) {
-      throw UserException.option("verify", stretch, "since this run, " + corrected.get(0))
-          .withRemedy("verify it with Garrison " + run.build());
+    if (firstDifferent.isPresent()) {
+      refuseCorrected(run, stretch, firstDifferent.get(), last, store.steps());
     }
     if (!followsReset) {
       difference.ifPresent(text -> considerProcessors(run, stretch, start, to, text));
-      difference.ifPresent(text -> reportOtherJdks(run, start, to));
     }
     for (long step : store.steps().subSet(Math.max(1, start), true, to, true)) {
       if (step == start && step == lastWithoutChecksum(claimed)) {
@@ -243,7 +239,7 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
   private static void considerProcessors(
       SavedRun run, String stretch, long start, long to, String difference) {
     String here = Processor.describe();
-    List<Optional<String>> used = run.get(json -> processors(json, start, to));
+    List<Optional<String>> used = run.get(json -> processors(run, start, to));
     Optional<String> other =
         used.stream().flatMap(Optional::stream).filter(name -> !name.equals(here)).findFirst();
     if (other.isPresent()) {
@@ -282,37 +278,41 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
     return found;
   }
 
-  /** Names the other JDKs that computed the steps, since they may explain a difference. */
-  private static void reportOtherJdks(SavedRun run, long start, long to) {
-    String here = Runtime.version().toString();
-    List<String> others =
-        run.get(
-            json ->
-                parts(json, start, to)
-                    .map(part -> part.getAsJsonObject("machine").get("java").getAsString())
-                    .filter(version -> !version.equals(here))
-                    .distinct()
-                    .toList());
-    if (!others.isEmpty()) {
-      System.out.printf(
-          "possible cause: the run had JDK %s, not %s, and the noise of runs begun before 0.6.0 or with generator:jdk depends on it; set JAVA_HOME to the run's JDK%n",
-          String.join(" and ", others), here);
+  /** Gives no verdict on a step that an earlier release computed in another way than today's. */
+  private void refuseCorrected(
+      SavedRun run, String stretch, long step, long last, NavigableSet<Long> saved) {
+    for (JsonObject part : run.get(json -> parts(run, step - 1, step).toList())) {
+      List<String> corrected =
+          run.get(
+              json ->
+                  Corrections.since(
+                      registry, SavedRun.formatOf(part), part.getAsJsonObject("identity")));
+      if (!corrected.isEmpty()) {
+        long end = part.has("last-step") ? part.get("last-step").getAsLong() : last;
+        Long later = saved.ceiling(end);
+        throw UserException.option(
+                "verify",
+                stretch,
+                "steps %d to %d cannot be checked: since this run, %s"
+                    .formatted(part.get("first-step").getAsLong() + 1, end, corrected.get(0)))
+            .withRemedy(
+                "verify them with Garrison %s%s"
+                    .formatted(
+                        part.get("garrison").getAsString(),
+                        later != null && later < last ? ", or try --verify " + later + ".." : ""));
+      }
     }
   }
 
   /** Returns the descriptions of the run's parts that overlap the stretch. */
-  private static Stream<JsonObject> parts(JsonObject run, long start, long to) {
-    List<JsonObject> parts = new ArrayList<>(List.of(run));
-    if (run.has("history")) {
-      run.getAsJsonArray("history").forEach(part -> parts.add(part.getAsJsonObject()));
-    }
-    return parts.stream()
+  private static Stream<JsonObject> parts(SavedRun run, long start, long to) {
+    return run.parts().stream()
         .filter(part -> part.get("first-step").getAsLong() < to)
         .filter(part -> !part.has("last-step") || part.get("last-step").getAsLong() > start);
   }
 
   /** One for each part of the run within the stretch; unknown for nodes, and in older runs. */
-  private static List<Optional<String>> processors(JsonObject run, long start, long to) {
+  private static List<Optional<String>> processors(SavedRun run, long start, long to) {
     return parts(run, start, to)
         .map(
             part ->

@@ -2,7 +2,6 @@ package dev.garrison.tools.replay;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.aggregators.Proposals;
@@ -142,20 +141,5 @@ class ReplayTest {
     train("--model jvm-logistic --max-step 1 --record-proposals 1 --pre-aggregators kardam");
     String said = replay(2, "--aggregator average").err();
     assertTrue(said.contains("--pre-aggregators kardam: needs the model"), said);
-  }
-
-  @Test
-  void aDifferenceNamesAnotherJdkAsAPossibleCause() throws IOException {
-    train("--model jvm-logistic --max-step 2");
-    Path file = folder.resolve("metrics.csv");
-    Files.writeString(file, Files.readString(file).replaceFirst("(\n2,.*,)\\w+", "$1bad"));
-    assertFalse(replay(1, "--verify ..").out().contains("JDK"));
-    Path run = folder.resolve("run.json");
-    Files.writeString(run, Files.readString(run).replace(Runtime.version().toString(), "18.0.9"));
-    assertFalse(replay(0, "--verify ..1").out().contains("JDK"));
-    Outcome outcome = replay(1, "--verify ..");
-    assertTrue(
-        outcome.out().contains("possible cause: the run had JDK 18.0.9, not "), outcome.out());
-    assertTrue(outcome.lastLine().startsWith("differs: step 2"), outcome.out());
   }
 }

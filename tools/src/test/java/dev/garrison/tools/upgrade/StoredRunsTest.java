@@ -24,7 +24,6 @@ import dev.garrison.runner.records.RunChange;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.OwnJvm;
-import dev.garrison.testing.Release;
 import dev.garrison.testing.RunningProgram;
 import dev.garrison.tools.evaluate.Evaluate;
 import dev.garrison.tools.plot.Plot;
@@ -86,7 +85,6 @@ class StoredRunsTest {
       strings = {
         "7340539/rfa",
         "7340539/signum",
-        "977222c0/asynchronous",
         "977222c0/replicated",
         "977222c0/peers",
         "977222c0/table",
@@ -138,32 +136,14 @@ class StoredRunsTest {
     assertResumedLikeItsRelease(run);
   }
 
+  /** Rounding decides where the search ends, so only a JVM model has a recorded result. */
   @Test
-  @Tag("process")
-  @Tag("extras")
-  @Tag("long")
-  void aSearchingAttackResumesAsUnderItsRelease(@TempDir Path other) throws Exception {
-    assertSearchResumesAsUnder(Release.of("0.2.0"), other);
-  }
-
-  @Test
-  @Tag("process")
-  @Tag("extras")
-  void aSearchingAttackResumesAsUnderTheLatestRelease(@TempDir Path other) throws Exception {
-    assertSearchResumesAsUnder(Release.latest(), other);
-  }
-
-  /** Rounding decides where the attack's search ends, so the release runs on this processor too. */
-  private void assertSearchResumesAsUnder(Release release, Path other) throws Exception {
-    StoredFolder twin = StoredFolder.copy("92ac3638/server", other);
-    Outcome released = Outcome.of(release.program(Main.class, twin.words().toArray(String[]::new)));
-    assertEquals(0, released.status(), released.err());
-
+  @Tag("gate")
+  void aSearchingAttackResumes() throws IOException {
     StoredFolder run = StoredFolder.copy("92ac3638/server", folder);
     assertTrue(RunPage.of(run.dir()).orElseThrow().toString().contains("Ended at step 2"));
     assertEquals(contents(run.original()), contents(run.dir()));
     run.again(0);
-    assertEquals(loss(twin.dir().resolve("eval")), loss(run.dir().resolve("eval")), LAST_BITS);
     assertResumed(run);
   }
 

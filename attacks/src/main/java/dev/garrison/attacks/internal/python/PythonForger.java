@@ -38,7 +38,7 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
   private final Optional<KnownModel> model;
   private final PythonMemory memory;
   private final GoalSearch search = new GoalSearch();
-  private final GoalSearch distinctSearch = new GoalSearch(new Steering(20, false, true));
+  private final GoalSearch distinctSearch = new GoalSearch(new Steering(20, true));
   private float[] previous = {};
 
   PythonForger(String name, Seed seed, Optional<KnownModel> model) {

@@ -9,6 +9,7 @@ import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.trials.PooledTraining;
 import java.nio.file.Files;
 import java.util.List;
@@ -39,7 +40,10 @@ record EarlierRun(OptionValues options, boolean resumed, boolean sourcesTogether
         .filter(
             dir -> !HostFlags.OVERWRITE.isGiven(given) && Files.exists(dir.resolve("checkpoint")))
         .flatMap(SavedRun::findIntact)
-        .map(run -> new EarlierRun(run.options(), true, run.readsSourcesTogether()))
+        .map(
+            run ->
+                new EarlierRun(
+                    RetiredStage.replacedIn(run.options(), run), true, run.readsSourcesTogether()))
         .or(
             () ->
                 HostFlags.INIT_FROM

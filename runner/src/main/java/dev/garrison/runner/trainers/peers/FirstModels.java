@@ -12,12 +12,11 @@ final class FirstModels {
   private FirstModels() {}
 
   /** The common parameters plus a node's own normal noise. */
-  static float[] around(
-      float[] parameters, double deviation, NormalGenerator generator, Seed seed) {
+  static float[] around(float[] parameters, double deviation, Seed seed) {
     float[] model = parameters.clone();
     SplittableRandom random = seed.random();
     for (int k = 0; deviation > 0 && k < model.length; k++) {
-      model[k] += (float) (deviation * generator.next(random));
+      model[k] += (float) (deviation * NormalGenerator.PORTABLE.next(random));
     }
     return model;
   }

@@ -115,8 +115,7 @@ public final class PeerToPeerTrainer implements Trainer, Degradable {
       models[node] =
           options.torchSeed().isPresent()
               ? FirstModels.byTorch(weights, spread, options.torchSeed().getAsInt() + node)
-              : FirstModels.around(
-                  parameters, spread, options.generator(), seed.derive("spread", node));
+              : FirstModels.around(parameters, spread, seed.derive("spread", node));
     }
     renewMean();
   }

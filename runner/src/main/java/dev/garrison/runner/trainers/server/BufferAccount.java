@@ -69,6 +69,9 @@ final class BufferAccount implements Stateful {
 
   @Override
   public void restore(Map<String, float[]> state) {
-    StoredCounts.read(state.getOrDefault(COUNTED, new float[0]), counted);
+    // A stored run that kept no account has one from the step at which it is resumed
+    if (state.containsKey(COUNTED)) {
+      StoredCounts.read(state.get(COUNTED), counted);
+    }
   }
 }

@@ -1,18 +1,15 @@
 package dev.garrison.runner.trainers.server;
 
-import dev.garrison.aggregators.AdaptiveStage;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.algorithms.ClampingLoss;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.internal.RunRules;
-import java.util.HashSet;
-import java.util.Set;
 import org.apache.logging.log4j.LogManager;
 
 /**
- * Warns if a defence that judges each coordinate by itself discards most of what the workers send,
- * or if it has stopped clamping for that reason. Not thread-safe.
+ * Warns if a defence that judges each coordinate by itself discards most of what the workers send.
+ * Not thread-safe.
  */
 final class ClampingWarnings {
   /**
@@ -20,12 +17,8 @@ final class ClampingWarnings {
    */
   private static final int GRADIENT_STEP = 20;
 
-  /** Clamping 2f values also removes more of mere noise, so its limit is higher than usual. */
-  private static final double MAX_HIDDEN_LOSS = 0.7;
-
   private final TrainerParts run;
   private final ServerComponents parts;
-  private final Set<String> reported = new HashSet<>();
   private boolean measured;
 
   ClampingWarnings(TrainerParts run, ServerComponents parts) {
@@ -35,12 +28,6 @@ final class ClampingWarnings {
 
   /** Checks a step that was applied, while its rows exist. */
   void check(Proposals proposals) {
-    for (AdaptiveStage stage : parts.inUse.stages(AdaptiveStage.class)) {
-      stage.warning().ifPresent(this::warn);
-      if (proposals.step() == 0 && stage.warning().isEmpty()) {
-        checkMargin(proposals);
-      }
-    }
     if (!measured && (sendsDeltas() || proposals.step() + 1 >= GRADIENT_STEP)) {
       measured = true;
       // Sparse codecs have a warning of their own, and signs have no magnitude
@@ -49,17 +36,6 @@ final class ClampingWarnings {
             .needingDenseRows()
             .ifPresent(stage -> measure(stage, proposals));
       }
-    }
-  }
-
-  /**
-   * Liars widen a column's range by at most f places, so clamping 2f values undoes what they hide.
-   */
-  private void checkMargin(Proposals proposals) {
-    if (ClampingLoss.of(proposals.rows(), 2 * parts.defence.cohort().f()).removed()
-        > MAX_HIDDEN_LOSS) {
-      warn(
-          "auto-winsorize: the workers' first updates differ widely, and a liar may have kept the clamping on, which erases what only a few workers know; if they have their own classes or users, give --aggregator caf --lr 1");
     }
   }
 
@@ -79,9 +55,7 @@ final class ClampingWarnings {
   }
 
   private void warn(String line) {
-    if (reported.add(line)) {
-      LogManager.getLogger().warn(line);
-      run.notes().warn(line);
-    }
+    LogManager.getLogger().warn(line);
+    run.notes().warn(line);
   }
 }

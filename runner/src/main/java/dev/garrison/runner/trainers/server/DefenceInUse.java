@@ -1,6 +1,5 @@
 package dev.garrison.runner.trainers.server;
 
-import com.google.common.collect.Iterables;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Ledger;
@@ -78,11 +77,6 @@ final class DefenceInUse implements Stateful {
   public void restore(Map<String, float[]> state) {
     pipeline();
     now.restore(state);
-  }
-
-  /** Returns the current stages of a type. */
-  <T> Iterable<T> stages(Class<T> type) {
-    return Iterables.filter(now.parts().values(), type);
   }
 
   /** The pre-aggregator that keeps a record of each worker, if any. */

@@ -66,7 +66,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
     this.state = new ServerState(parts);
     this.unfreezing = Unfreezing.of(run, parts, state);
     this.buffers =
-        Arrivals.areFair(run.config())
+        run.config().arrivals().isPresent()
             ? Optional.of(new BufferAccount(parts.pool))
             : Optional.empty();
     buffers.ifPresent(account -> state.add("buffers", account));

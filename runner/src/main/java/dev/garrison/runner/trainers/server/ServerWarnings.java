@@ -8,7 +8,6 @@ import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
 import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.SamplingRisk;
 import dev.garrison.runner.config.WorkerRoles;
@@ -88,10 +87,6 @@ final class ServerWarnings {
           "--assignment %s: the workers' rows are coded, and --aggregator %s takes them for gradients;"
                   .formatted(config.assignment(), config.aggregator().name())
               + " give --aggregator decode");
-    }
-    if (config.arrivals().isPresent() && !Arrivals.areFair(config)) {
-      warnings.add(
-          "--trainer asynchronous,fair:false prefers low ids and stale rows, and stalls on silent workers; fair:true corrects that (in a run that has begun, with --resume-with-changes)");
     }
     if (config.rounds().localSteps() > 0
         && registry.isOneOf(

@@ -1,6 +1,5 @@
 package dev.garrison.runner.trainers.server;
 
-import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.Optional;
 
@@ -14,7 +13,7 @@ final class SilenceRisk {
   /** Returns a line if the defence has too few proposals once f of a step's workers are silent. */
   static Optional<String> describe(TrainerParts run, Defence defence) {
     // A buffer fills from the other workers, and a redundant batch from its other holders
-    if (Arrivals.areFair(run.config()) || run.copies().replication() > 1) {
+    if (run.config().arrivals().isPresent() || run.copies().replication() > 1) {
       return Optional.empty();
     }
     int n = defence.cohort().n();
