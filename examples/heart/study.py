@@ -82,9 +82,10 @@ def results(runs: Iterable[Json]) -> Results:
         if not card.get("sites"):
             sys.exit(f"error: {label} has no scores under {attack}; see {file.parent}")
         rows = [("a constant answer", "none", card["sites"], BASELINES)]
-        rows.append((label, attack, card.get("joint", card["sites"]), SCORES))
         if "joint" in card:
-            rows.append((f"{label}, personal", attack, card["sites"], SCORES))
+            rows.append((f"{label}, joint model", attack, card["joint"], SCORES))
+        kept = f"{label}, personal" if cell.get("personal") else label
+        rows.append((kept, attack, card["sites"], SCORES))
         for recipe, case, sites, keys in rows:
             for site in sites[: len(HOSPITALS)]:
                 name = next(name for name in HOSPITALS if f"({name}-" in site["name"])

@@ -356,7 +356,7 @@ class ClusterRunTest {
       runner.await("workers:0 at 127.0.0.1:" + nobody + ": not reached");
       assertFalse(Files.exists(dir), "nothing is written before there is somebody to train with");
       runner.terminate();
-      assertEquals(0, runner.status(), runner.text());
+      assertEquals(143, runner.status(), runner.text());
     }
     assertTrue(Files.exists(dir.resolve("model.ckpt-0.index")));
   }

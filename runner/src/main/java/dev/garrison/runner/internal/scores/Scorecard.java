@@ -120,7 +120,8 @@ public final class Scorecard {
   }
 
   /**
-   * This card with the scores of the sites' personal models. The file keeps the joint model's too.
+   * This card with the scores of the models that the sites' homes keep. The file keeps the joint
+   * model's too.
    */
   @Internal
   public Scorecard withPersonal(List<Scores> each) {
