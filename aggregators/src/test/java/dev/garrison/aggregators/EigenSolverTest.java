@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the rules on cohorts that are too large for the full solver to be the default. */
+/** Tests the rules on cohorts that are too large for a full decomposition. */
 class EigenSolverTest {
   private static final int N = 66;
   private static final int F = 12;

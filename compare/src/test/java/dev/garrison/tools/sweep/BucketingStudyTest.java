@@ -34,7 +34,7 @@ class BucketingStudyTest {
             .formatted(file, dir);
     Outcome outcome = Outcome.of(() -> Sweep.run(new StopSignal(), command.split(" ")));
     assertEquals(0, outcome.status(), outcome.err());
-    // Seeds 1 to 3 gain 16 points on average, and 2 under mimic,retarget:true. No cell's standard
+    // Seeds 1 to 3 gain 16 points on average. No cell's standard
     // deviation reaches one point.
     double gain = percent(outcome, "bucketing") - percent(outcome, "none");
     assertTrue(gain >= 10, outcome.out());

@@ -8,6 +8,7 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
+import dev.garrison.runner.options.internal.Flags;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +27,8 @@ public final class RetiredForms {
   public OptionValues removedFrom(OptionValues options) {
     OptionValues current = options;
     for (String option : options.given()) {
-      if (tree.kind(option).isEmpty()) {
+      // A shorthand like --model may hold a path, which is no spec
+      if (tree.kind(option).isEmpty() || Flags.SHORTHANDS.contains(option)) {
         continue;
       }
       List<PluginSpec> specs = new ArrayList<>();
