@@ -2,12 +2,14 @@ package dev.garrison.core;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSetMultimap;
 import com.google.gson.JsonObject;
 import dev.garrison.core.internal.Internal;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
@@ -93,7 +95,22 @@ public final class Retired {
               "fair",
               "true",
               "now gives the workers fair turns, so its results differ",
-              (args, identity) -> true));
+              (args, identity) -> true),
+          new Argument(
+              List.of("Text"),
+              "literal",
+              "false",
+              "now unpacks and converts its files, so its examples may differ",
+              (args, identity) -> true),
+          // A stored table keeps its schema and its split, so these two change no result
+          new Argument(List.of("TableOptions"), "revision", "4", "", (args, identity) -> false),
+          new Argument(
+              List.of("TableOptions"), "text-revision", "2", "", (args, identity) -> false));
+
+  /** The readings that only stored runs may have, by the name of their plugin. */
+  private static final ImmutableSetMultimap<String, String> STORED_READINGS =
+      ImmutableSetMultimap.of(
+          "csv", "reading:literal", "csv", "notation:whole-file", "imagenet", "revision:1");
 
   /** The earlier simple names of bundled classes. A class that only moves needs no entry. */
   private static final ImmutableMap<String, String> RENAMED =
@@ -134,6 +151,28 @@ public final class Retired {
           .withRemedy("leave the argument out, which means %s:%s".formatted(key, argument.today()));
     }
     return argument != null;
+  }
+
+  /**
+   * Returns a plugin's arguments with those that took over a retired one's meaning. Revisions 1 and
+   * 2 of a table need none, since a stored table without {@code isolated} counts as isolated.
+   */
+  public static PluginSpec withSuccessors(Class<?> type, PluginSpec spec) {
+    boolean thorough =
+        argumentsOf(type).containsKey("revision")
+            && spec.args().getOrDefault("revision", "").matches("[34]");
+    return thorough && !spec.args().containsKey("isolated") ? spec.set("isolated", "false") : spec;
+  }
+
+  /** Refuses the data of a new run if they ask for a reading that only stored runs may have. */
+  public static void refuseStoredReading(PluginSpec data) {
+    for (Map.Entry<String, String> arg : data.args().entrySet()) {
+      String word = arg.getKey() + ":" + arg.getValue().toLowerCase(Locale.ROOT);
+      if (STORED_READINGS.containsEntry(data.name(), word)) {
+        throw new UserException("%s: %s is only for stored runs".formatted(data.name(), word))
+            .withRemedy("leave the argument out, or repeat such a run with --from");
+      }
+    }
   }
 
   /** Returns whether a plugin's name, or the name of its class, is {@link #AUTO_WINSORIZE}'s. */

@@ -340,10 +340,10 @@ class SourceChoicesTest {
         "text-buckets:512 --source source --f 1 --until-step 100 --checkpoint-dir "
             + folder.resolve("r");
     Outcome outcome = train(options);
-    assertHas(outcome.out(), "drop:assignment_id,split-by:note");
+    assertHas(outcome.out(), ",split-by:note");
     // The texts say nothing about new items, but their 200 labels could be learnt by heart
     assertTrue(outcome.result("r2") < 0.1, outcome.out());
-    assertHas(train(options.replace("100", "110")).out(), "drop:assignment_id");
+    assertHas(train(options.replace("100", "110")).out(), ",split-by:note");
   }
 
   @Test
@@ -351,13 +351,13 @@ class SourceChoicesTest {
     String options = "--source source --f 1 --model linear-regression";
     IntFunction<String> inputs = item -> numbers(new Random(SEED_SPREAD * item), 3);
     writePages("a,b,c", inputs);
-    assertHas(choices(options), "drop:assignment_id,split:inputs");
+    assertHas(choices(options), ",split:inputs");
 
     Random seconds = new Random(2);
     writePages(
         "task_id,a,b,c,seconds",
         item -> "t%x,%s,%s".formatted(SEED_SPREAD * item, inputs.apply(item), numbers(seconds, 1)));
-    assertHas(choices(options), "drop:assignment_id,split-by:task_id");
+    assertHas(choices(options), ",split-by:task_id");
   }
 
   @Test

@@ -17,6 +17,7 @@ import org.apache.spark.sql.types.StructField;
  * @param vectors the positions of those that hold sparse vectors
  * @param label its position
  * @param hasSource whether the first column names each row's source
+ * @param named whether the user has named the inputs
  */
 record Columns(
     List<String> names,
@@ -24,6 +25,7 @@ record Columns(
     List<Integer> vectors,
     int label,
     boolean hasSource,
+    boolean named,
     RowFormat format)
     implements Serializable {
   private static final int MOST_CATEGORIES = 1000;
@@ -36,7 +38,8 @@ record Columns(
       "boolean|byte|short|integer|long|float|double|decimal.*|date|timestamp.*|void";
 
   /** Refuses those that are no plain cells. */
-  static Columns of(StructField[] fields, String label, boolean hasSource, RowFormat format) {
+  static Columns of(
+      StructField[] fields, String label, boolean hasSource, boolean named, RowFormat format) {
     List<String> names = Stream.of(fields).map(StructField::name).toList();
     List<Integer> strings = new ArrayList<>();
     List<Integer> vectors = new ArrayList<>();
@@ -61,7 +64,7 @@ record Columns(
                         new Refusal(
                             "spark.garrison.label: the table has no column \"%s\"; name one of %s"
                                 .formatted(label, String.join(", ", names))));
-    return new Columns(names, strings, vectors, position, hasSource, format);
+    return new Columns(names, strings, vectors, position, hasSource, named, format);
   }
 
   /** Refuses a column that has no plain cells, and names the setting that can leave it out. */

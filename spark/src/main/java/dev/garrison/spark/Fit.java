@@ -133,9 +133,13 @@ final class Fit {
     return false;
   }
 
+  private boolean namesInputs() {
+    return estimator.getFeaturesCols().length > 0 || estimator.isSet(estimator.featuresCol());
+  }
+
   private List<StructField> inputs(StructField label, Installation programs) {
     List<StructField> fields = new ArrayList<>(estimator.featuresIn(table.schema()));
-    if (estimator.getFeaturesCols().length == 0 && !estimator.isSet(estimator.featuresCol())) {
+    if (!namesInputs()) {
       for (StructField source : LabelSources.among(fields, label, table)) {
         fields.remove(source);
         say(
@@ -265,6 +269,7 @@ final class Fit {
         fields.toArray(StructField[]::new),
         label.name(),
         source.isPresent(),
+        namesInputs(),
         new BinaryRows(programs, fields, features, estimator.isClassifier()));
   }
 

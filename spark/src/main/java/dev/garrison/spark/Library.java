@@ -48,8 +48,8 @@ interface Library {
   /** Returns the function that gives a string as a table's reader sees it. */
   UnaryOperator<String> normalizer();
 
-  /** Learns a schema from a sample. */
-  String schema(String data);
+  /** Learns a schema from a sample. Keys stay out of it, unless the user has named the columns. */
+  String schema(String data, boolean named);
 
   /** Reads a shard, and returns its manifest. */
   String manifest(String data);

@@ -85,7 +85,7 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
         row -> "sample");
     String source = columns.hasSource() ? ",source:" + columns.argument(0) : "";
     Made<String> schema =
-        make(library -> library.schema(table(columns, seen, task, true) + source));
+        make(library -> library.schema(table(columns, seen, task, true) + source, columns.named()));
     Stream<String> dropped =
         columns.strings().stream()
             .filter(seen::identifies)

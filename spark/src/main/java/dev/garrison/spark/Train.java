@@ -96,6 +96,7 @@ public final class Train {
               table.schema().fields(),
               settings.label(),
               false,
+              false,
               new CsvRows(List.of(table.columns())));
       return new Sharding(
               settings, Installation.SUBMITTED, 0, true, Optional.empty(), System.err::println)

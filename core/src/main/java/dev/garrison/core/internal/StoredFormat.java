@@ -48,7 +48,7 @@ public enum StoredFormat {
   OUTCOME(4),
   /** A manifest of shards. */
   @Internal
-  MANIFEST(2),
+  MANIFEST(3),
   /** The list of models in the run or the export of an ensemble. */
   @Internal
   ENSEMBLE(2),

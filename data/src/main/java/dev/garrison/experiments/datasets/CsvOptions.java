@@ -70,8 +70,7 @@ public record CsvOptions(
             name = "reading",
             value = "auto",
             earlier = "literal",
-            help =
-                "literal knows only plain numbers and words, and leaves no row or column out by itself")
+            help = "literal, which only stored runs may have, knows only plain numbers and words")
         Reading reading) {
   /** Every argument's default. */
   public static final CsvOptions DEFAULTS =

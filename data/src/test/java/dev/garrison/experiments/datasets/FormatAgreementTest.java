@@ -108,7 +108,7 @@ class FormatAgreementTest {
       files.add(parquet(rows, zone, unit));
     }
     for (Path trained : files) {
-      CsvTable table = Tables.read(trained, "missing:mean,revision:4");
+      CsvTable table = Tables.read(trained, "missing:mean");
       Encoded own = TypedFiles.encode(table, trained);
       for (Path given : files) {
         Encoded other = TypedFiles.encode(table, given);

@@ -82,7 +82,7 @@ class SavedTablesTest {
       label-case.csv      | | 300 | 4 | "No" and "no", "Yes" and "yes" are different classes
       label-na.csv        | | 300 | 3 | the label "NA" stands for a missing value
       words-only.csv      | | 300 | 2 | say header:false
-      id-column.csv       | | 300 | 2 | column customer looks like an identifier
+      id-column.csv       | | 300 | 2 | column customer looks like the key of a person or device, and is left out
       drop-most.csv | label:outcome,missing:drop | 20 | 2 | 280 of 300 rows are dropped for missing cells: 280 in remark
       """)
   void isReadWithAWarning(String name, String arguments, int rows, int classes, String warning)
@@ -99,7 +99,6 @@ class SavedTablesTest {
       textBlock =
           """
       label-twice.csv    | the name "outcome" occurs twice
-      id-column-1300.csv | leave it out with drop:id
       codes.csv          | line 5: column rooms: expected a number, got "4+"; correct it, or say category:rooms
       null-most.csv      | line 2: column income: "NULL" stands for a missing value
       """)
@@ -119,7 +118,7 @@ class SavedTablesTest {
         CsvTable table =
             Tables.read(
                 file(name),
-                "label:%s,missing:%s,reading:%s"
+                "label:%s,missing:%s,isolated:true,reading:%s"
                     .formatted(
                         name.matches("(pandas-default|words).*") ? "last" : "outcome",
                         words.get(1),

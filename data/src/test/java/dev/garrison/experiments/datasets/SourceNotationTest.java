@@ -117,7 +117,7 @@ class SourceNotationTest {
               case "weight" -> (50 + row % 97) + " kg";
               default -> date(row, false);
             };
-    String arguments = underSchema ? schemaOf(table(usual)) : ",revision:4,calendar:true";
+    String arguments = underSchema ? schemaOf(table(usual)) : ",calendar:true";
     CsvTable clean = read(table(usual), arguments);
     for (int changed : List.of(0, ROWS - 1)) {
       String culprit = changed == 0 ? "A" : "E";

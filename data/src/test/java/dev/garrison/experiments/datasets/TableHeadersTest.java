@@ -33,19 +33,9 @@ class TableHeadersTest {
     Path file =
         Tables.write(
             folder, first, 40, k -> row.formatted(k * 7 % 41, k * k % 37, k * 11 % 43, k % 2));
-    CsvTable table = Tables.read(file, "");
+    CsvTable table = Tables.read(file, "isolated:true");
     assertEquals(names ? 40 : 41, table.split().train().size() + table.split().test().size());
     Tables.assertSays(names ? "say header:false" : "say header:true", table.notes());
-  }
-
-  @Test
-  void theFirstRevisionKeepsItsExamplesAndWarns() {
-    CsvTable table =
-        Tables.read(
-            Tables.write(folder, "2021,2022,outcome", 40, k -> k % 7 + "," + k * k + ",c" + k % 2),
-            "revision:1");
-    assertEquals(3, table.schema().shape().classes());
-    Tables.assertSays("line 1 is taken for an example", table.notes());
   }
 
   @Test

@@ -122,12 +122,12 @@ class TableSpellingsTest {
       delimiter = '|',
       textBlock =
           """
-      x       | %d kg | since "0 kg" is no number
+      x       | %d kg | cells like "0 kg" are read as numbers
       x       | %d    | counts the rows
       index   | %d7   | looks like an identifier
       zip     | 01%d7 | say category:zip
       born    | 31.01.%02d | a year from 1969 to 2068
-      user_id | %d7   | looks like an identifier
+      case_id | %d7   | looks like an identifier
       """)
   void doubtfulColumnsAreNamed(String name, String cell, String warning) {
     String rows =

@@ -69,13 +69,12 @@ final class Tables {
             text("calendar").map(Boolean::valueOf).orElse(false),
             constant("identifiers", TableOptions.Identifiers.KEEP),
             text("mapping").map(Path::of),
-            text("revision").map(Integer::valueOf).orElse(2),
+            text("isolated").map(Boolean::valueOf).orElse(false),
             text("sheet"),
             text("source"),
             text("exclude-sources"),
             text("text"),
             text("text-buckets").stream().mapToInt(Integer::parseInt).findFirst(),
-            text("text-revision").stream().mapToInt(Integer::parseInt).findFirst(),
             constant("notation", TableOptions.NotationScope.BY_SOURCE)),
         new TableCache());
   }

@@ -17,6 +17,7 @@ import dev.garrison.experiments.internal.sources.SourceAudit;
 import dev.garrison.experiments.internal.sources.SourceFinding;
 import dev.garrison.experiments.internal.sources.SourcePacking;
 import dev.garrison.experiments.internal.tables.BinaryCells;
+import dev.garrison.experiments.internal.tables.ShardOrigin;
 import dev.garrison.experiments.internal.tables.StreamedTable;
 import dev.garrison.experiments.internal.tables.TableFormat;
 import dev.garrison.experiments.internal.votes.Vote;
@@ -114,8 +115,9 @@ public final class SparkLibrary {
     return BinaryCells::normalize;
   }
 
-  public String schema(String data) {
-    return ManifestMaker.schemaOfTyped(PluginSpec.parse(data));
+  public String schema(String data, boolean named) {
+    return ManifestMaker.schemaOfTyped(
+        PluginSpec.parse(data), named ? ShardOrigin.NAMED_COLUMNS : ShardOrigin.TYPED_TABLE);
   }
 
   public String manifest(String data) {

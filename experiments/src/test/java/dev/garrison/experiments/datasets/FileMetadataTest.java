@@ -21,6 +21,7 @@ import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.internal.shards.ManifestMaker;
 import dev.garrison.experiments.internal.sites.PrivateExamples;
 import dev.garrison.experiments.internal.sites.SiteData;
+import dev.garrison.experiments.internal.tables.ShardOrigin;
 import dev.garrison.experiments.internal.tables.SummaryMerge;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
@@ -49,7 +50,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The files among the resources were written by other programs; see make.py there. */
 class FileMetadataTest {
   private static final Path FILES = Path.of("src/test/resources/formats");
-  private static final String THOROUGH = "missing:mean,revision:4";
+  private static final String THOROUGH = "missing:mean";
 
   @TempDir Path folder;
 
@@ -164,12 +165,12 @@ class FileMetadataTest {
   }
 
   @Test
-  void durationsAsTextNeedTheFourthRevisionOrTheAdvice() {
+  void durationsAsTextAreReadOrGetAdviceInIsolation() {
     Path file =
         Tables.write(folder, "stay,y", 48, k -> "%d\u00a0days 06:00:00,%d".formatted(k, k % 2));
     Tables.assertSays(
-        "if it holds durations, say number:stay", Tables.read(file, "revision:3").notes());
-    for (String arguments : List.of("revision:4", "number:stay")) {
+        "if it holds durations, say number:stay", Tables.read(file, "isolated:true").notes());
+    for (String arguments : List.of("isolated:false", "isolated:true,number:stay")) {
       CsvTable table = Tables.read(file, arguments + ",scale:false");
       Tables.assertSays(null, table.notes());
       assertEquals(List.of(0.25f, 1.25f), encode(table, file).inputs().subList(0, 2));
@@ -232,7 +233,7 @@ class FileMetadataTest {
   void aTypedStringIsNoMissingValue() throws IOException {
     Path file = regions(folder.resolve("a.parquet"), "NA", footer -> {});
     Set<String> all = Set.of("EMEA", "APAC", "NA");
-    CsvTable earlier = Tables.read(file, "missing:mean,revision:3");
+    CsvTable earlier = Tables.read(file, "missing:mean,isolated:true");
     assertEquals(Set.of("EMEA", "APAC"), categories(earlier.schema()));
     Tables.assertSays(
         "the string \"NA\" counts as missing; if it is a real value, say 'missing-values:()'",
@@ -256,7 +257,8 @@ class FileMetadataTest {
     PluginSpec data = PluginSpec.parse("csv,label:y,missing:mean,category:region,file:" + folder);
     assertEquals(
         Set.of("EMEA", "APAC", "NA"),
-        categories(Schema.parse(ManifestMaker.schemaOfTyped(data), "typed")));
+        categories(
+            Schema.parse(ManifestMaker.schemaOfTyped(data, ShardOrigin.TYPED_TABLE), "typed")));
     assertEquals(Set.of("EMEA", "APAC"), categories(ManifestMaker.of(data).schema()));
   }
 
@@ -300,8 +302,7 @@ class FileMetadataTest {
                 new Stored("y", LONG, k -> k % 2)),
             footer -> {});
     Tables.assertRefuses(
-        "line 5: column note makes the row longer than the limit",
-        () -> Tables.read(file, "revision:4"));
+        "line 5: column note makes the row longer than the limit", () -> Tables.read(file, ""));
     assertEquals(8, Tables.read(file, "drop:note").split().train().size());
   }
 
@@ -336,7 +337,7 @@ class FileMetadataTest {
   }
 
   @Test
-  void eachRowOfAMergedCellHasItsValueUnderTheFourthRevision() throws IOException {
+  void eachRowOfAMergedCellHasItsValue() throws IOException {
     Path merged = branches("merged.xlsx", true);
     Path plain = branches("plain.xlsx", false);
     CsvTable table = Tables.read(merged, THOROUGH);
@@ -349,9 +350,9 @@ class FileMetadataTest {
   }
 
   @Test
-  void earlierRevisionsAndTheirSchemasNameMergingAsTheCause() throws IOException {
+  void theIsolatedReadingAndItsSchemasNameMergingAsTheCause() throws IOException {
     Path merged = branches("merged.xlsx", true);
-    CsvTable table = Tables.read(merged, "missing:mean,revision:3");
+    CsvTable table = Tables.read(merged, "missing:mean,isolated:true");
     for (List<String> notes : List.of(table.notes(), encode(table, merged).notes())) {
       Tables.assertSays(
           "merged cells give their value only to their first row, so cells like A3", notes);
@@ -402,7 +403,7 @@ class FileMetadataTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"9999-12-31", "0001-01-01 00:00:00"})
-  void theEndsOfTheCalendarAreMissingUnderTheFourthRevision(String open) {
+  void theEndsOfTheCalendarAreMissing(String open) {
     CsvTable table = Tables.read(contracts(open), THOROUGH);
     assertEquals(
         Tables.fingerprint(Tables.read(contracts(""), THOROUGH)), Tables.fingerprint(table));
@@ -417,14 +418,14 @@ class FileMetadataTest {
     Tables.assertSays(
         "column ends: %1$s fills 6 of 600 rows, and the others lie from 2022-01-09 to 2023-12-08; if it stands for a missing value, say missing-values:%1$s"
             .formatted(open),
-        Tables.read(contracts(open), "revision:3").notes());
+        Tables.read(contracts(open), "isolated:true").notes());
     assertEquals(
         Tables.fingerprint(Tables.read(contracts(""), "missing:mean")),
         Tables.fingerprint(Tables.read(contracts(open), "missing:mean,missing-values:" + open)));
   }
 
   @ParameterizedTest
-  @CsvSource({"revision:3,100", "revision:4,99", "'revision:4,date:day',100"})
+  @CsvSource({"isolated:true,100", "isolated:false,99", "date:day,100"})
   void aMistypedYearIsAGrossOutlier(String arguments, int rows) {
     Path file =
         Tables.write(

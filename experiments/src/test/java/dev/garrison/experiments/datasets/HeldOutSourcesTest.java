@@ -6,6 +6,7 @@ import com.google.common.io.ByteArrayDataOutput;
 import com.google.common.io.ByteStreams;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.internal.shards.ManifestMaker;
+import dev.garrison.experiments.internal.tables.ShardOrigin;
 import dev.garrison.experiments.internal.tables.StreamedTable;
 import dev.garrison.experiments.internal.tables.TableFormat;
 import dev.garrison.experiments.schema.Schema;
@@ -47,7 +48,8 @@ class HeldOutSourcesTest {
   void aSourcesUnitIsNotBlamedOnTheTestRows() throws IOException {
     String schema =
         ManifestMaker.schemaOfTyped(
-            PluginSpec.parse("csv,label:y").set("file", rows("sample.rows", 1).toString()));
+            PluginSpec.parse("csv,label:y").set("file", rows("sample.rows", 1).toString()),
+            ShardOrigin.TYPED_TABLE);
     StreamedTable table =
         new StreamedTable(Schema.parse(schema, "schema"), SchemaAnnotations.NONE, TableFormat.AUTO);
     Path test = rows("test.rows", 1000);

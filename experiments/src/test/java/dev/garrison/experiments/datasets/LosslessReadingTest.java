@@ -112,12 +112,12 @@ class LosslessReadingTest {
     Path file = Tables.write(folder, "w,x,y", 60, k -> k + ".5 kg," + k % 7 + "," + k % 2);
     CsvTable plain =
         Tables.read(Tables.write(folder, "w,x,y", 60, k -> k + ".5," + k % 7 + "," + k % 2), "");
-    CsvTable table = Tables.read(file, "identifiers:drop,revision:3");
+    CsvTable table = Tables.read(file, "identifiers:drop");
     assertEquals(Tables.fingerprint(plain), Tables.fingerprint(table));
     Tables.assertSays("are read as numbers", predict(table, "w,x~3kg,1", new float[2]));
     Tables.assertRefuses(
         "expected a number in kg", () -> predict(table, "w,x~3 g,1", new float[2]));
-    Tables.assertSays("say number:w", Tables.read(file, "identifiers:drop").notes());
+    Tables.assertSays("say number:w", Tables.read(file, "identifiers:drop,isolated:true").notes());
     assertEquals(Tables.fingerprint(plain), Tables.fingerprint(Tables.read(file, "number:w")));
   }
 
@@ -127,9 +127,9 @@ class LosslessReadingTest {
         Tables.write(folder, "h,y", 100, k -> (k == 10 ? 17250 : 150 + k % 40) + "," + k % 2);
     String all = "test-file:" + file;
     Tables.assertSays("line 12: column h: 17250 is far", Tables.read(file, all).notes());
-    assertEquals(100, Tables.read(file, all).split().train().size());
-    assertEquals(100, Tables.read(file, all + ",revision:3,number:h").split().train().size());
-    CsvTable table = Tables.read(file, all + ",revision:3");
+    assertEquals(100, Tables.read(file, all + ",isolated:true").split().train().size());
+    assertEquals(100, Tables.read(file, all + ",number:h").split().train().size());
+    CsvTable table = Tables.read(file, all);
     assertEquals(99, table.split().train().size());
     assertEquals(100, table.split().test().size());
     assertTrue(mean(table) < 190);
@@ -138,15 +138,15 @@ class LosslessReadingTest {
   @Test
   void outliersThatMakeUpAClassStay() {
     Path file = Tables.write(folder, "amount,y", 100, k -> k < 2 ? "90000,fraud" : k + ",fine");
-    assertEquals(100, Tables.read(file, "revision:3,test-file:" + file).split().train().size());
+    assertEquals(100, Tables.read(file, "test-file:" + file).split().train().size());
   }
 
   @Test
   void aMissingNumberIsMarkedInFilesRowsAndArrays() {
     Path file =
         Tables.write(folder, "x,lab,y", 40, k -> k % 7 + "," + (k % 2 == 0 ? "" : k) + "," + k % 2);
-    assertEquals(2, columns(Tables.read(file, "missing:mean")).size());
-    CsvTable table = Tables.read(file, "missing:mean,revision:3");
+    assertEquals(2, columns(Tables.read(file, "missing:mean,isolated:true")).size());
+    CsvTable table = Tables.read(file, "missing:mean");
     try (ExampleEncoder encoder = new ExampleEncoder(table.schema(), SchemaAnnotations.NONE)) {
       for (float lab : new float[] {Float.NaN, 3}) {
         float[] inputs = new float[3];
@@ -163,7 +163,7 @@ class LosslessReadingTest {
     Path file =
         Tables.write(
             folder, "ward,y", 60, k -> List.of("007", "012", "A10").get(k % 3) + "," + k % 2);
-    assertEquals(3, columns(Tables.read(file, "revision:3")).get(0).width());
+    assertEquals(3, columns(Tables.read(file, "")).get(0).width());
   }
 
   @Test

@@ -54,13 +54,13 @@ class TableColumnsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"0", "0.3", "2024-01-31", "Bonn"})
-  void aConstantColumnGivesTheExamplesOfTheFirstRevision(String cell) {
+  @ValueSource(strings = {"0", "0.3", "Bonn"})
+  void aConstantColumnGivesTheExamplesOfTheLiteralReading(String cell) {
     assertArrayEquals(
-        Tables.inputs(Tables.read(table(cell), "revision:1").split().train()),
+        Tables.inputs(Tables.read(table(cell), "reading:literal").split().train()),
         Tables.inputs(Tables.read(table(cell), "").split().train()),
         1e-15f,
-        "the first revision rounds the mean");
+        "the literal reading rounds the mean");
   }
 
   @Test
@@ -86,12 +86,12 @@ class TableColumnsTest {
   }
 
   @Test
-  void theFirstRevisionKeepsAConstantColumnAndItsPredictionsWarn() {
+  void theLiteralReadingKeepsAConstantColumnAndItsPredictionsWarn() {
     float[] inputs = new float[2];
     try (TableReader reader =
         TableReader.open(
             Tables.write(folder, "x,c~1,5"),
-            Tables.read(table("0"), "revision:1").schema(),
+            Tables.read(table("0"), "reading:literal").schema(),
             SchemaAnnotations.NONE,
             "",
             Optional.empty())) {
@@ -129,8 +129,7 @@ class TableColumnsTest {
     assertEquals(
         Tables.fingerprint(Tables.read(file, "reading:literal,label:" + label)),
         Tables.fingerprint(table));
-    Tables.assertSays(
-        "column c is read as a category or class, as under reading:literal", table.notes());
+    Tables.assertSays("column c is read as a category or class, because of", table.notes());
   }
 
   @Test

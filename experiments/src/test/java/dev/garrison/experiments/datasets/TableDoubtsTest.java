@@ -86,8 +86,8 @@ class TableDoubtsTest {
             "user_id,x,y",
             200,
             k -> (k == 9 ? "" : k / 4) + "," + random.nextInt(90) + "," + k % 2);
-    Tables.assertSays("split-by:user_id and revision:3", findings(file, "missing:mean").doubts());
-    assertEquals(List.of(), findings(file, "split-by:user_id,revision:3").doubts());
+    Tables.assertSays("together with split-by:user_id", findings(file, "missing:mean").doubts());
+    assertEquals(List.of(), findings(file, "split-by:user_id").doubts());
   }
 
   @Test
@@ -98,11 +98,9 @@ class TableDoubtsTest {
             "customer_id,x,y",
             200,
             k -> 3 * Math.max(1, k) + "," + random.nextInt(90) + "," + k / 100);
+    assertEquals(Set.of("customer_id"), findings(file, "identifiers:drop").leftOut().keySet());
     assertEquals(
-        Set.of("customer_id"), findings(file, "identifiers:drop,revision:3").leftOut().keySet());
-    TableFindings earlier = findings(file, "identifiers:drop");
-    assertEquals(Map.of(), earlier.leftOut());
-    Tables.assertSays("looks like an identifier", earlier.warnings());
+        Map.of("customer_id", "the key of a person or device"), findings(file, "").leftOut());
   }
 
   @ParameterizedTest
@@ -179,7 +177,7 @@ class TableDoubtsTest {
   @Test
   void aSchemaListsItsMarksOfMissingCells() {
     Path file = Tables.write(folder, "sun,y", 100, k -> (k % 5 == 0 ? "" : k % 17) + "," + k % 2);
-    String marked = Tables.read(file, "missing:mean,revision:3").schema().toJson();
+    String marked = Tables.read(file, "missing:mean").schema().toJson();
     assertTrue(marked.contains("missing(sun)"), marked);
   }
 }

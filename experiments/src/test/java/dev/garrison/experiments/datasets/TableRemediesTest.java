@@ -129,10 +129,10 @@ class TableRemediesTest {
   void forColumnsOfAnotherKind() {
     follow(column(k -> "00" + k % 7), "", "leading zeros", 1);
     follow(column(k -> LocalDate.of(2024, 1, 1 + k % 9)), "", "holds dates", 1);
-    follow(column(k -> 7 * k + " kg"), "", "is no number or date", 2);
-    follow(column(k -> 7 * k + " kg"), "identifiers:drop", "have units", 1);
+    follow(column(k -> 7 * k + " kg"), "isolated:true", "is no number or date", 2);
+    follow(column(k -> 7 * k + " kg"), "identifiers:drop,isolated:true", "have units", 1);
     follow(column(k -> k == 5 ? "4+" : k % 4), "", "expected a number", 3);
-    follow(column(k -> k == 5 ? 1_000_000 : random.nextInt(99)), "revision:3", "not trained", 1);
+    follow(column(k -> k == 5 ? 1_000_000 : random.nextInt(99)), "", "not trained", 1);
   }
 
   @Test
@@ -154,14 +154,11 @@ class TableRemediesTest {
     follow(threeColumns(1400, k -> "n" + k), "", "can be inputs", 1);
     follow(threeColumns(60, k -> "n" + k), "", "looks like an identifier:", 1);
     follow(threeColumns(60, k -> "00" + k % 7), "", "leading zeros", 1);
-    follow(threeColumns(60, k -> 7 * k + " kg"), "", "is no number or date", 2);
-    follow(threeColumns(60, k -> 7 * k + " kg"), "identifiers:drop", "have units", 1);
+    follow(threeColumns(60, k -> 7 * k + " kg"), "isolated:true", "is no number or date", 2);
+    follow(threeColumns(60, k -> 7 * k + " kg"), "identifiers:drop,isolated:true", "have units", 1);
     follow(threeColumns(60, k -> k % 5 > 0 ? k : k < 60 ? -999 : 9999), "", " fills ", 1);
     follow(
-        threeColumns(60, k -> k % 61 == 5 ? 1_000_000 : random.nextInt(99)),
-        "revision:3",
-        "not trained",
-        1);
+        threeColumns(60, k -> k % 61 == 5 ? 1_000_000 : random.nextInt(99)), "", "not trained", 1);
   }
 
   /** The names need quotes, and hold the signs that separate names. */

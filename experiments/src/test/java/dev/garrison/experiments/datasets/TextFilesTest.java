@@ -21,7 +21,7 @@ class TextFilesTest {
     Files.writeString(folder.resolve("b.txt"), "ghijklmnop");
     Files.writeString(folder.resolve("a.txt"), "abcdefABCD");
     Files.writeString(folder.resolve("notes.md"), "not read");
-    Split split = new TextFiles(3, 0.4).load(folder, false);
+    Split split = new TextFiles(3, 0.4).load(folder);
     // abcdef and ghijkl, then ABCD and mnop
     assertEquals(3, split.train().size());
     assertEquals(2, split.test().size());
@@ -40,12 +40,12 @@ class TextFilesTest {
     assertEquals(
         "text: path %s: has 8 bytes for training, an example takes 65; name more text or a smaller length"
             .formatted(file),
-        assertThrows(UserException.class, () -> files.load(file, false)).getMessage());
+        assertThrows(UserException.class, () -> files.load(file)).getMessage());
     Files.delete(file);
     assertEquals(
         "text: path %s: has no .txt file; name a file or another folder".formatted(folder),
-        assertThrows(UserException.class, () -> files.load(folder, false)).getMessage());
-    UserException missing = assertThrows(UserException.class, () -> files.load(file, false));
+        assertThrows(UserException.class, () -> files.load(folder)).getMessage());
+    UserException missing = assertThrows(UserException.class, () -> files.load(file));
     assertEquals(
         "text: path %s: cannot be read: no such file or folder".formatted(file),
         missing.getMessage());
@@ -63,10 +63,6 @@ class TextFilesTest {
     Files.createSymbolicLink(saved.resolve("loop"), saved);
     Path link = Files.createSymbolicLink(folder.resolve("link"), saved);
     TextFiles reader = new TextFiles(8, 0.5);
-    assertEquals(
-        reader.load(clean, false).train().fingerprint(),
-        reader.load(link, false).train().fingerprint());
-    // Half of the 722 bytes of a.txt, as stored runs have read them
-    assertEquals(45, reader.load(saved, true).train().size());
+    assertEquals(reader.load(clean).train().fingerprint(), reader.load(link).train().fingerprint());
   }
 }

@@ -5,6 +5,8 @@ import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
@@ -57,6 +59,7 @@ public final class ConfigFile {
    */
   @Internal
   public static OptionValues complete(OptionValues given, UnaryOperator<OptionValues> change) {
+    refuseStoredReading(given);
     if (!given.has(OPTION)) {
       return given;
     }
@@ -89,6 +92,16 @@ public final class ConfigFile {
             : RunOptions.anew(file))
         .without(replaced)
         .with(given.without(ImmutableSet.of(OPTION)));
+  }
+
+  /** A stored run keeps its reading, whether it is resumed or repeated. */
+  private static void refuseStoredReading(OptionValues given) {
+    Optional<PluginSpec> data = Flags.EXPERIMENT.find(given);
+    if (data.isPresent()
+        && (HostFlags.OVERWRITE.isGiven(given)
+            || HostFlags.CHECKPOINT_DIR.get(given).flatMap(SavedRun::findIntact).isEmpty())) {
+      Retired.refuseStoredReading(data.get());
+    }
   }
 
   private static OptionValues read(String source, OptionValues given) {

@@ -181,7 +181,7 @@ final class RunConfigReader {
         spec = spec.set(option, options.text(option).orElse(""));
       }
     }
-    return PartitionOptions.apply(options, spec);
+    return IsolatedReading.choose(PartitionOptions.apply(options, spec), options);
   }
 
   private static PluginSpec transport(OptionValues options, boolean network) {

@@ -41,6 +41,11 @@ public final class SchemaArgument {
     return withData(config, config.experiment().set(NAME, file.toString()));
   }
 
+  /** Returns options that read their data by a file's schema. */
+  public static OptionValues set(OptionValues options, Path file) {
+    return withData(options, Flags.EXPERIMENT.get(options).set(NAME, file.toString()));
+  }
+
   /** Returns a configuration whose data have their own schema. */
   public static RunConfig remove(RunConfig config) {
     PluginSpec data = config.experiment();
@@ -61,7 +66,7 @@ public final class SchemaArgument {
             && (get(stored).isPresent() || HostFlags.INIT_FROM.isGiven(stored))
             && !get(stored).equals(Optional.of(Path.of("unset")))
             && Files.exists(file)
-        ? withData(stored, Flags.EXPERIMENT.get(stored).set(NAME, file.toString()))
+        ? set(stored, file)
         : stored;
   }
 

@@ -65,8 +65,9 @@ public final class RetiredForms {
     Set<String> retired = new LinkedHashSet<>(Retired.argumentsOf(plugin.type()).keySet());
     // A user's plugin may declare a name that one of its argument groups had
     plugin.arguments().forEach(argument -> retired.remove(argument.name()));
+    PluginSpec succeeded = Retired.withSuccessors(plugin.type(), spec);
     return new PluginSpec(
         spec.name(),
-        ImmutableMap.copyOf(Maps.filterKeys(spec.args(), key -> !retired.contains(key))));
+        ImmutableMap.copyOf(Maps.filterKeys(succeeded.args(), key -> !retired.contains(key))));
   }
 }

@@ -11,11 +11,11 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.config.SchemaArgument;
 import dev.garrison.runner.internal.scores.Scoring;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.internal.KeptSchema;
 import dev.garrison.runner.state.internal.StoredShift;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
@@ -48,9 +48,7 @@ final class Scorer implements AutoCloseable {
             "model-dir", "holds an ensemble; score it with garrison predict on labelled examples");
       }
       Expectations.check(request, run, registry);
-      if (SchemaArgument.get(options).isPresent()) {
-        options = SchemaArgument.ofStoredRun(options, request.modelDir());
-      }
+      options = KeptSchema.ofStoredRun(registry, options, request.modelDir());
       this.experiment =
           Experiment.create(registry, RunConfig.experiment(options), RunConfig.seed(options));
       this.shape = experiment.test().shape();

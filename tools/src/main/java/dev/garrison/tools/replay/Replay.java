@@ -19,6 +19,7 @@ import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.options.internal.Scope;
 import dev.garrison.runner.state.RetiredStage;
+import dev.garrison.runner.state.internal.KeptSchema;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.tools.common.RunFolders;
@@ -88,7 +89,11 @@ public final class Replay {
         throw UserException.option(
             "verify", "needs the training examples, which stayed at the sites; leave it out");
       }
-      OptionValues run = local(SchemaArgument.ofStoredRun(stored, dir));
+      OptionValues run =
+          local(
+              arguments.has("verify")
+                  ? KeptSchema.ofStoredRun(registry, stored, dir)
+                  : SchemaArgument.ofStoredRun(stored, dir));
       if (Flags.NO_PLUGIN_CHECKS.isGiven(run)) {
         checks.turnOff();
       }

@@ -161,9 +161,9 @@ class AddedArgumentTest {
     String command =
         "--aggregator average --nb-workers 1 --max-step 1 --checkpoint-dir %s --schema %s --site-data %s --test-data %s"
             .formatted(folder.resolve("run"), schema, table, table);
-    run(0, Main.class, Splitter.on(' ').splitToList(command + ",revision:1").toArray());
+    run(0, Main.class, Splitter.on(' ').splitToList(command + ",isolated:true").toArray());
     Path stored = folder.resolve("run/run.json");
-    Files.writeString(stored, Files.readString(stored).replace(",revision:1", ""));
+    Files.writeString(stored, Files.readString(stored).replace(",isolated:true", ""));
 
     run(0, Main.class, Splitter.on(' ').splitToList(command).toArray());
     assertEquals(2, checksums("run").size());

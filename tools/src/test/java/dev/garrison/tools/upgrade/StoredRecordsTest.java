@@ -20,6 +20,7 @@ import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.records.FaultTotals;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.OwnJvm;
+import dev.garrison.tools.data.Data;
 import dev.garrison.tools.predict.internal.Predict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -103,7 +104,8 @@ class StoredRecordsTest {
   @Test
   void writingASchemaWithMarksAgainKeepsItsFile() throws IOException {
     StoredFolder schema = StoredFolder.copy("49a17966/schema.json", folder);
-    schema.again(0);
+    Object[] words = schema.words().stream().map(word -> word.replace(",revision:3", "")).toArray();
+    StoredFolder.run(0, Data.class, words);
     assertEquals(Files.readString(schema.original()), Files.readString(schema.dir()));
   }
 

@@ -24,9 +24,6 @@ public final class TextHashing {
   /** The latest revision of the encoding, which a new run uses. */
   public static final int REVISION = 2;
 
-  /** The reader's argument that chooses a revision. */
-  public static final String REVISION_ARGUMENT = "text-revision";
-
   private TextHashing() {}
 
   /** Returns the buckets that a text's tokens fall into, all with the same value. */

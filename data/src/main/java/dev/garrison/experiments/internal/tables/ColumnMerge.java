@@ -49,7 +49,8 @@ sealed class ColumnMerge permits ShardColumnMerge {
   /** The column; empty if too few reports agree on its kind and its values. */
   Optional<Column> column() {
     if (kind().equals(Optional.of(Kind.TEXT))) {
-      return Optional.of(new Column.Text(name(), TextHashing.DEFAULT_BUCKETS));
+      return Optional.of(
+          new Column.Text(name(), TextHashing.DEFAULT_BUCKETS, TextHashing.REVISION));
     }
     return kind()
         .flatMap(

@@ -51,7 +51,7 @@ final class Fallbacks {
   }
 
   /** Whether a command has only arguments that version 0.1 knew. */
-  static boolean isOfFirstVersion(TableRequest request, TableOptions options) {
+  private static boolean isOfFirstVersion(TableRequest request, TableOptions options) {
     return guessesCells(request)
         && request.kinds().isEmpty()
         && request.scale()
@@ -81,7 +81,7 @@ final class Fallbacks {
         (name, mistake) ->
             next.add(
                 mistake.precededBy(
-                    "each different cell of column %s is read as a category or class, as under reading:literal, because of "
+                    "each different cell of column %s is read as a category or class, because of "
                         .formatted(Escape.excerpt(name)))));
     return attempt(next).or(() -> withWords(request, options, next, mistakes));
   }
@@ -93,7 +93,7 @@ final class Fallbacks {
     }
     TableLoader next = new TableLoader(request.literal(), options, Set.of());
     next.warn(
-        "is read as under reading:literal, since the usual reading fails: "
+        "is read as plain numbers and words, since the usual reading fails: "
             + refusal.getMessage().replace("csv: " + request.file() + ": ", ""));
     return attempt(next).filter(read -> isSound(next.guesses().orElseThrow(), failed));
   }

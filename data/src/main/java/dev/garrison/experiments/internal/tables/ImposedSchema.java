@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.tables;
 
-import dev.garrison.experiments.internal.sparse.TextHashing;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
@@ -45,12 +44,6 @@ final class ImposedSchema {
                         .equals(List.of(buckets)),
                     "text-buckets",
                     notes));
-    for (Column column : table.columns()) {
-      if (column instanceof Column.Text text) {
-        int wanted = options.textRevision().orElse(text.revision());
-        check(wanted == text.revision(), TextHashing.REVISION_ARGUMENT, notes);
-      }
-    }
     check(request.scale() || !scaled, "scale:false", notes);
     check(
         request.missingValues().isEmpty()

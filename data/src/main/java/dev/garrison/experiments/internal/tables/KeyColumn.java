@@ -24,6 +24,8 @@ final class KeyColumn {
   private static final Pattern SERIAL =
       Pattern.compile("\\p{L}{1,12}[-_ ]?\\d{3,}|(?=.*[a-fA-F])[\\p{XDigit}-]{8,64}");
 
+  private static final Pattern EMAIL = Pattern.compile("[^@\\s]+@[^@\\s]+\\.\\p{L}+");
+
   private final int position;
   private final KeyName name;
   private final boolean numbers;
@@ -51,7 +53,10 @@ final class KeyColumn {
             .filter(cell -> !MissingValues.amongNumbers(cell))
             .toList();
     List<String> different = cells.stream().distinct().toList();
-    if (name == KeyName.CATEGORY || (name == KeyName.NONE && different.size() < FEW)) {
+    if (!different.isEmpty() && different.stream().allMatch(EMAIL.asMatchPredicate())) {
+      // Addresses name persons as plainly as a column's name can.
+      return Optional.of(new KeyColumn(position, KeyName.CERTAIN, false, false));
+    } else if (name == KeyName.CATEGORY || (name == KeyName.NONE && different.size() < FEW)) {
       return Optional.empty();
     }
     boolean numbers = different.stream().allMatch(cell -> Numbers.plain(cell) % 1 == 0);
@@ -125,9 +130,5 @@ final class KeyColumn {
 
   int rows() {
     return rows;
-  }
-
-  boolean hasBlanks() {
-    return blanks > 0;
   }
 }

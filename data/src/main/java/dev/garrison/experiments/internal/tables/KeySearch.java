@@ -68,7 +68,7 @@ final class KeySearch {
     String name = file.names().get(key.position());
     file.notes()
         .doubt(
-            "column %s looks like the key of a person or device (%d values in %d rows), and the scores are too good if one is among both training and test rows; %skeep their rows together with %s%s%s"
+            "column %s looks like the key of a person or device (%d values in %d rows), and the scores are too good if one is among both training and test rows; %skeep their rows together with %s%s"
                 .formatted(
                     Escape.excerpt(name),
                     key.groups(),
@@ -78,7 +78,6 @@ final class KeySearch {
                             .formatted(Notes.argument("category", name))
                         : "",
                     Notes.argument("split-by", name),
-                    key.hasBlanks() && !options.isThorough() ? " and revision:3" : "",
                     replaced(options)));
   }
 

@@ -1,7 +1,10 @@
 package dev.garrison.experiments.internal.tables;
 
+import dev.garrison.experiments.internal.cells.DurationCell;
+import dev.garrison.experiments.internal.cells.DurationUnit;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -30,5 +33,22 @@ final class Measures {
   /** Whether most of these cells have some unit. */
   static boolean prevail(List<String> cells) {
     return 2 * cells.stream().filter(cell -> read(cell).isValid()).count() > cells.size();
+  }
+
+  /** Returns the unit that all cells have, which is the day for durations. */
+  static Optional<String> unitOrDays(List<String> cells) {
+    return DurationCell.areNoTimesOfDay(cells)
+        ? Optional.of(DurationUnit.DAYS.inSchema())
+        : commonUnit(cells);
+  }
+
+  /** Returns a column's different cells that are neither missing, nor plain numbers or dates. */
+  static List<String> wordsIn(List<Row> rows, int column, Predicate<String> missing) {
+    return rows.stream()
+        .map(row -> row.cell(column))
+        .distinct()
+        .filter(missing.negate())
+        .filter(cell -> !Layout.isValue(cell))
+        .toList();
   }
 }

@@ -25,7 +25,6 @@ public final class SampledSchema {
    *
    * @param annotations of the request's schema
    * @param files at least one, below the root
-   * @param typed whether the inputs that are said to hold categories were stored as strings
    */
   public static String of(
       TableRequest request,
@@ -34,7 +33,7 @@ public final class SampledSchema {
       Path root,
       List<Path> files,
       Vote vote,
-      boolean typed) {
+      ShardOrigin origin) {
     Notes notes = new Notes(request.file());
     if (request.schema().isPresent()) {
       Schema schema = ImposedSchema.of(request, options, notes);
@@ -52,7 +51,8 @@ public final class SampledSchema {
         root,
         files,
         vote,
-        typed,
+        origin,
+        false,
         (file, fields, rows) -> {
           SchemaFit fit = new SchemaFit(file, fields, request, rows.values(), rows.values(), true);
           rows.sources().ifPresent(fit::bySource);
@@ -70,7 +70,8 @@ public final class SampledSchema {
         root,
         files,
         vote,
-        false,
+        ShardOrigin.FILES,
+        true,
         (file, fields, rows) -> Summarizer.of(file, fields, rows, request, 1));
   }
 
@@ -84,7 +85,8 @@ public final class SampledSchema {
       Path root,
       List<Path> files,
       Vote vote,
-      boolean typed,
+      ShardOrigin origin,
+      boolean summarizes,
       Fit<T> fit) {
     Notes notes = new Notes(request.file());
     if (request.label().equals(TableRequest.SCHEMAS_LABEL)) {
@@ -106,7 +108,7 @@ public final class SampledSchema {
     } else if (accepted.size() < files.size()) {
       sample = sample(request, root, accepted, byShard, Optional.empty());
     }
-    if (typed) {
+    if (origin != ShardOrigin.FILES) {
       sample.takeCategoriesForStrings();
     }
     // Both passes are open together, so that their notes are logged in one order
@@ -115,8 +117,8 @@ public final class SampledSchema {
       if (byShard) {
         surveyed.sources().readFromRows();
       }
-      Inference inference = new Inference(surveyed, settled, options, Set.of());
-      Fields fields = inference.fieldsOfShards();
+      Inference inference = new Inference(surveyed, settled, options, Set.of()).ofShards(origin);
+      Fields fields = (summarizes ? inference.ofSummary() : inference).fields();
       file.checkConversions(fields);
       Rows rows = readable(file, fields, request, SourceColumn.of(file, options, row -> false));
       Placeholders.check(fields, rows, notes);

@@ -4,6 +4,7 @@ import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import dev.garrison.experiments.internal.TableLimits;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -32,11 +33,20 @@ final class ShardCells {
     this.label = label;
     this.missing = missing;
     survey = new ColumnSurvey(file, position, missing);
+    if (!label && declared.isEmpty()) {
+      allowUnit(file.sample());
+    }
     file.sample().forEach(row -> survey.add(row, position));
     kind = declared.orElse(survey.present() == 0 ? Kind.DROP : survey.kind());
     if (kind == Kind.NUMBER) {
       file.sample().forEach(row -> checkSize(row, file.notes()));
     }
+  }
+
+  /** Lets measures and durations count as numbers, as they do in the pooled sample. */
+  private void allowUnit(List<Row> sample) {
+    List<String> cells = Measures.wordsIn(sample, position, missing);
+    Measures.unitOrDays(cells).ifPresent(survey.parser(Kind.NUMBER)::allowUnit);
   }
 
   /** The pooled sample would be refused too, but without the file's name. */

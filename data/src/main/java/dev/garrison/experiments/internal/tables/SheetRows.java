@@ -102,7 +102,7 @@ final class SheetRows implements RowSource {
     if (!fillsMerged && !warnedOfMerging && !merged.filledIn(number, values).isEmpty()) {
       warnedOfMerging = true;
       notes.warn(
-          "merged cells give their value only to their first row, so cells like %s count as missing; unmerge them and fill in each row, or say revision:4 if you train on this file"
+          "merged cells give their value only to their first row, so cells like %s count as missing; unmerge them and fill in each row"
               .formatted(merged.filledIn(number, values)));
     }
     return new Line(number, Arrays.asList(fillsMerged ? filled : values));

@@ -38,8 +38,8 @@ public final class TableCache {
   /** Like {@link Table#load}; a kept table's notes are logged again. */
   public synchronized Table load(
       TableRequest request, TableOptions options, SchemaAnnotations annotations) {
-    // Other readings also depend on the annotations, or fall back differently with a calendar
-    if (request.schema().isPresent() || !options.isThorough()) {
+    // A reading by a schema also depends on the annotations.
+    if (request.schema().isPresent()) {
       return logged(Fallbacks.read(request, options, annotations));
     }
     last =

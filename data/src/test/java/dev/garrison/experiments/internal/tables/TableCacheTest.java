@@ -25,12 +25,11 @@ class TableCacheTest {
           false,
           TableOptions.Identifiers.DROP,
           Optional.empty(),
-          3,
+          false,
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
           Optional.empty(),
-          OptionalInt.empty(),
           OptionalInt.empty(),
           TableOptions.NotationScope.BY_SOURCE);
 

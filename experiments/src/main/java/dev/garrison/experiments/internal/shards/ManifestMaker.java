@@ -19,6 +19,7 @@ import dev.garrison.experiments.internal.notes.NoteGroup;
 import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.internal.tables.SampledSchema;
 import dev.garrison.experiments.internal.tables.ShardNotes;
+import dev.garrison.experiments.internal.tables.ShardOrigin;
 import dev.garrison.experiments.internal.tables.TableOptions;
 import dev.garrison.experiments.internal.tables.TableRequest;
 import dev.garrison.experiments.internal.tables.TableSummary;
@@ -106,12 +107,12 @@ public final class ManifestMaker {
    * category} lists held strings, and only empty cells are their nulls. Sources vote on the
    * scaling. Columns of sparse vectors are listed in {@code text}.
    */
-  public static String schemaOfTyped(PluginSpec data) {
+  public static String schemaOfTyped(PluginSpec data, ShardOrigin origin) {
     TableArguments given = data.bind(TableArguments.class);
-    return VectorFit.applyTo(sampledSchema(data, given), given.files().get(0));
+    return VectorFit.applyTo(sampledSchema(data, given, origin), given.files().get(0));
   }
 
-  private static String sampledSchema(PluginSpec data, TableArguments given) {
+  private static String sampledSchema(PluginSpec data, TableArguments given, ShardOrigin origin) {
     if (given.further().source().isPresent()) {
       // A survey would correct the sources' scaling by the file's pooled cells
       return SampledSchema.of(
@@ -121,9 +122,9 @@ public final class ManifestMaker {
           given.folder(),
           given.files(),
           new Vote(OptionalInt.empty()),
-          true);
+          origin);
     }
-    return logging(data, OptionalInt.empty(), vote -> table(data, vote, true)).schemaJson();
+    return logging(data, OptionalInt.empty(), vote -> table(data, vote, origin)).schemaJson();
   }
 
   private static Manifest logging(PluginSpec data, OptionalInt f, Function<Vote, Manifest> maker) {
@@ -142,7 +143,7 @@ public final class ManifestMaker {
   public static Manifest of(PluginSpec data, Vote vote) {
     checkArguments("write-manifest", data);
     return switch (data.name()) {
-      case "csv" -> table(data, vote, false);
+      case "csv" -> table(data, vote, ShardOrigin.FILES);
       case "imagenet" -> records(data.bind(RecordArguments.class), vote);
       default ->
           throw UserException.option(
@@ -185,7 +186,6 @@ public final class ManifestMaker {
         "does not go with shards; leave it out",
         "mapping",
         "reading",
-        "revision",
         "sheet",
         "source",
         "exclude-sources");
@@ -199,7 +199,7 @@ public final class ManifestMaker {
     }
   }
 
-  private static Manifest table(PluginSpec data, Vote vote, boolean typed) {
+  private static Manifest table(PluginSpec data, Vote vote, ShardOrigin origin) {
     TableArguments given = data.bind(TableArguments.class);
     Path folder = given.folder();
     List<Path> files = given.files();
@@ -211,7 +211,7 @@ public final class ManifestMaker {
             folder,
             files,
             vote,
-            typed);
+            origin);
     return survey(
         schema,
         NOTATION.stream()

@@ -176,7 +176,7 @@ class TextColumnsTest extends SiteTables {
     TableSummary odd = data(file, "label:y", "text:x", "drop:body", "missing:mean").summary(5);
     String merged = new SummaryMerge(Map.of("a", honest, "b", honest, "c", odd), 0, 1).toJson();
     assertEquals(
-        List.of(new Column.Text("body", 4096), new Column.Text("title", 4096)),
+        List.of(new Column.Text("body", 4096, 2), new Column.Text("title", 4096, 2)),
         ((TableInputs) Schema.parse(merged, "merged").inputs()).textColumns());
   }
 

@@ -40,9 +40,7 @@ class SourceAuditTest {
     try (PluginRegistry registry =
         PluginRegistry.load(List.of(Experiment.KIND, Model.KIND, Partition.KIND), List.of())) {
       return Experiment.create(
-              registry,
-              PluginSpec.parse("csv,label:y,source:source,revision:4,file:" + file),
-              new Seed(0))
+              registry, PluginSpec.parse("csv,label:y,source:source,file:" + file), new Seed(0))
           .train();
     }
   }

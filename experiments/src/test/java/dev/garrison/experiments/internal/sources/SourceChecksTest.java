@@ -37,8 +37,7 @@ class SourceChecksTest {
     Path file = Files.writeString(folder.resolve("t.csv"), header + "\n" + String.join("\n", rows));
     try (PluginRegistry registry =
         PluginRegistry.load(List.of(Experiment.KIND, Model.KIND, Partition.KIND), List.of())) {
-      PluginSpec table =
-          PluginSpec.parse("csv,label:y,source:source,missing:mean,revision:4,file:" + file);
+      PluginSpec table = PluginSpec.parse("csv,label:y,source:source,missing:mean,file:" + file);
       return SourceAudit.of(Experiment.create(registry, table, new Seed(0)).train());
     }
   }

@@ -62,7 +62,8 @@ class BinaryFormatTest {
   private StreamedTable reader() throws IOException {
     String json =
         ManifestMaker.schemaOfTyped(
-            PluginSpec.parse("csv,label:y,text:v").set("file", write(table()).toString()));
+            PluginSpec.parse("csv,label:y,text:v").set("file", write(table()).toString()),
+            ShardOrigin.TYPED_TABLE);
     return new StreamedTable(
         Schema.parse(json, "schema"), SchemaAnnotations.NONE, TableFormat.AUTO);
   }

@@ -11,6 +11,7 @@ import dev.garrison.experiments.internal.leaks.LeakReview;
 import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.runner.config.IsolatedReading;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 import java.util.HashSet;
@@ -34,10 +35,7 @@ final class ChosenReading {
     return spec.args().containsKey("identifiers") && !spec.args().containsKey("schema");
   }
 
-  /**
-   * Adds what needs no look at the data. Weights and peers expect certain inputs, and in a private
-   * run no row may decide about others, so these get the plain reading.
-   */
+  /** Adds what needs no look at the data. */
   static PluginSpec complete(PluginSpec spec, OptionValues given, Optional<EarlierRun> earlier) {
     if (!isOpen(spec)) {
       return spec;
@@ -49,18 +47,16 @@ final class ChosenReading {
       if (earlier.get().resumed() && earlier.get().sourcesTogether()) {
         args.putIfAbsent("notation", "whole-file");
       }
+      args.putIfAbsent(IsolatedReading.ARGUMENT, Boolean.toString(earlier.get().isolated()));
       return ChosenColumns.inherit(
           new PluginSpec(spec.name(), ImmutableMap.copyOf(args)), earlier.get().data());
-    } else if (isFree(given)) {
-      args.putIfAbsent("revision", "4");
     }
-    return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
+    return IsolatedReading.choose(spec, given);
   }
 
   /** Returns the arguments that an earlier run has settled. */
   private static Set<String> inherited(PluginSpec spec, EarlierRun earlier) {
-    Set<String> keys =
-        new HashSet<>(Set.of("revision", "task", "text", "text-buckets", "text-revision"));
+    Set<String> keys = new HashSet<>(Set.of("task", "text", "text-buckets"));
     if (!splits(spec)) {
       keys.addAll(Set.of("split", "split-by"));
     } else if (!choosesSplit(spec) && earlier.data().args().containsKey("test-file")) {

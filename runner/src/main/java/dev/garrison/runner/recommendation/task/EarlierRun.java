@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.internal.items.MajorityLabels;
+import dev.garrison.runner.config.IsolatedReading;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.Flags;
@@ -23,8 +24,10 @@ import java.util.Optional;
  * @param options as that run stored them
  * @param resumed false if only its weights are used
  * @param sourcesTogether whether it read all sources of its table in one notation
+ * @param isolated whether its table had the isolated reading
  */
-record EarlierRun(OptionValues options, boolean resumed, boolean sourcesTogether) {
+record EarlierRun(
+    OptionValues options, boolean resumed, boolean sourcesTogether, boolean isolated) {
   private static final ImmutableList<RunOption<?>> OF_THE_METHOD =
       ImmutableList.of(
           Flags.PRE_AGGREGATORS,
@@ -40,20 +43,25 @@ record EarlierRun(OptionValues options, boolean resumed, boolean sourcesTogether
         .filter(
             dir -> !HostFlags.OVERWRITE.isGiven(given) && Files.exists(dir.resolve("checkpoint")))
         .flatMap(SavedRun::findIntact)
-        .map(
-            run ->
-                new EarlierRun(
-                    RetiredStage.replacedIn(run.options(), run), true, run.readsSourcesTogether()))
+        .map(run -> of(run, true))
         .or(
             () ->
                 HostFlags.INIT_FROM
                     .get(given)
                     .flatMap(SavedRun::findIntact)
-                    .map(run -> new EarlierRun(run.options(), false, run.readsSourcesTogether())))
+                    .map(run -> of(run, false)))
         .filter(
             run ->
                 run.data().name().equals(data.name())
                     && Objects.equals(run.data().args().get("label"), data.args().get("label")));
+  }
+
+  private static EarlierRun of(SavedRun run, boolean resumed) {
+    return new EarlierRun(
+        resumed ? RetiredStage.replacedIn(run.options(), run) : run.options(),
+        resumed,
+        run.readsSourcesTogether(),
+        IsolatedReading.isUsedBy(run));
   }
 
   PluginSpec data() {

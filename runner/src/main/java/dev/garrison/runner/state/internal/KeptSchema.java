@@ -1,9 +1,13 @@
 package dev.garrison.runner.state.internal;
 
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.bundled.Csv;
 import dev.garrison.experiments.internal.tables.Rescaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -63,6 +67,30 @@ public final class KeptSchema {
     return new KeptSchema(learning, build.apply(learning), build).choose(named);
   }
 
+  /**
+   * Returns the options that give a stored run's examples again. A table is read by the run's
+   * schema, unless it still gives these examples by itself, which may leave out outliers.
+   */
+  public static OptionValues ofStoredRun(PluginRegistry registry, OptionValues stored, Path dir) {
+    OptionValues options = SchemaArgument.ofStoredRun(stored, dir);
+    PluginSpec data = RunConfig.experiment(options);
+    Path file = dir.resolve(Schema.FILE_NAME);
+    if (!data.isOneOf(Csv.class)
+        || SchemaArgument.get(options).isPresent()
+        || !Files.exists(file)) {
+      return options;
+    }
+    try {
+      if (Quietly.get(
+          () -> hasSameData(file, Experiment.create(registry, data, RunConfig.seed(options))))) {
+        return options;
+      }
+    } catch (UserException e) {
+      LOG.debug("the table cannot be read without the run's schema", e);
+    }
+    return SchemaArgument.set(options, file);
+  }
+
   /** Returns whether a run with the same table and initial weights learnt a file's schema. */
   private static boolean repeatsRunThatLearnt(Path file, RunConfig config) {
     Optional<Path> model = HostFlags.INIT_FROM.get(config.options());
@@ -112,7 +140,7 @@ public final class KeptSchema {
   }
 
   private TrainerParts asInRun(Path file) {
-    return hasSameData(file, own) ? own : readBy(file, file);
+    return hasSameData(file, own.experiment()) ? own : readBy(file, file);
   }
 
   private TrainerParts forInitialWeights(Path file) {
@@ -181,7 +209,7 @@ public final class KeptSchema {
     }
     TrainerParts kept = build.apply(SchemaArgument.set(config, file));
     try {
-      // The short form leaves out rows with gross outliers, but not under a given schema
+      // Rows with gross outliers are left out, but not under a given schema.
       if (kept.experiment().train().size() > own.experiment().train().size()
           && !changes.areHarmful()) {
         return own;
@@ -206,10 +234,10 @@ public final class KeptSchema {
     return new SchemaChanges(stored, own.experiment().schema());
   }
 
-  private static boolean hasSameData(Path file, TrainerParts parts) {
+  private static boolean hasSameData(Path file, Experiment experiment) {
     return SchemaArgument.runOf(file)
         .map(run -> run.identity().get("data"))
-        .filter(parts.experiment().fingerprint().toJson()::equals)
+        .filter(experiment.fingerprint().toJson()::equals)
         .isPresent();
   }
 }

@@ -106,7 +106,7 @@ public final class SchemaChanges {
           // Most words keep their buckets, so training can adapt, as to another scale
           add(
               Harm.INPUT_SCALE,
-              "%s has text-revision:%d instead of %d"
+              "%s has encoding %d of text instead of %d"
                   .formatted(subject, text.revision(), old.revision()));
         }
         if (old.width() != text.width()) {

@@ -1,0 +1,49 @@
+package dev.garrison.runner.config;
+
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Retired;
+import dev.garrison.experiments.bundled.Csv;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.runner.internal.PluginTree;
+import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.internal.HostFlags;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/** Chooses a table's isolated reading where one row must not decide about another. */
+public final class IsolatedReading {
+  /** The argument of the experiment csv. */
+  public static final String ARGUMENT = "isolated";
+
+  private IsolatedReading() {}
+
+  /** Returns the data of a run, unchanged if a schema or the user has settled their reading. */
+  public static PluginSpec choose(PluginSpec data, OptionValues options) {
+    boolean isOpen =
+        data.isOneOf(Csv.class)
+            && !data.args().containsKey("schema")
+            && !Retired.withSuccessors(Csv.class, data).args().containsKey(ARGUMENT);
+    return isOpen && isNeeded(options) ? data.set(ARGUMENT, "true") : data;
+  }
+
+  /** Returns whether a stored run's table has this reading, as those from before it have. */
+  public static boolean isUsedBy(SavedRun run) {
+    PluginSpec data = PluginTree.spec(run.identity().getAsJsonObject(Flags.EXPERIMENT.name()));
+    return !"false".equals(Retired.withSuccessors(Csv.class, data).args().get(ARGUMENT));
+  }
+
+  /**
+   * A privacy budget and a certificate bound the influence of one row or one worker. Peers, and
+   * weights without a schema, expect inputs that do not depend on which rows a file has.
+   */
+  private static boolean isNeeded(OptionValues options) {
+    Optional<Path> weights = HostFlags.INIT_FROM.get(options);
+    return Flags.PRIVACY.isGiven(options)
+        || HostFlags.PEERS.isGiven(options)
+        || (weights.isPresent() && !Files.exists(weights.get().resolve(Schema.FILE_NAME)))
+        || RunConfig.isEnsemble(options);
+  }
+}
