@@ -247,9 +247,20 @@ def test_blames_the_proxy_for_its_refusal(status, remedy, join, server, relay, m
 @both
 def test_names_a_proxy_that_it_cannot_use(client, server, join, monkeypatch, capfd):
     monkeypatch.setenv("https_proxy", f"https://me:guess@127.0.0.1:{server.port}")
-    _, output = client.join(server.invitation, server.home)
-    assert "https_proxy: expected http://HOST:PORT" in output
+    output = join(2 if client.name == "java" else 1, "https_proxy: expected http://HOST:PORT")
     assert "guess" not in output + capfd.readouterr().err
+    assert not server.keys
+
+
+@pytest.mark.parametrize("variable", ["https_proxy", "HTTPS_PROXY", "grpc_proxy"])
+def test_no_route_bypasses_a_proxy(variable, monkeypatch):
+    monkeypatch.setenv(variable, "http://127.0.0.1:1")
+    assert [route.get("grpc.http_proxy") for route in routes("127.0.0.1:2")] == [
+        "http://127.0.0.1:1"
+    ]
+    monkeypatch.setenv(variable, "socks5://127.0.0.1:1")
+    with pytest.raises(GarrisonError, match=f"{variable.lower()}: expected http://"):
+        routes("127.0.0.1:2")
 
 
 @both

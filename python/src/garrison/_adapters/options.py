@@ -8,7 +8,6 @@ from numpy.typing import DTypeLike
 
 import garrison
 from garrison._errors import GarrisonError
-from garrison._sites.network.routes import unusable_proxy
 
 PathName: TypeAlias = str | os.PathLike[str]
 
@@ -38,8 +37,4 @@ def open_site(
         known = ", ".join(sorted(SiteOptions.__optional_keys__))
         raise GarrisonError(f"{min(unknown)}: of Site's arguments, an adapter takes only {known}")
     defaults["require_final_model"] = not options.get("stay")
-    site = garrison.Site(invitation, home, model, **{**defaults, **options})
-    with site._ranks.sharing_errors():
-        if not site._follower and (problem := unusable_proxy(site._identity.address)):
-            raise GarrisonError(problem)
-    return site
+    return garrison.Site(invitation, home, model, **{**defaults, **options})

@@ -87,7 +87,7 @@ class Participant:
         answers = Answers(task, call, self._home.log, self._offer.local_attack)
         budget = self._loop.budget
         self.awaits_result = bool(budget and budget.awaits_result(task))
-        unit = budget.ledger.account.unit if budget else ""
+        unit = budget.ledger.account.group if budget else ""
         answers.join(examples, scores, self._remark(task), unit, self.awaits_result)
         task.layout.receive_frozen(call.frames)
         self.session = Session(answers, self._home, self._results, scores, self._validates(task))

@@ -24,6 +24,7 @@ from garrison._sites.model.weight_copies import WeightCopies
 from garrison._sites.network.dialler import Dialler
 from garrison._sites.network.identity import Identity
 from garrison._sites.network.invitation import Invitation
+from garrison._sites.network.routes import check_proxy
 from garrison._sites.participant import Contribution, Participant
 from garrison._sites.privacy.account import parse_budget
 from garrison._sites.privacy.ledger import set_budget
@@ -181,6 +182,7 @@ class Site:
             if budget:
                 set_budget(self._home, budget)
             self._identity = Identity(invited, self._home)
+            check_proxy(self._identity.address)
             self._results = Results(self._home, evaluate, np.dtype(dtype))
             self._results.validate = validator
 

@@ -1,17 +1,16 @@
 """The ways to reach a server, each as options of a gRPC channel."""
 
 import ipaddress
-import logging
 import os
 import re
 from typing import TypeAlias
 from urllib.parse import quote
 
+from garrison._errors import GarrisonError
 from garrison._place import rehearsal_folder
 
 Route: TypeAlias = dict[str, str | int]
 
-LOG = logging.getLogger("garrison")
 _EXPECTED = "expected http://HOST:PORT or http://USER:PASSWORD@HOST:PORT"
 _PROXY = re.compile(
     r"(http://)?((?P<login>[^/]*)@)?(?P<host>[^/@:]+|\[[^/@]+\])(:(?P<port>[0-9]{1,5}))?(/.*)?"
@@ -20,9 +19,8 @@ _PROXY = re.compile(
 
 def routes(address: str) -> list[Route]:
     """In the order in which a site first tries them."""
+    check_proxy(address)
     host = _host(address)
-    if problem := unusable_proxy(address):
-        LOG.warning("the site connects WITHOUT the proxy in %s", problem)
     # gRPC verifies the name that it sends. Every server's certificate has the name garrison, but
     # it has the invited host only if the federation had recorded that when the server started.
     is_address = re.fullmatch(r"[\d.]+|\[.*", host)
@@ -34,12 +32,16 @@ def routes(address: str) -> list[Route]:
     ]
 
 
-def unusable_proxy(address: str) -> str:
-    """What HttpProxy.java would object to. It never repeats the value, which may be secret."""
-    given = _first("https_proxy", "HTTPS_PROXY")
-    if not given or _url(given) or _first("grpc_proxy") or _is_exempt(_host(address).strip("[]")):
-        return ""
-    return f"https_proxy: {_EXPECTED}; correct it, or list the server in no_proxy"
+def check_proxy(address: str) -> None:
+    """Refuses a proxy that the site would bypass. The value may be secret, so it is not shown."""
+    if _is_exempt(_host(address).strip("[]")):
+        return
+    remedy = f"{_EXPECTED}; correct it, or list the server in no_proxy"
+    if of_grpc := _first("grpc_proxy"):
+        if not (of_grpc.startswith("http://") and _url(of_grpc)):
+            raise GarrisonError(f"grpc_proxy: {remedy}")
+    elif (secure := _first("https_proxy", "HTTPS_PROXY")) and not _url(secure):
+        raise GarrisonError(f"https_proxy: {remedy}")
 
 
 def _host(address: str) -> str:
@@ -56,7 +58,7 @@ def _proxies(host: str) -> list[Route]:
     elif _first("grpc_proxy"):
         urls = [of_grpc, secure or of_grpc]
     elif _first("https_proxy", "HTTPS_PROXY"):
-        urls = [secure, of_grpc]
+        urls = [secure, of_grpc or secure]
     else:
         urls = [of_grpc, "", _url(_first("http_proxy", "HTTP_PROXY"))]
     return [

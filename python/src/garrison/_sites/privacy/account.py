@@ -6,6 +6,9 @@ from dataclasses import dataclass, replace
 from garrison._errors import GarrisonError
 from garrison._sites.privacy.accountant import ORDERS, conversion, cost
 
+ROW = "row"
+"""The unit by which a member chooses to protect single rows."""
+
 _BOUNDS = {"epsilon": (0.01, 1000), "delta": (1e-18, 0.1), "rows": (1, 10**9)}
 _MOST_GRADIENTS = 10**15
 _LONGEST_UNIT = 100
@@ -30,7 +33,12 @@ class Account:
     noise: float = 0
 
     unit = ""
-    """What the guarantee protects, such as "patient"; empty for a row."""
+    """What the member has named, such as "patient" or `ROW`; without one, a row is protected."""
+
+    @property
+    def group(self) -> str:
+        """What the rows of a protected group share; empty if single rows are protected."""
+        return "" if self.unit == ROW else self.unit
 
     def budget(self) -> str:
         rows = f",rows:{self.rows}" if self.rows else ""
@@ -72,8 +80,8 @@ class Account:
         return replace(self, order=order, spent=spent, gradients=gradients, rate=rate, noise=noise)
 
     def with_budget_of(self, other: "Account") -> "Account":
-        if self.gradients and other.unit != self.unit:
-            remedy = f"with unit:{self.unit}" if self.unit else "without a unit"
+        if self.gradients and other.group != self.group:
+            remedy = f"with unit:{self.unit or ROW}"
             raise GarrisonError(
                 f"this home has spent part of its budget for each {self.unit or 'row'}, which does"
                 f" not give that guarantee for each {other.unit or 'row'}; give the new budget"
@@ -103,7 +111,7 @@ class Account:
 
 @dataclass(frozen=True)
 class GroupAccount(Account):
-    """An account for groups of rows, whose ledger has one more field."""
+    """An account with a named unit, whose ledger has one more field."""
 
     unit: str = ""
 

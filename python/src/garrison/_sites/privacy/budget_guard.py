@@ -34,7 +34,7 @@ class BudgetGuard:
                 " of them to be revealed; choose delta:1e-%d or less",
                 account.delta,
                 units,
-                "groups" if account.unit else "rows",
+                "groups" if account.group else "rows",
                 1 + math.ceil(math.log10(units)),
             )
 

@@ -7,12 +7,12 @@ import struct
 import zlib
 from collections.abc import Iterator
 from contextlib import contextmanager
-from dataclasses import asdict, astuple, fields
+from dataclasses import asdict, astuple, fields, replace
 from pathlib import Path
 
 from garrison import _formats
 from garrison._errors import GarrisonError
-from garrison._sites.privacy.account import Account, GroupAccount
+from garrison._sites.privacy.account import ROW, Account, GroupAccount
 from garrison._sites.storage.files import accessing, write_json
 from garrison._sites.storage.home import Home
 from garrison._sites.storage.lock import locked
@@ -73,6 +73,9 @@ def read(home: Path) -> Account:
             raise ValueError("the checksum differs")
     except (KeyError, RecursionError, TypeError, ValueError, struct.error):
         raise _unusable(home, "is damaged") from None
+    if stored["format"] < 3 and isinstance(account, GroupAccount) and account.unit == ROW:
+        # In this format it names a column, which this spelling finds too
+        return replace(account, unit="Row")
     return account
 
 

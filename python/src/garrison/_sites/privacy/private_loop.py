@@ -74,10 +74,10 @@ class PrivateLoop(Loop):
                 home.mark_budget()
                 self.budget = BudgetGuard(home, ledger)
                 if not home.limits.evaluate_only:
-                    check_unit(ledger.account.unit, self._groups)
+                    check_unit(ledger.account.group, self._groups)
                     self.budget.warn_of_delta(self.units)
-                    if ledger.account.unit:
-                        LOG.info("training groups by %s: %d", ledger.account.unit, self.units)
+                    if ledger.account.group:
+                        LOG.info("training groups by %s: %d", ledger.account.group, self.units)
             else:
                 LOG.warning("the server decides the privacy loss; give Site a privacy_budget")
             yield

@@ -37,6 +37,7 @@ public final class RemoteSession implements AutoCloseable {
             graph,
             data,
             kernels,
+            config.getDeviceCountOrDefault("GPU", 1) > 0,
             checks,
             Optional.of(server),
             own -> {

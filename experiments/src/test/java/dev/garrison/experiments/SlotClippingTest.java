@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.ImmutableDoubleArray;
@@ -70,6 +71,19 @@ class SlotClippingTest {
       }
       // Batches round differently, in single precision
       assertArrayEquals(expected, sum(replica, batch, ROWS, BY_VALUE, weights), 1e-4);
+    }
+  }
+
+  @Test
+  void withAGpuEachExampleIsComputedAlone() {
+    SlotDraws never = (batch, from, to, slots) -> fail("an example was given a slot");
+    Batch batch = rows(SHAPE, 0);
+    try (Replica cpu = new Replica(MLP, SHAPE, ReplicaOptions.defaults());
+        Replica gpu = new Replica(MLP, SHAPE, new ReplicaOptions(1, true, 0, 0))) {
+      assertArrayEquals(
+          sum(cpu, batch, ROWS, BY_VALUE, NO_WEIGHTS),
+          sum(gpu, batch, ROWS, never, NO_WEIGHTS),
+          1e-4);
     }
   }
 

@@ -54,6 +54,37 @@ class PrivateRunsTest {
         longer.out() + longer.err());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "--dataset csv,file:@visits.csv,label:ill,drop:patient_id --nb-workers 1",
+        "--site-data csv,file:@visits.csv --schema @schema.json --nb-workers 1"
+      })
+  void aTableWithPersonsNeedsItsUnitNamed(String data) throws IOException {
+    StringBuilder table = new StringBuilder("patient_id,x,ill\n");
+    for (int row = 0; row < 60; row++) {
+      table.append("p%d,%d,%s\n".formatted(row / 3, row, row % 2 == 0 ? "no" : "yes"));
+    }
+    Files.writeString(folder.resolve("visits.csv"), table);
+    Files.writeString(
+        folder.resolve("schema.json"),
+        """
+        {"format": 1, "inputs": "table", "missing": "mean",
+         "columns": [{"name": "x", "kind": "number", "mean": 30, "deviation": 17}],
+         "label": {"name": "ill", "kind": "class", "classes": ["no", "yes"]}}
+        """);
+    String run =
+        (data + " --checkpoint-dir @run").replace("@", folder + "/")
+            + " --model jvm-logistic --aggregator average --max-step 1 --privacy rate:0.5,noise:2";
+    for (int attempt = 0; attempt < 2; attempt++) {
+      assertRefused("add unit:row", Outcome.of(run.split(" ")));
+    }
+    Outcome named = Outcome.of((run + ",unit:row").split(" "));
+    assertEquals(0, named.status(), named.err());
+    Outcome resumed = Outcome.of(run.split(" "));
+    assertEquals(0, resumed.status(), resumed.err());
+  }
+
   @Test
   void plainStepsAreNotDeclaredPrivateAfterwards() {
     assertEquals(0, train("--max-step 1").status());

@@ -33,7 +33,7 @@ public enum StoredFormat {
   /** A home's limits, the lines of its log, and its notes on its data and its model. */
   HOME_RECORDS(1),
   /** The privacy ledger in a site's home. */
-  PRIVACY_LEDGER(2),
+  PRIVACY_LEDGER(3),
 
   /** A table's mapping, and a home's {@code split.json}. */
   SITE_DATA(1),

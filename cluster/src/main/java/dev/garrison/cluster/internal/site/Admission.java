@@ -175,6 +175,10 @@ final class Admission {
                     member.consent().hasLimits()
                         ? source.readAtSite(schema, home)
                         : source.readAtSite(schema, home, farOff::add));
+    if (!offer.onlyEvaluates()) {
+      source.requireNamedText(offer.recipe().schema());
+      budget.ifPresent(guard -> guard.checkUnit(covered.orElseThrow()));
+    }
     Experiment experiment = offer.recipe().on(data, model);
     if (covered.isEmpty()) {
       DataCheck.quick(experiment);
@@ -193,7 +197,7 @@ final class Admission {
     member.consent().checkBalancing(offer, data.train());
     if (isNews(SiteLog.Event.ACCEPTED, offer) || change.isPresent()) {
       if (!offer.onlyEvaluates()) {
-        budget.ifPresent(guard -> guard.warnOf(offer, covered.orElseThrow()));
+        budget.ifPresent(guard -> guard.warnOf(covered.orElseThrow()));
       }
       Optional<String> unit = member.consent().privacyUnit();
       String groups =

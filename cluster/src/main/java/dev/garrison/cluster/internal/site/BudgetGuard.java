@@ -15,7 +15,10 @@ import dev.garrison.experiments.internal.privacy.PrivacyAccount;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.experiments.internal.privacy.SampledGaussian;
+import dev.garrison.experiments.internal.sites.IndependentRows;
+import dev.garrison.experiments.internal.sites.Persons;
 import dev.garrison.experiments.internal.sites.PrivateExamples;
+import dev.garrison.experiments.internal.sites.SiteData;
 import dev.garrison.experiments.internal.splits.SamplingUnits;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -111,15 +114,39 @@ final class BudgetGuard {
       // The file of a site that stays may be replaced before a run begins
       LOG.warn("--data: {}; until then, the site accepts no task", e.getMessage());
     }
-    String group = policy.data().spec().args().get("split-by");
-    // Before the site dials, since the first charge fixes the unit
-    if (group != null && unit.isEmpty()) {
-      LOG.warn(
-          "the privacy budget protects single rows, not the groups of split-by:{}; if those are persons, add unit:{} to the budget before any of it is spent",
-          group,
-          group);
-    }
     PrivateExamples.unitWarnings(policy.data(), unit).forEach(LOG::warn);
+  }
+
+  /** Refuses a budget without a unit for data that show persons, before the site dials. */
+  static void checkUnit(PrivacyBudget budget, SiteData data, boolean isCharged) {
+    if (budget.unit().isEmpty()) {
+      Optional<Persons> found = Persons.in(IndependentRows.of(data));
+      if (found.isPresent()) {
+        throw missingUnit(budget, found.get(), isCharged).inOption("privacy-budget");
+      }
+    }
+  }
+
+  /** The same for a task's examples, since a pipe or a replaced file shows its persons late. */
+  void checkUnit(PrivateExamples examples) {
+    PrivacyBudget budget = ledger.account().budget();
+    Optional<Persons> found = Persons.among(examples.repeatedKeys());
+    if (budget.unit().isEmpty() && found.isPresent()) {
+      throw missingUnit(budget, found.get(), !isUnused());
+    }
+  }
+
+  private static UserException missingUnit(
+      PrivacyBudget budget, Persons persons, boolean isCharged) {
+    String remedy =
+        isCharged
+            ? "this home has already spent for single rows, so give %s to go on with that"
+                .formatted(budget.withUnit(PrivacyBudget.ROW))
+            : "add unit:%s to the budget to protect each person, or unit:row to protect only single rows"
+                .formatted(persons.column());
+    return new UserException(
+        "%s, and a budget for rows protects a person with several rows far less; %s"
+            .formatted(persons.evidence(), remedy));
   }
 
   /**
@@ -208,7 +235,7 @@ final class BudgetGuard {
   }
 
   Optional<String> unit() {
-    return ledger.account().budget().unit();
+    return ledger.account().budget().column();
   }
 
   /** What a task will cost a site that may send so many more updates, in lines. */
@@ -221,8 +248,8 @@ final class BudgetGuard {
         Math.min(updatesLeft, stepsLeft(offer)));
   }
 
-  void warnOf(OfferedTask offer, PrivateExamples examples) {
-    BudgetText.warnings(ledger.account().budget(), mechanism(offer), examples).forEach(LOG::warn);
+  void warnOf(PrivateExamples examples) {
+    BudgetText.warnings(ledger.account().budget(), examples).forEach(LOG::warn);
   }
 
   /**

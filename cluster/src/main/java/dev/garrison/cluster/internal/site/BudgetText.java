@@ -1,11 +1,8 @@
 package dev.garrison.cluster.internal.site;
 
-import dev.garrison.core.internal.Escape;
-import dev.garrison.experiments.internal.privacy.GroupEpsilon;
 import dev.garrison.experiments.internal.privacy.PrivacyAccount;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
-import dev.garrison.experiments.internal.privacy.SampledGaussian;
 import dev.garrison.experiments.internal.sites.PrivateExamples;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,8 +30,7 @@ final class BudgetText {
   }
 
   /** These depend on the examples, so they must stay at the site. */
-  static List<String> warnings(
-      PrivacyBudget budget, SampledGaussian mechanism, PrivateExamples examples) {
+  static List<String> warnings(PrivacyBudget budget, PrivateExamples examples) {
     List<String> lines = new ArrayList<>();
     int units = examples.units().count();
     if (units == 0) {
@@ -46,29 +42,9 @@ final class BudgetText {
               .formatted(
                   PrivacyBounds.text(budget.delta()),
                   units,
-                  budget.unit().isPresent() ? "groups" : "rows",
+                  budget.column().isPresent() ? "groups" : "rows",
                   1 + (int) Math.ceil(Math.log10(units))));
     }
-    if (budget.unit().isEmpty()) {
-      examples
-          .repeatedKeys()
-          .forEach((column, rows) -> lines.add(ofPersons(budget, mechanism, column, rows)));
-    }
     return lines;
-  }
-
-  private static String ofPersons(
-      PrivacyBudget budget, SampledGaussian mechanism, String column, int most) {
-    int rows = Math.min(most, GroupEpsilon.MOST_ROWS);
-    long gradients = PrivacyAccount.of(budget).answersLeft(mechanism, 1);
-    return String.format(
-        Locale.ROOT,
-        "the privacy budget protects each row, but up to %d rows share one %s: for a person with %d rows, the whole budget at this task's settings is an epsilon of up to about %.1f, not %s; a budget with unit:%s protects persons, and must be set before any of it is spent",
-        most,
-        Escape.excerpt(column),
-        rows,
-        GroupEpsilon.of(mechanism, gradients, rows, budget.delta()),
-        PrivacyBounds.text(budget.epsilon()),
-        Escape.excerpt(column));
   }
 }

@@ -8,9 +8,11 @@ import dev.garrison.cluster.wire.proto.Work;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.privacy.ClassWeights;
+import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
 import dev.garrison.experiments.internal.sites.ClassCounts;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -43,13 +45,14 @@ final class Consent {
     boolean budgeted = options.budget().isPresent() || home.hasBudget();
     boolean restricted = budgeted || !limits.inForce().isEmpty();
     if (budgeted) {
-      BudgetGuard.check(
-          policy,
-          options
-              .budget()
-              .orElseGet(() -> PrivacyLedger.read(home.folder().path()).budget())
-              .unit(),
-          options.stays());
+      Path dir = home.folder().path();
+      PrivacyBudget budget = options.budget().orElseGet(() -> PrivacyLedger.read(dir).budget());
+      BudgetGuard.check(policy, budget.column(), options.stays());
+      if (!limits.has(Limit.EVALUATE_ONLY)) {
+        boolean isCharged =
+            ForeignFiles.hasOwnLedger(dir) && PrivacyLedger.read(dir).gradients() > 0;
+        BudgetGuard.checkUnit(budget, policy.data(), isCharged);
+      }
     }
     for (Limit limit : List.of(Limit.BUDGET_PER_RUN, Limit.ANSWER_TIME)) {
       if (limits.has(limit) && !budgeted) {

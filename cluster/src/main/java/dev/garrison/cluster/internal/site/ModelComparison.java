@@ -115,7 +115,7 @@ public final class ModelComparison implements AutoCloseable {
 
   private static Split readPrivately(SiteData data, Path schema, Path home) {
     PrivateExamples read =
-        PrivateExamples.read(data, PrivacyLedger.read(home).budget().unit(), schema);
+        PrivateExamples.read(data, PrivacyLedger.read(home).budget().column(), schema);
     if (read.usableTrainingRows() == 0 || !read.hasUsableTests()) {
       throw new UserException(
           "no %s example can be used; correct what the warnings name"
@@ -134,7 +134,7 @@ public final class ModelComparison implements AutoCloseable {
       return Optional.of(
           PrivacyLedger.read(home)
               .budget()
-              .unit()
+              .column()
               .filter(unit -> !given.containsKey("split-by") && !given.containsKey("test-file"))
               .map(unit -> data.with("split-by", unit))
               .orElse(data)

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
-import dev.garrison.experiments.internal.privacy.SampledGaussian;
 import dev.garrison.experiments.internal.sites.PrivateExamples;
 import dev.garrison.experiments.internal.splits.SamplingUnits;
 import java.util.Map;
@@ -16,7 +15,6 @@ class BudgetTextTest {
         "\n",
         BudgetText.warnings(
             PrivacyBudget.parse("epsilon:3," + budget),
-            new SampledGaussian(0.05, 1.7294),
             new PrivateExamples(
                 null,
                 SamplingUnits.ofRows(new int[units]),
@@ -29,7 +27,6 @@ class BudgetTextTest {
   @Test
   void aMemberHearsWhereItsBudgetProtectsLessThanItSeemsTo() {
     assertEquals("", warnings("delta:1e-5,unit:patient", 6000));
-    assertTrue(warnings("delta:1e-5", 6000).contains("an epsilon of up to about 52.3, not 3"));
     assertTrue(warnings("delta:0.01,unit:patient", 84).endsWith("choose delta:1e-3 or less"));
     assertTrue(
         warnings("delta:1e-5,unit:patient", 0).contains("spends the privacy budget on noise"));

@@ -2,9 +2,8 @@ package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
-import dev.garrison.experiments.internal.notes.Harm;
-import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -16,47 +15,43 @@ public final class UnitWarnings {
   /**
    * Lines for the member.
    *
-   * @param unit empty under a budget for rows
    * @throws UserException if the file cannot be read as a table
    */
-  public static List<String> of(TableRequest request, TableOptions options, Optional<String> unit) {
+  public static List<String> of(TableRequest request, TableOptions options, String unit) {
     Notes found = new Notes(request.file(), unlogged -> {});
-    // The reading for a task logs the notes on the file's layout
-    try (TableFile file =
-        PrivateRecords.open(
-            request.file(),
-            unit.isPresent() ? request.format().orHeader(true) : request.format(),
-            true,
-            unit.filter(name -> options.mapping().isEmpty()),
-            true,
-            Mapping.of(options.mapping()),
-            new Notes(request.file(), unlogged -> {}))) {
-      if (unit.isEmpty()) {
-        findPersons(file, found);
-      } else if (file.names().find(Words.tidy(unit.get())).isEmpty()) {
-        found.warn(UnitColumn.missing(file, unit.get()));
+    try (TableFile file = open(request, options, Optional.of(unit))) {
+      if (file.names().find(Words.tidy(unit)).isEmpty()) {
+        found.warn(UnitColumn.missing(file, unit));
       } else {
-        forEachRow(file, new UnitColumn(file, unit.get(), found)::checkSpelling);
+        forEachRow(file, new UnitColumn(file, unit, found)::checkSpelling);
       }
     }
     return found.lines();
   }
 
-  private static void findPersons(TableFile file, Notes found) {
-    PersonKeys persons = new PersonKeys(file.names(), Optional.empty());
-    forEachRow(file, persons::add);
-    persons
-        .repeated()
-        .forEach(
-            (column, rows) ->
-                found.add(
-                    TableNote.ofColumn(
-                        Harm.PRIVACY,
-                        column,
-                        "the privacy budget protects single rows, but up to %d rows share one %s; if that is a person, add unit:%s to the budget before any of it is spent",
-                        rows,
-                        column,
-                        column)));
+  /**
+   * Returns the most rows of one person, for each column that seems to name persons with several.
+   *
+   * @throws UserException if the file cannot be read as a table
+   */
+  public static Map<String, Integer> repeatedKeys(TableRequest request, TableOptions options) {
+    try (TableFile file = open(request, options, Optional.empty())) {
+      PersonKeys persons = new PersonKeys(file.names(), Optional.empty());
+      forEachRow(file, persons::add);
+      return persons.repeated();
+    }
+  }
+
+  private static TableFile open(TableRequest request, TableOptions options, Optional<String> unit) {
+    // The reading for a task logs the notes on the file's layout
+    return PrivateRecords.open(
+        request.file(),
+        unit.isPresent() ? request.format().orHeader(true) : request.format(),
+        true,
+        unit.filter(name -> options.mapping().isEmpty()),
+        true,
+        Mapping.of(options.mapping()),
+        new Notes(request.file(), unlogged -> {}));
   }
 
   private static void forEachRow(TableFile file, Consumer<Row> action) {

@@ -20,7 +20,8 @@ import java.util.zip.CRC32;
  * The stored form of a {@link PrivacyAccount}, which the Python package shares: a JSON object of
  * numbers, with 0 for what is absent. Its checksum is the CRC-32 of the {@link #FIELDS} as
  * big-endian doubles, so it does not depend on how a language prints them. Format 2 adds the text
- * {@code unit}, whose UTF-8 bytes follow in the checksum.
+ * {@code unit}, whose UTF-8 bytes follow in the checksum. In format 3, the unit {@code row} means
+ * single rows, and no column.
  */
 final class LedgerFile {
   private static final List<String> FIELDS =
@@ -67,6 +68,16 @@ final class LedgerFile {
                     new SampledGaussian(json.get("rate").real(), json.get("noise").real())));
     if ((long) json.get("checksum").real() != checksum(account)) {
       throw json.error("the checksum differs");
+    }
+    if (json.get(StoredFormat.KEY).integer() < 3
+        && account.budget().unit().equals(Optional.of(PrivacyBudget.ROW))) {
+      // This spelling finds the same column
+      return new PrivacyAccount(
+          account.budget().withUnit("Row"),
+          account.order(),
+          account.spent(),
+          account.gradients(),
+          account.latest());
     }
     return account;
   }

@@ -21,10 +21,14 @@ import java.util.Set;
  * @param delta δ
  * @param rows a number of rows that the member declares public; if present, a noised sum is divided
  *     by the sampling rate times this number
- * @param unit the column whose groups of rows are protected; empty if single rows are
+ * @param unit what the member has named: {@link #ROW}, or the column whose groups of rows are
+ *     protected; without one, single rows are
  */
 public record PrivacyBudget(
     double epsilon, double delta, OptionalInt rows, @Internal Optional<String> unit) {
+  /** The unit by which a member chooses to protect single rows. */
+  public static final String ROW = "row";
+
   private static final int LONGEST_UNIT = 100;
   private static final Set<String> KEYS = Set.of("epsilon", "delta", "rows", "unit");
 
@@ -82,6 +86,16 @@ public record PrivacyBudget(
         "expected a budget like epsilon:3,delta:1e-5, with an optional rows:600 and unit:patient, got \""
             + text
             + "\"");
+  }
+
+  /** Returns the column whose groups of rows are protected; empty if single rows are. */
+  public Optional<String> column() {
+    return unit.filter(name -> !name.equals(ROW));
+  }
+
+  /** Returns the same budget for another unit. */
+  public PrivacyBudget withUnit(String name) {
+    return new PrivacyBudget(epsilon, delta, rows, Optional.of(name));
   }
 
   /** The sum of Rényi divergences that the budget allows at an order; it may be negative. */

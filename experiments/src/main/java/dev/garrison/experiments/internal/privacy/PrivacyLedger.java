@@ -93,17 +93,13 @@ public final class PrivacyLedger implements AutoCloseable {
     if (next.equals(account)) {
       return;
     }
-    if (account.gradients() > 0 && !budget.unit().equals(account.budget().unit())) {
+    if (account.gradients() > 0 && !budget.column().equals(account.budget().column())) {
       throw new UserException(
           "this home has spent part of its budget for each %s, which does not give that guarantee for each %s; %s, or leave the budget out to keep %s"
               .formatted(
                   account.budget().unit().orElse("row"),
                   budget.unit().orElse("row"),
-                  account
-                      .budget()
-                      .unit()
-                      .map(unit -> "give the new budget with unit:" + unit)
-                      .orElse("give the new budget without a unit"),
+                  "give the new budget with unit:" + account.budget().unit().orElse("row"),
                   account.budget()));
     }
     if (next.epsilon() > budget.epsilon()) {

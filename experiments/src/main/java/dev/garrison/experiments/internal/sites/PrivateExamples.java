@@ -8,7 +8,6 @@ import dev.garrison.experiments.internal.splits.HeldOut;
 import dev.garrison.experiments.internal.splits.SamplingUnits;
 import dev.garrison.experiments.internal.tables.UnitWarnings;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -66,14 +65,12 @@ public record PrivateExamples(
 
   /** What speaks against a budget's unit, as far as that shows before there is a task. */
   public static List<String> unitWarnings(SiteData given, Optional<String> unit) {
-    // A pipe can be read only once
-    if (!given.hasColumns()
-        || !(Files.isRegularFile(given.place()) || Files.isDirectory(given.place()))) {
+    if (unit.isEmpty() || !given.isRereadableTable()) {
       return List.of();
     }
     try {
       SiteTableArguments table = checked(given, unit).spec().bind(SiteTableArguments.class);
-      return UnitWarnings.of(table.request(), table.further(), unit);
+      return UnitWarnings.of(table.request(), table.further(), unit.get());
     } catch (UserException | UncheckedIOException e) {
       LOG.debug("the budget's unit is checked only when a task comes", e);
       return List.of();

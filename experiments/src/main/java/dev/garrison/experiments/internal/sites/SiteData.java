@@ -1,6 +1,8 @@
 package dev.garrison.experiments.internal.sites;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -16,6 +18,7 @@ import dev.garrison.experiments.internal.tables.TableSummary;
 import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -65,6 +68,35 @@ public final class SiteData {
 
   boolean hasColumns() {
     return format.filter(DataFormat::hasColumns).isPresent();
+  }
+
+  /** A pipe can be read only once. */
+  boolean isRereadableTable() {
+    return hasColumns() && (Files.isRegularFile(place()) || Files.isDirectory(place()));
+  }
+
+  /** Returns the table that a run's experiment reads; empty for other data. */
+  public static Optional<SiteData> tableOf(PluginRegistry registry, PluginSpec experiment) {
+    if (!registry.describe(Experiment.KIND, experiment.name()).name().equals("csv")) {
+      return Optional.empty();
+    }
+    Map<String, String> reading =
+        Maps.filterKeys(
+            registry.spelled(Experiment.KIND, experiment).args(),
+            key -> !OF_THE_RUN.contains(key) && !key.equals("source"));
+    return Optional.of(
+        new SiteData(registry, new PluginSpec(experiment.name(), ImmutableMap.copyOf(reading))));
+  }
+
+  /**
+   * Refuses a schema that trains on free text, unless these data name each such column.
+   *
+   * @throws UserException with the names to give
+   */
+  public void requireNamedText(Schema schema) {
+    if (hasColumns()) {
+      SiteTable.requireNamedText(schema, Optional.ofNullable(spec.args().get("text")), place());
+    }
   }
 
   private String placeArgument() {

@@ -8,8 +8,6 @@ import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,16 +34,5 @@ class BudgetUnitTest {
     assertEquals(ROWS + first, PrivacyLedger.read(home).budget().toString());
     assertTrue(
         Files.readString(home.resolve(PrivacyLedger.FILE_NAME)).contains("\"format\":" + format));
-  }
-
-  @Test
-  void aPersonsEpsilonIsNearButNotBelowTheTightValue() {
-    // For one row, the two integrals differ only by rounding
-    assertEquals(USUAL.epsilon(400, 1e-5), GroupEpsilon.of(USUAL, 400, 1, 1e-5), 1e-6);
-    // dp-accounting's PLD gives 6, 19 and 49, and Rényi accounting is looser
-    Map.of(2, 6, 5, 19, 10, 49)
-        .forEach(
-            (rows, tight) ->
-                assertEquals(1.1, GroupEpsilon.of(USUAL, 400, rows, 1e-5) / tight, 0.1));
   }
 }

@@ -279,8 +279,6 @@ class PrivateExamplesTest extends SiteTables {
   void theUnitIsCheckedWithoutASchemaAndWithoutARefusal() throws IOException {
     SiteData keys = data(write("keys.csv", "patient,age\nNA,1\nna,1\np1,2\np1,3\nP1,4\np2,5\n6\n"));
     Map.of(
-            Optional.<String>empty(),
-            "up to 2 rows share one patient",
             PATIENT,
             "keys like \"p1\" and \"P1\"",
             Optional.of("patinet"),
@@ -290,6 +288,7 @@ class PrivateExamplesTest extends SiteTables {
               List<String> lines = PrivateExamples.unitWarnings(keys, unit);
               assertTrue(lines.size() == 1 && lines.get(0).contains(part), lines::toString);
             });
+    assertEquals("up to 2 rows share one patient", Persons.in(keys).orElseThrow().evidence());
     assertEquals(List.of(), PrivateExamples.unitWarnings(data(visits(0)), PATIENT));
     assertEquals(List.of(), PrivateExamples.unitWarnings(data(write("empty.csv", "")), PATIENT));
   }

@@ -648,7 +648,7 @@ public final class Flags {
               "privacy",
               "SETTINGS",
               PrivacyRequest::read,
-              "differential privacy by DP-SGD in each worker, like rate:0.05,noise:1.75,clip:1,delta:1e-5; epsilon:3 in place of noise solves for it; only simulated without --sites")
+              "differential privacy by DP-SGD in each worker, like rate:0.05,noise:1.75,clip:1,delta:1e-5; epsilon:3 in place of noise solves for it; a table with several rows per person needs unit:row; only simulated without --sites")
           .needs(Feature.PRIVACY)
           .adds(PrivacyRequest::stages)
           .refusedWith(Circumstance.SHARDS, STREAMED);

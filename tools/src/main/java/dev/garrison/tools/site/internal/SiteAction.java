@@ -130,7 +130,7 @@ enum SiteAction {
     all.one(
         "privacy-budget",
         "ARGS",
-        "like epsilon:3,delta:1e-5, over all runs; add unit:COLUMN to protect all rows of a person; cannot be lifted; the other limits are no privacy guarantee");
+        "like epsilon:3,delta:1e-5, over all runs; add unit:COLUMN to protect all rows of a person, or unit:row; cannot be lifted; the other limits are no privacy guarantee");
     all.one("budget-per-run", "PERCENT", "the most that one run may spend of the privacy budget");
     all.one("answer-time", "SECONDS", "under a privacy budget, let each gradient take so long");
     all.group("With report, which takes the --data of the run by default");

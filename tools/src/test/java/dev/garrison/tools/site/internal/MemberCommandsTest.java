@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a member does, with a real server. */
 class MemberCommandsTest extends SiteCommands {
@@ -167,5 +169,41 @@ class MemberCommandsTest extends SiteCommands {
     assertEquals(
         130, site(joining("a", TABLE + " --privacy-budget epsilon:3,delta:1e-5,unit:twon")));
     assertHas("correct unit: in the budget", printed.err());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"patient_id, ''", "ward, ',split-by:ward'"})
+  void aSiteThatHasFoundPersonsNeedsAUnitBeforeItDials(String column, String split)
+      throws Exception {
+    Files.writeString(
+        dir.resolve("a.csv"), column + ",x,ill\n" + "p,1,no\nq,2,yes\nr,3,no\n".repeat(9));
+    String budget = TABLE + split + " --privacy-budget epsilon:3,delta:1e-5";
+    stop.ask();
+    printed.reset();
+    assertEquals(2, site(joining("a", budget)));
+    assertHas("add unit:" + column, Iterables.getOnlyElement(printed.err().lines().toList()));
+    assertFalse(PrivacyLedger.exists(dir.resolve("a-home")));
+
+    assertEquals(130, site(joining("a", budget + ",unit:" + column)), printed::err);
+    assertEquals(130, site(joining("a", budget + ",unit:row")), printed::err);
+    assertEquals(130, site(joining("a", TABLE + split)), printed::err);
+  }
+
+  @Test
+  void aSiteTrainsOnFreeTextOnlyIfItNamesTheColumn() throws Exception {
+    Files.writeString(
+        dir.resolve("a.csv"),
+        "note,ill\n" + "feels well today,no\nhas a high fever,yes\nno pain,no\n".repeat(9));
+    schema("csv,file:@a.csv,label:ill,text:note");
+    Future<Integer> member =
+        threads.submit(
+            () -> {
+              int refused = site(joining("a", TABLE));
+              assertEquals(0, site(joining("a", TABLE + ",text:note")), printed::err);
+              return refused;
+            });
+    train("--model jvm-logistic --aggregator average --until-step 2 --min-sites 1" + served());
+    assertEquals(2, member.get());
+    assertHas("add text:note to --data", printed.err());
   }
 }
