@@ -9,7 +9,7 @@ from cryptography import x509
 from cryptography.hazmat.primitives import hashes
 from cryptography.hazmat.primitives import serialization as forms
 from cryptography.hazmat.primitives.asymmetric import ec
-from scripted import control, request
+from scripted import control, request, stages
 
 from garrison import Site
 from garrison._sites.network import wire
@@ -105,7 +105,7 @@ class MockServer:
 
     def _request(self, item):
         if isinstance(item, dict):
-            usual = {"protocol": 2, "run": RUN, "seats": 1, "codec": "float32"}
+            usual = {"protocol": 2, "run": RUN, "seats": 1, "codec": "float32", "stages": stages()}
             return [control("task", **(usual | self.task | item)), *self.files]
         if isinstance(item, list):
             return item

@@ -16,6 +16,16 @@ def control(kind, **fields):
     return b"\0" + wire.MESSAGES["ToNode"](**{kind: fields}).SerializeToString()
 
 
+def stages(codec="float32", clip=0, momentum=0):
+    named = {"sample": {}, "gradient": {}}
+    if clip:
+        named["clip"] = {"norm": str(clip)}
+    if momentum:
+        named["momentum"] = {"beta": str(momentum)}
+    named["codec"] = {"name": codec}
+    return [{"name": name, "arguments": arguments} for name, arguments in named.items()]
+
+
 def request(kind, step, *values, **fields):
     return [control(kind, step=step, **fields), *wire.vector(0, step, [np.float32(values)])]
 

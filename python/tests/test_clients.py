@@ -9,9 +9,10 @@ from clients import both, both_in_the_gate
 from conftest import finish, free_port
 from grpc import StatusCode
 from mock_server import Authority
-from scripted import control
+from scripted import control, stages
 
-from garrison import Site, home
+from garrison import GarrisonError, Site, home
+from garrison._sites.network.routes import routes
 
 OUTAGE = StatusCode.UNAVAILABLE
 WRONG_SERVER = "wrong server|not the server of this invitation"
@@ -214,7 +215,11 @@ def test_a_changed_task_waits_for_approval_but_a_resumed_one_does_not(join, serv
         home.approve(server.home, *home.pending(server.home))
 
     before, server.on_pending = [], approve
-    server.calls = [[{}, 1, OUTAGE], [{"current_step": 2}, 2, OUTAGE], [{"worker_clip": 1}, 3]]
+    server.calls = [
+        [{}, 1, OUTAGE],
+        [{"current_step": 2}, 2, OUTAGE],
+        [{"stages": stages(clip=1)}, 3],
+    ]
     join(approve=True)
     assert (before, updates(server)) == ([[], [1, 2]], [1, 2, 3])
 
@@ -245,9 +250,9 @@ def test_blames_the_proxy_for_its_refusal(status, remedy, join, server, relay, m
 
 
 @both
-def test_names_a_proxy_that_it_cannot_use(client, server, join, monkeypatch, capfd):
+def test_names_a_proxy_that_it_cannot_use(server, join, monkeypatch, capfd):
     monkeypatch.setenv("https_proxy", f"https://me:guess@127.0.0.1:{server.port}")
-    output = join(2 if client.name == "java" else 1, "https_proxy: expected http://HOST:PORT")
+    output = join(2, "https_proxy: expected http://HOST:PORT")
     assert "guess" not in output + capfd.readouterr().err
     assert not server.keys
 

@@ -3,7 +3,7 @@ import numpy as np
 import pytest
 from conftest import HOME, finish
 from safetensors.numpy import load_file, save_file
-from scripted import Script, control
+from scripted import Script, control, stages
 
 from garrison import Site
 from garrison._sites.network import wire
@@ -55,7 +55,13 @@ def test_follows_votes_while_it_is_not_asked_and_reports_a_drift(tmp_path):
     ]
     tensors = [{"name": "w"}, {"name": "var", "state": True}]
     task = control(
-        "task", protocol=1, seats=1, dimension=1, state_size=1, tensors=tensors, codec="sign"
+        "task",
+        protocol=2,
+        seats=1,
+        dimension=1,
+        state_size=1,
+        tensors=tensors,
+        stages=stages("sign"),
     )
     rounds = Script(tmp_path, [task, *frames])
     assert [(r.tensors["var"], r.tensors["w"]) for r in rounds] == [(2, 4), (3, 4), (4, 99)]

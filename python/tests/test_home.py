@@ -10,7 +10,7 @@ from cryptography.hazmat.primitives import serialization as forms
 from grpc import StatusCode
 from mock_server import PEM
 from safetensors.numpy import load_file
-from scripted import Script, control, request
+from scripted import Script, control, request, stages
 
 from garrison import GarrisonError, home
 from garrison._sites.network.identity import Identity
@@ -28,9 +28,9 @@ def train(site):
 @pytest.mark.parametrize(
     "calls, final",
     [
-        ([[{"protocol": 1}, 3, "evaluation"]], True),
-        ([[{"protocol": 1}, "evaluation", 9]], False),
-        ([[{"protocol": 1}, "evaluation", StatusCode.UNAVAILABLE], []], False),
+        ([[{}, 3, "final"]], True),
+        ([[{}, "evaluation", 9]], False),
+        ([[{}, "evaluation", StatusCode.UNAVAILABLE], []], False),
         ([[{}, 3, "evaluation"]], False),
     ],
 )
@@ -74,7 +74,7 @@ def test_scores_can_stay_at_the_site_even_if_the_server_asks(server):
 
 
 def test_scores_each_final_model_though_the_runs_have_no_names(server):
-    server.calls, scores = [[{"protocol": 1, "run": ""}, 1, "evaluation"]] * 2, [1, 2]
+    server.calls, scores = [[{"run": ""}, 1, "final"]] * 2, [1, 2]
     site = server.site(evaluate=lambda tensors: scores.pop(0), send_scores=False)
     assert train(train(site)).scores == {"loss": 2}
 
@@ -86,20 +86,19 @@ def test_gives_float64_on_request(server):
 
 def test_a_home_that_only_evaluates_trains_for_no_server(server):
     server.site(evaluate_only=True)
-    server.calls = [[{"features": ["evaluate-only"]}, "evaluation", 1], [{"protocol": 1}, 1]]
+    server.calls = [[{"features": ["evaluate-only"]}, "evaluation", 1], [{}, 1]]
     for _ in range(2):
         with pytest.raises(GarrisonError, match="only evaluates"):
             next(iter(server.site(evaluate=lambda tensors: tensors["w"])))
     assert [scores.loss for scores in server.got("evaluated")] == [9]
 
 
-@pytest.mark.parametrize("protocol", [1, 2])
-def test_the_commands_approve_one_task_for_one_run(protocol, server, start):
+def test_the_commands_approve_one_task_for_one_run(server, start):
     def command(*words, status=0):
         module = "-m", "garrison.home"
         return finish(start(sys.executable, *module, *words, "--home", server.home), status)
 
-    server.calls = [[{"protocol": protocol}, 1]] * 3
+    server.calls = [[{}, 1]] * 3
     with pytest.raises(GarrisonError, match="awaits approval"):
         train(server.site(approve=True, max_wait=0))
     assert "no task" in command("approve", "../other", status=2)
@@ -148,7 +147,9 @@ def test_limits_change_only_while_no_site_runs_and_the_key_stays(server, start):
 
 def test_an_update_is_in_the_log_before_it_leaves_also_after_a_torn_line(tmp_path):
     (tmp_path / "log.jsonl").write_text('{"format":1,"ti')
-    task = control("task", protocol=2, seats=1, dimension=1, tensors=[{"name": "w"}])
+    task = control(
+        "task", protocol=2, seats=1, dimension=1, tensors=[{"name": "w"}], stages=stages()
+    )
     script, last = Script(tmp_path, [task, *request("step", 7, 1)]), []
     script.site._home.log.is_kept = True
     for round in script:

@@ -6,7 +6,7 @@ import numpy as np
 import pytest
 import torch
 from safetensors.numpy import load_file as load_arrays
-from scripted import Script, control, messages, request
+from scripted import Script, control, messages, request, stages
 from torch import nn
 
 from garrison import GarrisonError
@@ -38,6 +38,7 @@ def task(held=HELD, **shapes):
         protocol=2,
         seats=1,
         codec="float32",
+        stages=stages(),
         dimension=sum(int(np.prod(shape)) for shape in shapes.values()),
         tensors=[{"name": name, "shape": shape} for name, shape in shapes.items()],
         held_tensors=held,

@@ -95,7 +95,18 @@ def test_the_first_charge_fixes_the_unit(home, first, later):
     with pytest.raises(GarrisonError, match="does not give that guarantee"):
         set_budget(home, parse_budget(f"epsilon:3,delta:1e-5{later}"))
     assert read(home.path).budget() == f"epsilon:3,delta:1e-5{first}"
-    assert '"format": 2' in (home.path / "privacy.json").read_text()
+    assert '"format": 3' in (home.path / "privacy.json").read_text()
+
+
+def test_the_unit_row_means_single_rows_except_in_format_2(home):
+    with open_ledger(home.path) as ledger:
+        assert ledger.charge(0.05, 1.75, 1)
+    set_budget(home, parse_budget("epsilon:3,delta:1e-5,unit:row"))
+    account = read(home.path)
+    assert (account.unit, account.group, account.gradients) == ("row", "", 1)
+    file = home.path / "privacy.json"
+    file.write_text(file.read_text().replace('"format": 3', '"format": 2'))
+    assert read(home.path).group == "Row"
 
 
 def test_a_damaged_lost_or_later_ledger_is_never_started_anew(home):

@@ -5,7 +5,7 @@ import numpy as np
 import pytest
 from conftest import HOME, finish
 from safetensors.numpy import load_file
-from scripted import Script, control, messages, request
+from scripted import Script, control, messages, request, stages
 
 from garrison import GarrisonError
 from garrison._sites.network import wire
@@ -23,7 +23,7 @@ def task(**changes):
     return SERVER[0] + control("task", **changes)[1:]
 
 
-def test_answers_the_recorded_server_of_protocol_1_with_the_recorded_frames(tmp_path):
+def test_answers_the_recorded_server_with_the_recorded_frames(tmp_path):
     script, work = Script(tmp_path, SERVER, TENSORS, lambda tensors: (tensors["b"], 0), 40), []
     for round in script:
         work.append((round.local_steps, round.learning_rate))
@@ -53,13 +53,14 @@ def test_the_descriptor_is_that_of_the_proto_files(start, tmp_path):
         (task(), {**TENSORS, "w": np.zeros((2, 1))}, "'w' is [2, 1] at the site and [1, 2] at"),
         (task(), {**TENSORS, "more": 0}, "more"),
         (task(), {}, "at the site"),
-        (task(codec="sign\x1b"), TENSORS, "--codec sign "),
+        (task(stages=stages("sign\x1b")), TENSORS, "--codec sign "),
         (task(l2=0.1), TENSORS, "--l2-regularize"),
         (task(dimension=2**40), TENSORS, "inconsistent"),
         (task(run="\x1b"), TENSORS, "inconsistent"),
         (task(dimension=2**40), None, "has over"),
-        (control("task", protocol=1), None, "garrison site join"),
-        (task(protocol=3), None, "does not know protocol 3"),
+        (control("task", protocol=2), None, "garrison site join"),
+        (task(protocol=3), None, "speaks protocol 3"),
+        (task(protocol=1), None, "speaks protocol 1"),
         (task(features=["masks"]), None, "does not know the feature masks"),
         (task(stages=[{"name": "blur"}]), None, "does not know the stage blur"),
         (task() + bytes.fromhex("5203980601"), None, "does not know field 99 of Task"),
@@ -81,7 +82,7 @@ def test_a_damaged_request_is_refused_or_gives_the_right_shapes(tmp_path):
         at = random.integers(len(frames[k]))
         frames[k] = frames[k][:at] + random.bytes(random.integers(3)) + frames[k][at + 1 :]
         try:
-            for round in Script(tmp_path, [task(protocol=2), *frames], TENSORS):
+            for round in Script(tmp_path, [task(), *frames], TENSORS):
                 assert all(round.tensors[name].shape == t.shape for name, t in TENSORS.items())
         except GarrisonError:
             refused += 1
@@ -89,21 +90,18 @@ def test_a_damaged_request_is_refused_or_gives_the_right_shapes(tmp_path):
 
 
 @pytest.mark.parametrize(
-    "protocol, scores, sent",
+    "scores, sent",
     [
-        (2, 0.5, {"loss": 0.5}),
-        (2, np.float32([2, 1]), {"loss": 2, "accuracy": 1}),
-        (2, (2, None), {"loss": 2}),
-        (2, (2, {"auc": 1, "accuracy": 0}), {"loss": 2, "accuracy": 0, "metrics": {"auc": 1}}),
-        (2, {"dice": np.float32(0.5)}, {"loss_withheld": True, "metrics": {"dice": 0.5}}),
-        (1, {"loss": 2, "auc": 1}, {"loss": 2}),
-        (1, {"auc": 1}, {"problem": "it reports no scores"}),
+        (0.5, {"loss": 0.5}),
+        (np.float32([2, 1]), {"loss": 2, "accuracy": 1}),
+        ((2, None), {"loss": 2}),
+        ((2, {"auc": 1, "accuracy": 0}), {"loss": 2, "accuracy": 0, "metrics": {"auc": 1}}),
+        ({"dice": np.float32(0.5)}, {"loss_withheld": True, "metrics": {"dice": 0.5}}),
     ],
 )
-def test_reports_the_scores_that_the_server_can_read(protocol, scores, sent, tmp_path, caplog):
-    list(script := Script(tmp_path, [task(protocol=protocol), *SERVER[1:]], None, lambda _: scores))
+def test_reports_the_scores_that_the_server_can_read(scores, sent, tmp_path):
+    list(script := Script(tmp_path, SERVER, None, lambda _: scores))
     assert script.sent[-1] == wire.control("evaluated", step=9, **sent)
-    assert ("takes only a loss" in caplog.text) == (protocol == 1)
 
 
 @pytest.mark.parametrize(
@@ -118,7 +116,7 @@ def test_scores_of_another_form_get_one_line(scores, tmp_path):
 def test_a_mistaken_send_can_be_corrected(tmp_path):
     round = next(iter(script := Script(tmp_path, SERVER)))
     right, joined = round.tensors, len(script.sent)
-    for trained, loss in (right, None), (list(right.values()), 1), (right | {"b": "x"}, 1):
+    for trained, loss in (list(right.values()), 1), (right | {"b": "x"}, 1):
         with pytest.raises(GarrisonError, match="^send: "):
             round.send(trained, loss)
     assert len(script.sent) == joined
@@ -128,7 +126,7 @@ def test_a_mistaken_send_can_be_corrected(tmp_path):
 
 def test_keeps_the_model_for_later_requests_and_acknowledges_the_final_one(tmp_path, caplog):
     frames = [
-        task(protocol=2),
+        task(),
         control("averages", values=np.float32(4).tobytes()),
         *request("step", 0, 1, 2, 3),
         control("notice", text="you are\x1blate"),

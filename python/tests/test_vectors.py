@@ -7,7 +7,7 @@ from types import SimpleNamespace
 
 import numpy as np
 import pytest
-from scripted import Script, control
+from scripted import Script, control, stages
 
 from garrison._sites.network import vectors, wire
 from garrison._sites.network.call import Call
@@ -15,7 +15,14 @@ from garrison._sites.network.call import Call
 
 def frames(tensors, values, **settings):
     shapes = [{"name": name, "shape": tensor.shape} for name, tensor in tensors.items()]
-    yield control("task", protocol=2, seats=1, dimension=values.size, tensors=shapes, **settings)
+    yield control(
+        "task",
+        protocol=2,
+        seats=1,
+        dimension=values.size,
+        tensors=shapes,
+        stages=stages(**settings),
+    )
     for step in range(2):
         yield control("step", step=step)
         yield from wire.vector(0, step, [values])
@@ -36,7 +43,7 @@ def test_gives_the_bits_of_the_formula_on_whole_vectors(place, tmp_path, monkeyp
     values = random.random(flat.size, "f4")
     update, momentum = values - flat, np.zeros_like(flat)
     update *= np.float32(2 / np.linalg.norm(update.astype(float)))
-    script = Script(tmp_path, frames(trained, values, worker_clip=2, worker_momentum=0.75))
+    script = Script(tmp_path, frames(trained, values, clip=2, momentum=0.75))
     for round in script:
         round.tensors["t0"][...] = -1
         script.sent.clear()
@@ -50,7 +57,7 @@ def test_gives_the_bits_of_the_formula_on_whole_vectors(place, tmp_path, monkeyp
 @pytest.mark.skipif(not hasattr(os, "posix_fallocate"), reason="large vectors stay in memory here")
 def test_a_large_model_is_never_copied_to_the_heap(tmp_path):
     trained, values = {"w": np.ones(2**23, "f2")}, np.zeros(2**23, "f4")
-    script = Script(tmp_path, frames(trained, values, worker_clip=2, worker_momentum=0.5))
+    script = Script(tmp_path, frames(trained, values, clip=2, momentum=0.5))
     sizes = []
     script.send = lambda frame: sizes.append(len(frame))
     tracemalloc.start()

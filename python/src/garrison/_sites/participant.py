@@ -173,14 +173,10 @@ class Participant:
             log.add(task.run, "pending", text=self._offered)
             self._home.approvals.ask(self._offered, text)
             LOG.warning("a task awaits approval:\n%sTo accept: %s", text, self._approval_command())
-        if task.message.protocol > 1:
-            call.send(notice(log, task.run, "pending", reason=reason))
-            return self._poll(call.ends_within)
-        call.send_last(notice(log, task.run, "refused", reason=reason))
-        self._poll(time.sleep)
-        raise Redial
+        call.send(notice(log, task.run, "pending", reason=reason))
+        return self._poll(call.ends_within)
 
-    def _poll(self, ends_within: Callable[[float], bool | None]) -> bool:
+    def _poll(self, ends_within: Callable[[float], bool]) -> bool:
         since = time.monotonic()
         while not self._is_approved():
             if time.monotonic() - since >= self._offer.max_wait:

@@ -14,15 +14,7 @@ S = TypeVar("S", bound=Stage)
 
 
 def specs_of(task: Any) -> list[Spec]:
-    """The task's stages, or those that its fields of protocol 1 stand for."""
-    if task.stages:
-        return [(stage.name, dict(stage.arguments)) for stage in task.stages]
-    specs: list[Spec] = [("sample", {}), ("gradient", {})]
-    if task.worker_clip:
-        specs.append(("clip", {"norm": str(np.float32(task.worker_clip))}))
-    if task.worker_momentum:
-        specs.append(("momentum", {"beta": str(np.float32(task.worker_momentum))}))
-    return [*specs, ("codec", {"name": task.codec or "float32"})]
+    return [(stage.name, dict(stage.arguments)) for stage in task.stages]
 
 
 class Pipeline:

@@ -19,7 +19,7 @@ class Round:
     """One step of the run. A round that sends nothing counts as absent.
 
     Attributes:
-        run: The run's identity, which a resumed run keeps. Empty with a server of Garrison 0.2.0.
+        run: The run's identity, which a resumed run keeps.
         step: The number of the step. After an outage it may jump or repeat.
         tensors: The server's model. The arrays are yours to change. A site that was given a PyTorch
             module gets only the tensors that travel.
@@ -79,8 +79,6 @@ class Answer:
     def send(
         self, trained: Mapping[str, Any] | Module, loss: float | None, examples: int = 0
     ) -> None:
-        if loss is None and self.task.message.protocol == 1:
-            raise GarrisonError("send: a server of Garrison 0.2.0 needs a loss; give one")
         layout = self.task.layout
         delta = Delta(layout.match(trained), layout.weights, layout.state)
         parameters, state = self._close()

@@ -11,21 +11,23 @@ from garrison._errors import GarrisonError
 from garrison._sites.model import layout
 from garrison._sites.network import wire
 from garrison._sites.network.codecs import CODECS
-from garrison._sites.pipeline import Pipeline, specs_of
+from garrison._sites.pipeline import Pipeline, Spec, specs_of
 from garrison._sites.settings import describe_settings, read_settings
 from garrison._sites.stages import LOOK_AHEAD, STAGES
 
-_PROTOCOLS = (1, 2)
+_PROTOCOL = 2
 _EVALUATE_ONLY = "evaluate-only"
 AWAIT_RESULT = "await-result"
 _VALIDATION = "validation"
 _FEATURES = ("same-model", "settings", _EVALUATE_ONLY, AWAIT_RESULT, *layout.FEATURES)
+# A site that only evaluates ignores the task's stages
+_PLAIN: list[Spec] = [("sample", {}), ("gradient", {}), ("codec", {"name": "float32"})]
 
 
 def hello(evaluate_only: bool, validates: bool = False) -> bytes:
     return wire.control(
         "hello",
-        protocols=_PROTOCOLS,
+        protocols=[_PROTOCOL],
         stages=sorted(STAGES),
         codecs=sorted({name.partition(",")[0] for name in CODECS}),
         features=[*_FEATURES, *([_VALIDATION] if validates else []), LOOK_AHEAD],
@@ -42,6 +44,11 @@ class Task:
         self.message, self.evaluate_only = message, evaluate_only
         self.run: str = message.run
         self.validates = _VALIDATION in message.features
+        if message.protocol != _PROTOCOL:
+            raise GarrisonError(
+                f"the server speaks protocol {message.protocol}, and the site protocol {_PROTOCOL};"
+                " upgrade the older end"
+            )
         if unknown := next(_unknown(message), None):
             raise wire.unknown(unknown)
         if not message.tensors:
@@ -62,7 +69,7 @@ class Task:
         self.settings = read_settings(message.settings)
         has_end = message.HasField("planned_steps")
         self.total_rounds: int | None = message.planned_steps if has_end else None
-        self.pipeline = Pipeline(specs_of(type(message)() if evaluate_only else message))
+        self.pipeline = Pipeline(_PLAIN if evaluate_only else specs_of(message))
         sends_model = not (evaluate_only or self.is_private())
         self.layout = layout.Layout(message, expected, sends_model)
 
@@ -94,7 +101,7 @@ class Task:
             for name, arguments in specs_of(task)
         )
         return [
-            f"run: {self.run or 'not named, since the server speaks protocol 1'}",
+            f"run: {self.run or 'not named'}",
             f"model: {task.dimension} trained values and {task.state_size} statistics",
             f"sites: {task.seats}",
             f"planned steps: {'not stated' if self.steps_left() is None else task.planned_steps}",
@@ -105,8 +112,6 @@ class Task:
 
 
 def _unknown(task: Any) -> Iterator[str]:
-    if task.protocol not in _PROTOCOLS:
-        yield f"protocol {task.protocol}"
     known = (*_FEATURES, _VALIDATION)
     yield from (f"the feature {name}" for name in task.features if name not in known)
     for part in task, *task.stages, *task.tensors, *task.held_tensors:

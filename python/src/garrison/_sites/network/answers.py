@@ -1,6 +1,5 @@
 """All that a site sends after its hello. Each message is in the home's log before it leaves."""
 
-import logging
 from collections.abc import Iterable
 from itertools import chain
 from typing import Any, NoReturn
@@ -17,8 +16,6 @@ from garrison._sites.scores import Scores, metrics_of
 from garrison._sites.storage.log import Log
 from garrison._sites.task import Task
 
-LOG = logging.getLogger("garrison")
-
 
 def notice(log: Log, run: str, kind: str, **fields: Any) -> bytes:
     """Records a message that says nothing about the site's data, and returns its frame."""
@@ -32,8 +29,6 @@ class Answers:
         self._drill = Drill(local_attack, task) if local_attack else None
         self.task, self._call, self._log = task, call, log
         self._seat, self._dimension = task.message.seat, task.message.dimension
-        self._is_old = task.message.protocol == 1
-        self._has_warned = False
 
     def join(
         self, examples: int, scores: bool, remark: str, unit: str = "", spent: bool = False
@@ -41,7 +36,7 @@ class Answers:
         frame = wire.control(
             "joined",
             examples=examples,
-            no_scores=not (scores or self._is_old),
+            no_scores=not scores,
             remark=remark,
             privacy_unit=unit,
             spent=spent,
@@ -86,10 +81,7 @@ class Answers:
 
     def scores(self, step: int, scores: Scores) -> None:
         loss, metrics = scores.get("loss"), metrics_of(scores)
-        if self._is_old and scores and (metrics or loss is None) and not self._has_warned:
-            self._has_warned = True
-            LOG.warning("a server of Garrison 0.2.0 takes only a loss, with or without an accuracy")
-        if not scores or (self._is_old and loss is None):
+        if not scores:
             self.notify("evaluated", step=step, problem="it reports no scores")
             return
         frame = wire.control(
@@ -98,7 +90,7 @@ class Answers:
             loss=loss,
             loss_withheld=loss is None,
             accuracy=scores.get("accuracy"),
-            metrics={} if self._is_old else metrics,
+            metrics=metrics,
         )
         self._send("scores", step, len(frame), [frame])
 
@@ -127,8 +119,7 @@ class Answers:
     def leave(self, reason: str, remedy: str) -> NoReturn:
         """Tells the server the reason, and the member both."""
         self._log.add(self.task.run, "left", text=reason)
-        kind = "refused" if self._is_old else "leaving"
-        self._call.send_last(notice(self._log, self.task.run, kind, reason=reason))
+        self._call.send_last(notice(self._log, self.task.run, "leaving", reason=reason))
         raise GarrisonError(f"the site left the run, since {reason}; {remedy}")
 
     def leave_to_return(self, reason: str) -> None:

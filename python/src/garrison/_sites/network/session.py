@@ -28,8 +28,6 @@ class Session:
         self._home, self._results, self._send_scores = home, results, send_scores
         self._downloads = Downloads(self.task.message, self.task.pipeline.codec)
         self._validates = validates
-        self._last_step = -1
-        self._may_be_final = False
         self.has_final_model = self.has_saved_it = False
 
     def rounds(self, frames: Iterator[bytes], before_round: Callable[[], None]) -> Iterator[Round]:
@@ -46,7 +44,6 @@ class Session:
                 self._answers.validation(message.step, loss)
             elif kind == "evaluation_asked":
                 self._receive(kind, message, frames)
-                self._may_be_final = message.step > self._last_step
                 scores = self._results.score() if self._send_scores else {}
                 self._answers.scores(message.step, scores)
             elif kind == "final_model":
@@ -63,9 +60,6 @@ class Session:
                 self._restore(message.name, frames)
             elif kind != "state_restored":
                 raise wire.violation(f"an unexpected message {kind}")
-        # In protocol 1, the last evaluation carries the final model
-        if self.task.message.protocol == 1 and self._may_be_final:
-            self._keep()
 
     def _receive(self, kind: str, asked: Any, frames: Iterator[bytes]) -> Model | None:
         if model := self._downloads.read(kind, asked, frames):
@@ -80,7 +74,6 @@ class Session:
     def _step(
         self, asked: Any, model: Model | None, before_round: Callable[[], None]
     ) -> Iterator[Round]:
-        self._last_step, self._may_be_final = asked.step, False
         if model is None:
             self._answers.notify("drifted", step=asked.step)
         # A request that names no worker only keeps the parameters current
@@ -107,7 +100,7 @@ class Session:
         if self._home.updates_left() == 0:
             reason = f"it has sent the {limits.max_steps} updates that its member allows"
             self._answers.leave(reason, "raise max_steps to go on")
-        if limits.approve and task.protocol > 1 and asked.work.steps != task.local_steps:
+        if limits.approve and asked.work.steps != task.local_steps:
             raise wire.violation("other local steps than the approved ones")
 
     def _restore(self, name: str, frames: Iterator[bytes]) -> None:

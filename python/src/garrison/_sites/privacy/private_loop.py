@@ -83,10 +83,6 @@ class PrivateLoop(Loop):
             yield
 
     def accept(self, task: Task) -> None:
-        if task.message.protocol == 1:
-            raise GarrisonError(
-                "the site trains privately, which protocol 1 cannot; upgrade the server"
-            )
         if not task.pipeline.is_private:
             raise GarrisonError(
                 "the site trains privately, and the task has no privacy; the server needs --privacy"

@@ -79,11 +79,14 @@ class SlotClippingTest {
     SlotDraws never = (batch, from, to, slots) -> fail("an example was given a slot");
     Batch batch = rows(SHAPE, 0);
     try (Replica cpu = new Replica(MLP, SHAPE, ReplicaOptions.defaults());
-        Replica gpu = new Replica(MLP, SHAPE, new ReplicaOptions(1, true, 0, 0))) {
-      assertArrayEquals(
-          sum(cpu, batch, ROWS, BY_VALUE, NO_WEIGHTS),
-          sum(gpu, batch, ROWS, never, NO_WEIGHTS),
-          1e-4);
+        Replica gpu = new Replica(MLP, SHAPE, new ReplicaOptions(1, true, 0, 0));
+        GradientComputer lane = gpu.lane(SLOTS);
+        Parameters parameters = parameters(gpu)) {
+      double[] alone = new double[gpu.dimension()];
+      lane.drawSlotsWith(never);
+      lane.isolateExamples(NO_WEIGHTS);
+      lane.addClipped(parameters, batch, ROWS, new Seed(0), CLIP, alone);
+      assertArrayEquals(sum(cpu, batch, ROWS, BY_VALUE, NO_WEIGHTS), alone, 1e-4);
     }
   }
 

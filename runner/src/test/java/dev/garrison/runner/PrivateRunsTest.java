@@ -77,11 +77,11 @@ class PrivateRunsTest {
         (data + " --checkpoint-dir @run").replace("@", folder + "/")
             + " --model jvm-logistic --aggregator average --max-step 1 --privacy rate:0.5,noise:2";
     for (int attempt = 0; attempt < 2; attempt++) {
-      assertRefused("add unit:row", Outcome.of(run.split(" ")));
+      assertRefused("add unit:row", Runs.run(run.split(" ")));
     }
-    Outcome named = Outcome.of((run + ",unit:row").split(" "));
+    Outcome named = Runs.run((run + ",unit:row").split(" "));
     assertEquals(0, named.status(), named.err());
-    Outcome resumed = Outcome.of(run.split(" "));
+    Outcome resumed = Runs.run(run.split(" "));
     assertEquals(0, resumed.status(), resumed.err());
   }
 

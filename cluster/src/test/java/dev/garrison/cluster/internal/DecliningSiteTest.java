@@ -9,7 +9,6 @@ import dev.garrison.cluster.FixedTimeout;
 import dev.garrison.cluster.StepResults;
 import dev.garrison.cluster.internal.federation.SiteMethods;
 import dev.garrison.cluster.internal.hub.SitePool;
-import dev.garrison.cluster.internal.proto.Hello;
 import dev.garrison.cluster.internal.proto.Joined;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.Outbox;
@@ -63,7 +62,7 @@ class DecliningSiteTest {
               .newCall(SiteMethods.JOIN, CallOptions.DEFAULT);
       call.start(this, new Metadata());
       call.request(Integer.MAX_VALUE);
-      outbox.send(ToServer.newBuilder().setHello(Hello.newBuilder().addProtocols(1)).build());
+      outbox.send(ToServer.newBuilder().setHello(ScriptedSite.hello().clearFeatures()).build());
     }
 
     @Override

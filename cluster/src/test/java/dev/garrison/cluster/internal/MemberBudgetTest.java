@@ -102,7 +102,7 @@ class MemberBudgetTest extends MemberFixture {
   void whatTheGuaranteeDoesNotCoverIsRefusedBeforeARowIsRead() throws Exception {
     Files.writeString(table, "other,columns\n1,2\n");
     assertBothTold("the task has no privacy", join(BUDGETED), task(1));
-    assertBothTold("protocol 1 has no privacy", join(), privateTask(1, 3).setProtocol(1));
+    assertBothTold("it has protocol 1", join(), privateTask(1, 3).setProtocol(1));
     assertBothTold("batch normalization", join(), privateTask(1, 3).setStateSize(2));
     schema += "x";
     assertBothTold("SavedModel", join(), privateTask(1, 3).clearModel().setGraphLength(1));

@@ -9,6 +9,7 @@ import dev.garrison.cluster.internal.site.Approvals;
 import dev.garrison.cluster.internal.site.MemberOptions;
 import dev.garrison.cluster.internal.update.Privacy;
 import dev.garrison.cluster.internal.update.StageMessages;
+import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import java.io.IOException;
@@ -75,12 +76,16 @@ abstract class MemberFixture {
   }
 
   static Task.Builder task(int run) {
-    return Task.newBuilder()
-        .setProtocol(2)
+    return task(run, 0, "float32");
+  }
+
+  static Task.Builder task(int run, float momentum, String codec) {
+    Task.Builder task = Task.newBuilder();
+    StageMessages.write(UpdateSpec.of(0, momentum, PluginSpec.parse(codec)), task);
+    return task.setProtocol(2)
         .setRun("%032x".formatted(run))
         .setSeats(3)
         .setDimension(TestFederation.D)
-        .setCodec("float32")
         .setModel("jvm-logistic")
         .setBatchSize(32)
         .setEvalBatchSize(8)

@@ -34,7 +34,7 @@ class MemberLimitsTest extends MemberFixture {
     assertTrue(first.step(0).getAnswered().getSent());
     first.end(Status.UNAVAILABLE);
     assertBothTold("--min-batch 16", site, task(2).setBatchSize(1));
-    assertBothTold("--min-batch 16", join(), task(2).setBatchSize(15).setProtocol(1).clearRun());
+    assertBothTold("--min-batch 16", join(), task(2).setBatchSize(15));
     assertEquals(1, server.updates.size());
     var unused = join(limit(Limit.MIN_BATCH, 0));
     assertTrue(offer(task(2).setBatchSize(1)).joined().step(0).getAnswered().getSent());
@@ -104,7 +104,8 @@ class MemberLimitsTest extends MemberFixture {
 
   @Test
   void aSiteThatOnlyEvaluatesSendsScoresAndNoUpdate() throws Exception {
-    assertBothTold("needs protocol 2", join(limit(Limit.EVALUATE_ONLY, 1)), task(1).setProtocol(1));
+    assertBothTold(
+        "it has protocol 1", join(limit(Limit.EVALUATE_ONLY, 1)), task(1).setProtocol(1));
     data = PluginSpec.of("csv").set("file", table.toString());
     Future<Boolean> site = join();
     MockServer.Call call = offer(task(1).addFeatures("evaluate-only")).joined();

@@ -1,6 +1,7 @@
 package dev.garrison.cluster.internal;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
@@ -47,7 +48,7 @@ class MemberRecordsTest extends MemberFixture {
   @Test
   void aStayingSiteOutlastsARefusedTaskAndKeepsEachModel() throws Exception {
     var unused = join(MemberOptions.DEFAULTS.staying().withLimit(SiteLimits.Limit.MIN_BATCH, 2));
-    MockServer.Call call = offer(task(1).setWorkerMomentum(0.5f)).joined();
+    MockServer.Call call = offer(task(1, 0.5f, "float32")).joined();
     call.step(0);
     call.step(1);
     call.evaluate(2);
@@ -74,17 +75,15 @@ class MemberRecordsTest extends MemberFixture {
             .toList());
   }
 
-  @ParameterizedTest
-  @CsvSource({"4, false", "5, true"})
-  void inProtocol1OnlyAnEvaluationAfterTheLastStepIsTheResult(int step, boolean kept)
-      throws Exception {
+  @Test
+  void anEvaluatedModelIsNoResult() throws Exception {
     Future<Boolean> site = join();
-    MockServer.Call call = offer(task(1).setProtocol(1).clearRun()).joined();
+    MockServer.Call call = offer(task(1)).joined();
     call.step(4);
-    call.evaluate(step);
+    call.evaluate(5);
     call.end(Status.OK);
     assertTrue(site.get());
-    assertEquals(kept, Files.exists(home.resolve("model")));
+    assertFalse(Files.exists(home.resolve("model")));
     assertEquals(1, UserJson.read(home.resolve("site.json")).get("format").integer());
   }
 

@@ -91,13 +91,12 @@ class SiteClientTest {
   }
 
   private Task.Builder task() {
-    return Task.newBuilder()
-        .setProtocol(1)
-        .setSeats(3)
+    return task(0, "float32");
+  }
+
+  private Task.Builder task(float momentum, String codec) {
+    return MemberFixture.task(1, momentum, codec)
         .setSeat(1)
-        .setDimension(TestFederation.D)
-        .setCodec("float32")
-        .setModel("jvm-logistic")
         .setSchemaLength(schema.size())
         .setBatchSize(2)
         .setEvalBatchSize(2)
@@ -132,7 +131,7 @@ class SiteClientTest {
   void theServerCanNameNoPathAndNoClass() throws IOException {
     serve(sites.federation.serverCredentials());
     assertRefused("may name no class", given(task().setModel(Logistic.class.getName())));
-    assertRefused("may name no class", given(task().setCodec("java.lang.String")));
+    assertRefused("may name no class", given(task(0, "java.lang.String")));
     assertRefused(
         "may name no class or path", given(task().setModel("saved-model,path:data/model")));
     assertRefused("may name no path", given(task().setModel("mlp,hidden:data/other.csv")));
@@ -150,6 +149,7 @@ class SiteClientTest {
   @Test
   void theSiteHoldsTheServerToItsLimits() throws IOException {
     serve(sites.federation.serverCredentials());
+    assertRefused("it has protocol 1", given(task().setProtocol(1)));
     assertRefused("--max-parameters", given(task().setDimension(-1)));
     assertRefused("5000002 parameters", given(task().setModel("mlp,hidden:1000000")));
     assertRefused("the batch size is", given(task().setBatchSize(Integer.MAX_VALUE)));
@@ -188,7 +188,7 @@ class SiteClientTest {
   @Tag("gate")
   void fuzzedTasksAreRefusedInOneLine() throws IOException {
     serve(sites.federation.serverCredentials());
-    byte[] valid = frame(ToNode.newBuilder().setTask(task().setWorkerMomentum(0.5f).setL2(0.1)));
+    byte[] valid = frame(ToNode.newBuilder().setTask(task(0.5f, "float32").setL2(0.1)));
     for (int seed = 0; seed < Tier.choose(15, 200); seed++) {
       Future<Boolean> site =
           given(

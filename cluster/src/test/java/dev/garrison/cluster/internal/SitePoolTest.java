@@ -65,7 +65,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Each test runs beside an honest site in seat 0, which it must not disturb. */
 class SitePoolTest {
   private static final byte[] HELLO =
-      frame(ToServer.newBuilder().setHello(Hello.newBuilder().addProtocols(9).addProtocols(1)));
+      frame(
+          ToServer.newBuilder()
+              .setHello(ScriptedSite.hello().clearFeatures().addStages("momentum")));
   private static final byte[] JOINED =
       frame(ToServer.newBuilder().setJoined(Joined.newBuilder().setExamples(-1)));
 

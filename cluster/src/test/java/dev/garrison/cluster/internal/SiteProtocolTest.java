@@ -41,7 +41,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The server's side of version 2. */
+/** The server's side of the protocol. */
 @Timeout(value = 600, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class SiteProtocolTest {
   private TestFederation sites;
@@ -122,14 +122,10 @@ class SiteProtocolTest {
         new ScriptedSite(channel, hello().addRequiredFeatures("mask\ning")),
         Status.Code.FAILED_PRECONDITION,
         "the feature mask?ing");
-    Task first = new ScriptedSite(channel, Hello.newBuilder().addProtocols(1)).task();
-    assertEquals(
-        List.of(1, 0.5f, 0, ""),
-        List.of(
-            first.getProtocol(),
-            first.getWorkerMomentum(),
-            first.getStagesCount(),
-            first.getRun()));
+    assertEnds(
+        new ScriptedSite(channel, Hello.newBuilder().addProtocols(1)),
+        Status.Code.FAILED_PRECONDITION,
+        "the site speaks only protocol 1");
   }
 
   @Test

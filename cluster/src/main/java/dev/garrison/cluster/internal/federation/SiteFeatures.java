@@ -4,9 +4,6 @@ import dev.garrison.core.internal.Internal;
 
 /** The names that server and site negotiate; docs/protocol.md defines them. */
 public final class SiteFeatures {
-  /** The first version of the protocol that has them. */
-  public static final int PROTOCOL = 2;
-
   /** The site keeps the last model, so that a request can refer to it. */
   public static final String SAME_MODEL = "same-model";
 

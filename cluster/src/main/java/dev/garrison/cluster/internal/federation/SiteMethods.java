@@ -20,7 +20,7 @@ import java.io.UncheckedIOException;
 /** The calls that a server offers to sites; docs/protocol.md describes them. */
 public final class SiteMethods {
   /** The version of the protocol. */
-  public static final int PROTOCOL = 1;
+  public static final int PROTOCOL = 2;
 
   /** The most seats of a run. */
   public static final int MAX_SEATS = 10_000;

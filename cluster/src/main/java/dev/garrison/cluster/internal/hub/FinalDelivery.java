@@ -50,13 +50,7 @@ final class FinalDelivery {
       long elapsed = System.nanoTime() - start;
       open.forEach(
           (member, recipient) ->
-              recipient
-                  .outcome(elapsed, limit)
-                  .ifPresent(
-                      text -> {
-                        recipient.abandon();
-                        outcomes.put(member, text);
-                      }));
+              recipient.outcome(elapsed, limit).ifPresent(text -> outcomes.put(member, text)));
       open.keySet().removeAll(outcomes.keySet());
       if (open.size() <= outcomes.size()) {
         // The others may be in the middle of a round
@@ -77,9 +71,7 @@ final class FinalDelivery {
   }
 
   private void include(SiteSession site) {
-    // In version 1, only a site that brings its own model keeps the result
-    boolean keeps = site.negotiation.isVersion2() || site.negotiation.task().getTensorsCount() > 0;
-    if (keeps && !outcomes.containsKey(site.member)) {
+    if (!outcomes.containsKey(site.member)) {
       open.computeIfAbsent(site.member, member -> new Recipient()).sendTo(site);
     }
   }
@@ -88,9 +80,6 @@ final class FinalDelivery {
   private final class Recipient {
     private final TransferAllowance allowance = new TransferAllowance(modelBytes, 0);
     private SiteSession site;
-
-    /** Carries the model in version 1. */
-    private Optional<ScoreRequests.Request> evaluation = Optional.empty();
 
     private long movedOffset;
     private long lastConnected;
@@ -101,26 +90,17 @@ final class FinalDelivery {
       }
       movedOffset += (site == null ? 0 : site.call.moved()) - next.call.moved();
       site = next;
-      if (site.negotiation.isVersion2()) {
-        evaluation = Optional.empty();
-        site.call.sendFinal(step, model);
-      } else {
-        evaluation = Optional.of(site.call.scores().addOnce(step, model));
-      }
+      site.call.sendFinal(step, model);
     }
 
     CompletableFuture<?> answer() {
-      return evaluation.isPresent() && !site.call.isClosed()
-          ? evaluation.get().answer()
-          : site.call.receipt();
+      return site.call.receipt();
     }
 
     Optional<String> outcome(long elapsed, AnswerLimit limit) {
       if (site.call.receipt().isDone()) {
         String problem = site.call.receipt().join();
         return Optional.of(problem.isEmpty() ? "" : "could not keep the final model: " + problem);
-      } else if (evaluation.isPresent() && answer().isDone() && !site.call.isClosed()) {
-        return Optional.of("");
       } else if (!site.call.isClosed()) {
         lastConnected = elapsed;
       } else if (!site.call.mayReturn() || elapsed - lastConnected > RETURN_WITHIN.toNanos()) {
@@ -129,10 +109,6 @@ final class FinalDelivery {
       return limit.isOver(elapsed, allowance.unexplained(elapsed, movedOffset + site.call.moved()))
           ? Optional.of(limit.exceeded("confirm the final model"))
           : Optional.empty();
-    }
-
-    void abandon() {
-      evaluation.ifPresent(site.call.scores()::abandon);
     }
   }
 

@@ -144,8 +144,6 @@ final class Handshake {
       return Optional.of(
           Status.UNAVAILABLE.withDescription(
               "the server only delivers a complete run's model to other sites"));
-    } else if (recipients.isPresent() && !negotiation.isVersion2()) {
-      return refuse(session, "fetching a complete run's model needs protocol 2; upgrade the site");
     }
     Optional<String> refusal = negotiation.refusal();
     if (refusal.isPresent()) {

@@ -1,8 +1,6 @@
 package dev.garrison.cluster.internal.hub;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Ordering;
 import dev.garrison.cluster.internal.federation.SiteFeatures;
 import dev.garrison.cluster.internal.federation.SiteMethods;
 import dev.garrison.cluster.internal.proto.Hello;
@@ -35,22 +33,13 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
           SiteFeatures.EVALUATE_ONLY,
           SiteFeatures.AWAIT_RESULT);
 
-  /** The fixed sequence of a site of version 1. */
-  private static final ImmutableList<String> FIRST_STAGES =
-      ImmutableList.of("sample", "gradient", "clip", "momentum", "codec");
-
-  boolean isVersion2() {
-    return hello.getProtocolsList().contains(SiteFeatures.PROTOCOL);
-  }
-
   boolean evaluatesOnly() {
-    return isVersion2() && hello.getRequiredFeaturesList().contains(SiteFeatures.EVALUATE_ONLY);
+    return hello.getRequiredFeaturesList().contains(SiteFeatures.EVALUATE_ONLY);
   }
 
   boolean has(String feature) {
-    return isVersion2()
-        && (hello.getFeaturesList().contains(feature)
-            || hello.getRequiredFeaturesList().contains(feature));
+    return hello.getFeaturesList().contains(feature)
+        || hello.getRequiredFeaturesList().contains(feature);
   }
 
   /** Whether the site's scores would reveal what the noise on its updates is to hide. */
@@ -114,9 +103,11 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
 
   /** Why the two cannot work together; empty if they can. */
   Optional<String> refusal() {
-    if (!isVersion2() && !hello.getProtocolsList().contains(SiteMethods.PROTOCOL)) {
+    if (!hello.getProtocolsList().contains(SiteMethods.PROTOCOL)) {
       return Optional.of(
-          "the server speaks protocols 1 and 2, and the site does not; upgrade the older one");
+          hello.getProtocolsList().equals(List.of(1))
+              ? "the site speaks only protocol 1, of Garrison 0.2.0; upgrade the site"
+              : "the server speaks protocol 2, and the site does not; upgrade the older one");
     }
     List<String> unknown =
         hello.getRequiredFeaturesList().stream().filter(name -> !FEATURES.contains(name)).toList();
@@ -155,18 +146,14 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
   }
 
   private List<String> lackingForUpdates() {
-    List<String> known = isVersion2() ? hello.getStagesList() : FIRST_STAGES;
+    List<String> known = hello.getStagesList();
     List<String> lacking = new ArrayList<>();
     stages().stream()
         .filter(name -> !known.contains(name))
         .forEach(name -> lacking.add("the stage " + name));
     String codec = PluginSpec.parse(task.getCodec()).name();
-    if (isVersion2() && !hello.getCodecsList().contains(codec)) {
+    if (!hello.getCodecsList().contains(codec)) {
       lacking.add("the codec " + codec);
-    } else if (!isVersion2()
-        && lacking.isEmpty()
-        && !Ordering.explicit(FIRST_STAGES).isOrdered(stages())) {
-      lacking.add("another order of stages");
     }
     return lacking;
   }
@@ -175,7 +162,7 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
     return task.getStagesList().stream().map(Stage::getName).toList();
   }
 
-  /** The task in the site's version. */
+  /** The task with the features that the site has. */
   Task.Builder agreed() {
     Task.Builder agreed = task.toBuilder().clearFeatures();
     task.getFeaturesList().stream()
@@ -198,15 +185,6 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
           .getStagesBuilderList()
           .forEach(stage -> stage.removeArguments(SiteFeatures.LOOK_AHEAD));
     }
-    if (!isVersion2()) {
-      return agreed
-          .setProtocol(SiteMethods.PROTOCOL)
-          .clearStages()
-          .clearRun()
-          .clearPlannedSteps()
-          .clearCurrentStep()
-          .clearLocalSteps();
-    }
     if (has(SiteFeatures.SAME_MODEL)) {
       agreed.addFeatures(SiteFeatures.SAME_MODEL);
     }
@@ -222,6 +200,6 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
     if (evaluatesOnly()) {
       agreed.addFeatures(SiteFeatures.EVALUATE_ONLY);
     }
-    return agreed.setProtocol(SiteFeatures.PROTOCOL);
+    return agreed;
   }
 }

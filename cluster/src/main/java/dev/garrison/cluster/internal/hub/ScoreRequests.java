@@ -56,11 +56,6 @@ final class ScoreRequests {
     return request;
   }
 
-  /** The same, unless the last request was for this step. */
-  synchronized Request addOnce(long step, Parameters model) {
-    return lastSent != null && lastSent.step() == step ? lastSent : add(step, model, false);
-  }
-
   private void sendNext() {
     if (owes() || queued.isEmpty()) {
       return;

@@ -30,12 +30,10 @@ final class SiteSession {
     this.certifiedUntil = certifiedUntil;
   }
 
-  /** Shows a line to the member, if the site's version can. Any thread, once it has joined. */
+  /** Shows a line to the member. Any thread, once it has joined. */
   void tell(String text) {
-    if (negotiation.isVersion2()) {
-      call.sender()
-          .outbox()
-          .send(ToNode.newBuilder().setNotice(Notice.newBuilder().setText(text)).build());
-    }
+    call.sender()
+        .outbox()
+        .send(ToNode.newBuilder().setNotice(Notice.newBuilder().setText(text)).build());
   }
 }

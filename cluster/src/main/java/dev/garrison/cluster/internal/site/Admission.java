@@ -149,11 +149,9 @@ final class Admission {
               "a task awaits your approval, and no example has been read for it:\n%sto accept it: garrison site approve %s --home %s\n"
                   .formatted(text, id, member.home().folder().path()));
     }
-    if (!offer.isOfVersion1()) {
-      call.send(
-          ToServer.newBuilder()
-              .setPending(Pending.newBuilder().setReason("awaits its member's approval")));
-    }
+    call.send(
+        ToServer.newBuilder()
+            .setPending(Pending.newBuilder().setReason("awaits its member's approval")));
     while (!approvals.isApproved(id)) {
       waiting.look(() -> "waiting for your approval of task " + id);
       call.pause(GLANCE);

@@ -155,7 +155,6 @@ final class BudgetGuard {
    * @throws Departure with the reason
    */
   void check(OfferedTask offer) {
-    require(!offer.isOfVersion1(), "protocol 1 has no privacy; upgrade the server");
     require(offer.isPrivate(), "the task has no privacy; the server needs --privacy");
     require(
         offer.recipe().graph().isEmpty(),

@@ -133,10 +133,7 @@ final class Consent {
    * @throws Departure if the site cannot take part
    */
   void check(OfferedTask offer) {
-    if (onlyEvaluates() && offer.isOfVersion1()) {
-      throw Departure.refusal(
-          "the site only evaluates, which needs protocol 2; upgrade the server");
-    } else if (onlyEvaluates() != offer.onlyEvaluates()) {
+    if (onlyEvaluates() != offer.onlyEvaluates()) {
       throw Departure.violation("only the site decides on " + SiteFeatures.EVALUATE_ONLY);
     }
     budget.ifPresent(guard -> guard.check(offer));
@@ -238,9 +235,7 @@ final class Consent {
    * @throws Departure if the site must not compute it
    */
   void admit(OfferedTask offer, Work work) {
-    if (approvesEachTask()
-        && !offer.isOfVersion1()
-        && work.getSteps() != offer.task().getLocalSteps()) {
+    if (approvesEachTask() && work.getSteps() != offer.task().getLocalSteps()) {
       throw Departure.violation("another number of local steps than was approved");
     } else if (updatesLeft() == 0) {
       throw allSent();

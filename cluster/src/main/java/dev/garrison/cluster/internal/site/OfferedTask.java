@@ -34,10 +34,6 @@ record OfferedTask(Task task, ByteString files, SiteRecipe recipe, UpdateSpec up
         .substring(0, 32);
   }
 
-  boolean isOfVersion1() {
-    return task.getProtocol() < SiteFeatures.PROTOCOL;
-  }
-
   boolean isPrivate() {
     return update.privacy().isPresent();
   }

@@ -34,8 +34,6 @@ final class Requests implements DialledCall.Handler {
   private Optional<Download> download = Optional.empty();
   private boolean delivered;
   private Optional<ModelValues> unscored = Optional.empty();
-  private volatile long lastStep = -1;
-  private volatile Optional<ModelValues> lastEvaluated = Optional.empty();
 
   private record Download(long step, VectorIntake intake, Consumer<float[]> use) {}
 
@@ -77,16 +75,12 @@ final class Requests implements DialledCall.Handler {
           !validation || task.offer().validates(), "a validation that the task does not have");
       expect(message.getEvaluationAsked().getStep(), validation ? this::validate : this::evaluate);
     } else if (message.hasFinalModel()) {
-      Preconditions.checkArgument(
-          !delivered && !task.offer().isOfVersion1(), "a final model out of turn");
+      Preconditions.checkArgument(!delivered, "a final model out of turn");
       delivered = true;
       expect(message.getFinalModel().getStep(), this::keep);
     } else {
       Preconditions.checkArgument(
           worker.isPresent(), "a request to train, and this site only evaluates");
-      if (message.hasStep() || message.hasChanged()) {
-        lastStep = message.hasStep() ? message.getStep().getStep() : message.getChanged().getStep();
-      }
       worker.get().onMessage(frame);
       return;
     }
@@ -128,9 +122,6 @@ final class Requests implements DialledCall.Handler {
     } else {
       answer.setProblem(Departure.UNDISCLOSED);
     }
-    if (task.offer().isOfVersion1()) {
-      lastEvaluated = Optional.of(model);
-    }
     evaluating.set(false);
     call.send(ToServer.newBuilder().setEvaluated(answer));
   }
@@ -162,11 +153,6 @@ final class Requests implements DialledCall.Handler {
    */
   void scoreResult() {
     unscored.ifPresent(model -> task.custody().inAnswerTime(() -> task.scoreResult(model)));
-  }
-
-  /** The result of a complete run in protocol 1: the model evaluated after the last step. */
-  Optional<ModelValues> impliedResult() {
-    return lastEvaluated.filter(model -> model.step() > lastStep);
   }
 
   @Override

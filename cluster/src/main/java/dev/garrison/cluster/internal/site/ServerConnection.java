@@ -37,7 +37,6 @@ final class ServerConnection implements AutoCloseable {
     Hello.Builder hello =
         Hello.newBuilder()
             .addProtocols(SiteMethods.PROTOCOL)
-            .addProtocols(SiteFeatures.PROTOCOL)
             .addAllStages(UpdateSpec.known())
             .addFeatures(SiteFeatures.EVALUATE_ONLY)
             .addFeatures(SiteFeatures.VALIDATION)
@@ -71,8 +70,7 @@ final class ServerConnection implements AutoCloseable {
       ToServer.Builder last = ToServer.newBuilder();
       if (e.kind() == Departure.Kind.RETURNING) {
         last.setLeaving(Leaving.newBuilder().setReason(e.told()).setReturns(true));
-      } else if (e.kind() == Departure.Kind.SPENT
-          && first.getTask().getProtocol() >= SiteFeatures.PROTOCOL) {
+      } else if (e.kind() == Departure.Kind.SPENT) {
         last.setLeaving(Leaving.newBuilder().setReason(e.told()));
       } else {
         last.setRefused(Refused.newBuilder().setReason(e.told()));
@@ -94,12 +92,10 @@ final class ServerConnection implements AutoCloseable {
                 "the site's privacy budget is spent for this run; it stays for the final model")
             : member.consent().shortfall(offer);
     shortfall.ifPresent(LOG::warn);
-    if (!offer.isOfVersion1()) {
-      joined.setRemark(
-          Stream.of(shortfall.or(task::remark), task.abstention())
-              .flatMap(Optional::stream)
-              .collect(Collectors.joining("; ")));
-    }
+    joined.setRemark(
+        Stream.of(shortfall.or(task::remark), task.abstention())
+            .flatMap(Optional::stream)
+            .collect(Collectors.joining("; ")));
     if (!offer.onlyEvaluates() && !joined.getSpent()) {
       joined.setExamples(task.experiment().train().size());
       if (offer.tellsClassCounts()) {
@@ -130,9 +126,6 @@ final class ServerConnection implements AutoCloseable {
     }
     Status end = call.await();
     requests.scoreResult();
-    if (end.isOk()) {
-      requests.impliedResult().ifPresent(task::keep);
-    }
     return end;
   }
 

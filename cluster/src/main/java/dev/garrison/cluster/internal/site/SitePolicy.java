@@ -59,12 +59,13 @@ public record SitePolicy(
    */
   UpdateSpec check(Task task) {
     require(
-        task.getProtocol() == SiteMethods.PROTOCOL || task.getProtocol() == SiteFeatures.PROTOCOL,
-        "it has another protocol version; upgrade the older end");
+        task.getProtocol() == SiteMethods.PROTOCOL,
+        "it has protocol %d, and the site speaks protocol %d; upgrade the older end"
+            .formatted(task.getProtocol(), SiteMethods.PROTOCOL));
     require(
         task.getTensorsCount() == 0 && task.getHeldTensorsCount() == 0,
         "it has only named tensors, and no model; join from the program that has the model");
-    checkVersion2(task);
+    checkRun(task);
     checkSize(
         UnsignedLong.fromLongBits(task.getDimension()).doubleValue()
             + Integer.toUnsignedLong(task.getStateSize()));
@@ -99,7 +100,7 @@ public record SitePolicy(
     return update;
   }
 
-  private static void checkVersion2(Task task) {
+  private static void checkRun(Task task) {
     Set<Integer> unknown = task.getUnknownFields().asMap().keySet();
     require(unknown.isEmpty(), "it has the unknown fields " + unknown + "; upgrade the site");
     for (String feature : task.getFeaturesList()) {

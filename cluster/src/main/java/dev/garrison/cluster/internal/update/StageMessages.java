@@ -10,8 +10,8 @@ import dev.garrison.core.UserException;
 import java.util.List;
 
 /**
- * An {@link UpdateSpec} on the wire. Earlier protocol versions have three fields in place of the
- * stages. These are always written, and are read if a message has no stages.
+ * An {@link UpdateSpec} on the wire. The fields for the clip and the momentum repeat the stages. A
+ * site ignores them, but they are part of the task that its member has approved.
  */
 public final class StageMessages {
   /**
@@ -46,18 +46,14 @@ public final class StageMessages {
     spec.stages()
         .forEach(
             stage -> open.addStagesBuilder().setName(stage.name()).putAllArguments(stage.args()));
-    if (spec.needsProtocol2()) {
+    if (spec.needsStages()) {
       open.setProtocol(NODE_PROTOCOL);
     }
   }
 
   /** Reads the stages of a task, or refuses them with a {@link UserException}. */
   public static UpdateSpec read(Task task) {
-    return read(
-        task.getStagesList(),
-        task.getWorkerClip(),
-        task.getWorkerMomentum(),
-        PluginSpec.parse(task.getCodec()));
+    return read(task.getStagesList(), PluginSpec.parse(task.getCodec()));
   }
 
   /** Reads the stages of a node's run, or refuses them with a {@link UserException}. */
@@ -67,17 +63,13 @@ public final class StageMessages {
             open.getCodec().getName(),
             open.getCodec().getArgumentsList().stream()
                 .collect(ImmutableMap.toImmutableMap(Argument::getKey, Argument::getValue)));
-    return read(open.getStagesList(), open.getWorkerClip(), open.getWorkerMomentum(), codec);
+    return open.getStagesCount() == 0
+        ? UpdateSpec.of(open.getWorkerClip(), open.getWorkerMomentum(), codec)
+        : read(open.getStagesList(), codec);
   }
 
   private static UpdateSpec read(
-      List<dev.garrison.cluster.internal.proto.Stage> stages,
-      float clip,
-      float momentum,
-      PluginSpec codec) {
-    if (stages.isEmpty()) {
-      return UpdateSpec.of(clip, momentum, codec);
-    }
+      List<dev.garrison.cluster.internal.proto.Stage> stages, PluginSpec codec) {
     UpdateSpec spec =
         UpdateSpec.of(
             stages.stream()

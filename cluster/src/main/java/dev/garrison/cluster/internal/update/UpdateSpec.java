@@ -226,10 +226,8 @@ public final class UpdateSpec {
         : Optional.empty();
   }
 
-  /**
-   * Whether a site or node that knows only clip, momentum and codec would compute something else.
-   */
-  public boolean needsProtocol2() {
+  /** Whether a node that knows only clip, momentum and codec would compute something else. */
+  public boolean needsStages() {
     return !equals(of(clip(), momentum(), codec()));
   }
 

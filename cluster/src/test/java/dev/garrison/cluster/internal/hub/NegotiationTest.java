@@ -12,7 +12,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class NegotiationTest {
-  private static final Hello FIRST = Hello.newBuilder().addProtocols(1).build();
+  private static final Hello PLAIN =
+      Hello.newBuilder()
+          .addProtocols(2)
+          .addCodecs("top-k")
+          .addStages("sample")
+          .addStages("gradient")
+          .addStages("codec")
+          .build();
 
   private static Task.Builder task(String... stages) {
     Task.Builder task = Task.newBuilder().setCodec("top-k,ratio:0.1");
@@ -21,7 +28,7 @@ class NegotiationTest {
   }
 
   private static void assertNeeds(String what, Task.Builder task) {
-    String refusal = new Negotiation(FIRST, task.build(), false).refusal().orElseThrow();
+    String refusal = new Negotiation(PLAIN, task.build(), false).refusal().orElseThrow();
     assertTrue(refusal.startsWith("the run needs " + what), refusal);
   }
 
@@ -56,17 +63,14 @@ class NegotiationTest {
   }
 
   @Test
-  void aSiteOfVersionOneGetsNoTaskThatItWouldMisread() {
+  void aSiteGetsNoTaskThatItWouldMisread() {
     assertEquals(
         Optional.empty(),
-        new Negotiation(
-                FIRST, task("sample", "gradient", "clip", "momentum", "codec").build(), false)
-            .refusal());
+        new Negotiation(PLAIN, task("sample", "gradient", "codec").build(), false).refusal());
     assertNeeds(
         "the stage poisson and the stage private-gradient",
         task("poisson", "private-gradient", "codec"));
     assertNeeds("the feature settings", task().putSettings("lr", "1"));
-    assertNeeds("another order", task("sample", "gradient", "momentum", "clip", "codec"));
     assertNeeds("the feature held-tensors", task().addHeldTensors(HeldTensor.getDefaultInstance()));
   }
 }

@@ -79,6 +79,6 @@ class LookAheadTest {
 
   @Test
   void aNodeThatIgnoresStagesCannotTakeIt() {
-    assertTrue(spec(0.9f).needsProtocol2());
+    assertTrue(spec(0.9f).needsStages());
   }
 }

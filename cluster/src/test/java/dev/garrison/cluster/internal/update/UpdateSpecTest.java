@@ -84,9 +84,9 @@ class UpdateSpecTest {
       assertEquals(spec, StageMessages.read(open.build()));
 
       boolean released = spec.equals(RELEASED);
-      assertEquals(!released, spec.needsProtocol2());
+      assertEquals(!released, spec.needsStages());
       assertEquals(released, open.getProtocol() == NodeMethod.PROTOCOL);
-      assertEquals(released, spec.equals(StageMessages.read(task.clearStages().build())));
+      assertThrows(UserException.class, () -> StageMessages.read(task.clearStages().build()));
       assertEquals(released, spec.equals(StageMessages.read(open.clearStages().build())));
     }
   }

@@ -90,7 +90,7 @@ class PrivacyLedgerTest {
     try (PrivacyLedger ledger = PrivacyLedger.create(home, BUDGET)) {
       assertTrue(ledger.charge(USUAL, 100));
     }
-    assertEquals(fixture().replace("\"format\":1", "\"format\":2"), Files.readString(file()));
+    assertEquals(fixture().replace("\"format\":1", "\"format\":3"), Files.readString(file()));
   }
 
   @Test
@@ -111,7 +111,7 @@ class PrivacyLedgerTest {
         assertTrue(e.getMessage().startsWith(file() + ": "), e.getMessage());
       }
     }
-    Files.writeString(file(), "{\"format\":3}");
+    Files.writeString(file(), "{\"format\":4}");
     assertTrue(
         assertThrows(UserException.class, () -> PrivacyLedger.read(home))
             .getMessage()

@@ -202,7 +202,9 @@ class MemberCommandsTest extends SiteCommands {
               assertEquals(0, site(joining("a", TABLE + ",text:note")), printed::err);
               return refused;
             });
-    train("--model jvm-logistic --aggregator average --until-step 2 --min-sites 1" + served());
+    train(
+        "--model jvm-logistic --aggregator average --until-step 2"
+            + served().replace("--min-sites 3", "--min-sites 1"));
     assertEquals(2, member.get());
     assertHas("add text:note to --data", printed.err());
   }
