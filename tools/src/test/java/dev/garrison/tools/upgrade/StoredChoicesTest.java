@@ -93,6 +93,8 @@ class StoredChoicesTest {
     // Only the file has the time, by which a reader notices that it is out of date.
     stored.remove("ended");
     read.remove("ended");
+    stored.remove("format");
+    read.remove("format");
     assertEquals(stored, read);
   }
 

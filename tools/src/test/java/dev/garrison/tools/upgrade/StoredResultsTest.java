@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.hash.HashCode;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Outcome;
 import dev.garrison.tools.plot.Plot;
@@ -165,7 +166,12 @@ class StoredResultsTest {
     StoredFolder schema = StoredFolder.copy(name, folder);
     Files.delete(schema.dir());
     schema.again(0);
-    assertEquals(Files.readString(schema.original()), Files.readString(schema.dir()));
+    // A new schema has today's format, and today's encoding of text
+    String stored = Files.readString(schema.original());
+    assertEquals(
+        StoredFormat.marked(stored, StoredFormat.SCHEMA.current())
+            .replaceAll("(\"buckets\": \\d+)}", "$1, \"revision\": 2}"),
+        Files.readString(schema.dir()));
   }
 
   @ParameterizedTest
