@@ -11,6 +11,7 @@ from typing import IO, Any
 
 from garrison._bridge.connection import Closed, Connection
 from garrison._bridge.installation import home
+from garrison._bridge.keywords import with_keywords
 from garrison._errors import Diverged, GarrisonError
 
 _DIVERGED = 3
@@ -89,7 +90,7 @@ class Program:
 
     def _err(self, pipe: IO[str]) -> None:
         with pipe:
-            for line in pipe:
+            for line in map(with_keywords, pipe):
                 # An error is the last thing that it says, and may have several lines
                 if self._errors or line.startswith("error: "):
                     self._errors.append(line.removeprefix("error: ").rstrip())

@@ -1,7 +1,11 @@
 """Red-teams several defences on equal seeds. CompareDefences.java makes the tables."""
 
+import io
 import os
-from collections.abc import Callable, Mapping, Sequence
+import re
+import sys
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import redirect_stderr, redirect_stdout
 from dataclasses import dataclass, field
 from pathlib import Path
 from typing import Any
@@ -11,14 +15,15 @@ from garrison._bridge.program import Program
 from garrison._errors import GarrisonError
 from garrison._paths import local_path
 from garrison._simulations import curves
-from garrison._simulations import options as cli
+from garrison._simulations.caveats import WithoutRepeats
 from garrison._simulations.reports import RedTeam, csv_rows
-from garrison._simulations.simulation import new_folder, redteam
+from garrison._simulations.simulation import check_redteam, new_folder, redteam
 
 # Other values of these would leave nothing to pair
-_COMMON = "attacks", "metric", "report_dir", "seed", "seeds", "test"
+_COMMON = "attacks", "evaluate", "metric", "report_dir", "seed", "seeds", "test"
 _NAMING = "defence", "minus"
-_NOT_ON_COMMAND_LINE = "loss", "model_fn", "trusted_examples"
+# The attacks that are, or include, the run without an attack
+_HAS_CLEAN_RUN = re.compile(r"(^|,)\s*(none|all|standard(-\d+)?)\s*(,|$)")
 
 
 @dataclass(frozen=True)
@@ -65,7 +70,7 @@ class Comparison:
             width: A length like `"8.5cm"`, for a paper. The figure then has no title and caption.
             spread: The band over the seeds: `"ci"` for the 95% interval, or `"sd"`.
         """
-        return curves.plot(self.folder, file, metric, width, spread)
+        return curves.plot(self.folder, self.history, file, metric, width, spread)
 
 
 def compare(
@@ -83,9 +88,10 @@ def compare(
 
     `defences` is a list of what `Rule` takes, or a dictionary of those by their names for the
     tables. There, a defence may also be a dictionary of options, which without an `aggregator` is
-    the recommended defence, and which may have its own `loss`. The other arguments are those of
-    `redteam`, but by default there are three seeds, the attacks are `"standard"`, and the plain
-    average runs only if it is listed.
+    the recommended defence, and which may have its own `loss` and `client`. The other arguments are
+    those of `redteam`, but by default there are three seeds, the attacks are `"standard"`, and the
+    plain average runs only if it is listed. Each defence also runs without an attack, and all are
+    checked before the first run.
 
     In the summary, `percent` gives percentages, and `bold` marks each row's best defence. `spread`
     is `"sd"` for standard deviations, or `"ci"` for 95% confidence intervals, which is the default.
@@ -98,14 +104,13 @@ def compare(
     given = options.pop("report_dir", None) or new_folder("comparison")
     folder = local_path("report_dir", given).absolute()
     common: dict[str, Any] = {"attacks": "standard", "seeds": 3, "no_control": True} | options
-    for own in named.values():
-        cli.words({k: own[k] for k in own if k not in _NOT_ON_COMMAND_LINE}, Functions())
-    red_teams = {}
-    for k, (name, own) in enumerate(named.items(), 1):
-        print(f"Defence {k} of {len(named)}: {name}", flush=True)
-        arguments: dict[str, Any] = {"loss": loss, "report_dir": folder / str(k)} | common | own
-        red_teams[name] = redteam(model, datasets, **arguments)
-        print()
+    common["attacks"] = _with_clean_run(common["attacks"])
+    arguments = {
+        name: {"loss": loss, "report_dir": folder / str(k)} | common | own
+        for k, (name, own) in enumerate(named.items(), 1)
+    }
+    _check_later_ones(model, datasets, arguments)
+    red_teams = _run_all(model, datasets, arguments)
     (folder / "defences.txt").write_text("".join(f"{name}\n" for name in named), "utf-8")
     wanted = {"--percent": percent, f"--spread={spread}": spread, "--bold": bold}
     style = [word for word, is_given in wanted.items() if is_given]
@@ -121,6 +126,44 @@ def compare(
     latex = (folder / "summary.tex").read_text("utf-8")
     history = _of_defences({name: team.history for name, team in red_teams.items()})
     return Comparison(scores, differences, latex, red_teams, folder, history)
+
+
+def _with_clean_run(attacks: Any) -> Any:
+    if attacks is None:
+        return None
+    is_list = isinstance(attacks, Iterable) and not isinstance(attacks, str | Mapping)
+    listed = list(attacks) if is_list else [attacks]
+    if any(isinstance(attack, str) and _HAS_CLEAN_RUN.search(attack) for attack in listed):
+        return listed
+    return ["none", *listed] if listed else listed
+
+
+def _check_later_ones(model: Any, datasets: Any, arguments: Mapping[str, dict[str, Any]]) -> None:
+    """The first red team checks itself when it begins. The runs will repeat what a check says."""
+    later = list(arguments)[1:]
+    if later:
+        print(f"Checking {len(arguments)} defences", flush=True)
+    for name in later:
+        try:
+            with redirect_stdout(io.StringIO()), redirect_stderr(io.StringIO()):
+                check_redteam(model, datasets, **arguments[name])
+        except GarrisonError as error:
+            raise GarrisonError(f'defence "{name}": {error}') from error
+
+
+def _run_all(
+    model: Any, datasets: Any, arguments: Mapping[str, dict[str, Any]]
+) -> dict[str, RedTeam]:
+    red_teams: dict[str, RedTeam] = {}
+    said: set[str] = set()
+    for k, (name, own) in enumerate(arguments.items(), 1):
+        print(f"Defence {k} of {len(arguments)}: {name}", flush=True)
+        out: Any = WithoutRepeats(sys.stdout, said)
+        err: Any = WithoutRepeats(sys.stderr, said)
+        with redirect_stdout(out), redirect_stderr(err):
+            red_teams[name] = redteam(model, datasets, **own)
+        print()
+    return red_teams
 
 
 def _of_defences(rows: Mapping[str, list[dict[str, Any]]]) -> list[dict[str, Any]]:

@@ -8,6 +8,7 @@ from typing import Any
 
 from garrison._bridge.program import Program
 from garrison._paths import local_path
+from garrison._simulations.score_names import is_own
 
 
 def kept_runs(report: Path) -> Iterator[tuple[dict[str, Any], Path]]:
@@ -17,10 +18,18 @@ def kept_runs(report: Path) -> Iterator[tuple[dict[str, Any], Path]]:
 
 
 def plot(
-    folder: Path, file: str | os.PathLike[str], metric: str | None, width: str | None, spread: str
+    folder: Path,
+    history: list[dict[str, Any]],
+    file: str | os.PathLike[str],
+    metric: str | None,
+    width: str | None,
+    spread: str,
 ) -> Path:
     """Draws with `garrison sweep query`, and returns the file with the given ending, or the PDF."""
     path = local_path("file", file).absolute()
+    if metric and is_own(metric) and any(metric in row for row in history):
+        # The query knows a user's score by its direction, which a curve does not depend on
+        metric = f"max:{metric}"
     words = ["sweep", "query", str(folder), "--figure", "curves", "--columns", "defence"]
     options = {"out": path, "metric": metric, "width": width, "spread": spread}
     words += [f"--{name}={value}" for name, value in options.items() if value is not None]

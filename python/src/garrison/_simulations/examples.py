@@ -8,10 +8,18 @@ from typing import Any
 import numpy as np
 import torch
 from numpy.typing import NDArray
-from torch.utils.data import DataLoader, IterableDataset, Subset, TensorDataset, default_collate
+from torch.utils.data import (
+    ConcatDataset,
+    DataLoader,
+    IterableDataset,
+    Subset,
+    TensorDataset,
+    default_collate,
+)
 
 from garrison._errors import GarrisonError
 from garrison._simulations.data_hash import DataHash
+from garrison._simulations.held_out import HeldOut
 
 Collate = Callable[[list[Any]], Any]
 _SURVEY_BATCH = 256
@@ -21,9 +29,15 @@ class Examples:
     """Data sets, one after the other. A batch is a pair of inputs and targets."""
 
     def __init__(
-        self, named: Mapping[str, Any], collate: Collate | None, folder: Path | None = None
+        self,
+        named: Mapping[str, Any],
+        collate: Collate | None,
+        folder: Path | None = None,
+        held_out: HeldOut | None = None,
     ) -> None:
         self._folder = folder
+        self.held_out = held_out
+        """How the test examples were taken from the user's training examples, if they were."""
         self.parts: dict[str, list[int]] = {}
         """The numbers of the data sets for `train`, `test` and, if there is one, `trusted`."""
         for number, name in enumerate(named):
@@ -38,16 +52,40 @@ class Examples:
     def data_set(self, number: int) -> Any:
         return self._sets[number]
 
-    def batch(self, indices: NDArray[np.int64]) -> tuple[Any, Any]:
+    def test(self) -> Any:
+        """The test examples, as `subset` gives them."""
+        number = self.parts["test"][0]
+        return self.subset(np.arange(*self.starts[number : number + 2]))
+
+    def subset(self, indices: NDArray[np.int64]) -> Any:
+        """A data set for the user's functions. What lies in a TensorDataset comes as one."""
+        owners, within = self._locate(indices)
+        if (owners != owners[0]).any():
+            if all(self._tensors[k] for k in set(owners)):
+                return TensorDataset(*self.batch(indices))
+            return Subset(ConcatDataset(self._sets), indices.tolist())
+        data = self._sets[owners[0]]
+        is_whole = np.array_equal(within, np.arange(len(data)))
+        if self._tensors[owners[0]] and not (is_whole and type(data) is TensorDataset):
+            return TensorDataset(*self.batch(indices))
+        return data if is_whole else Subset(data, within.tolist())
+
+    def _locate(self, indices: NDArray[np.int64]) -> tuple[NDArray[np.intp], NDArray[np.int64]]:
+        """The number of each example's data set, and its index there."""
         owners = self._starts.searchsorted(indices, "right") - 1
-        within = indices - self._starts[owners]
+        return owners, indices - self._starts[owners]
+
+    def batch(self, indices: NDArray[np.int64]) -> tuple[Any, Any]:
+        owners, within = self._locate(indices)
         if (whole := self._tensors[owners[0]]) and (owners == owners[0]).all():
             inputs, targets, order = whole
             picked = torch.from_numpy(order[within])
             return inputs.index_select(0, picked), targets.index_select(0, picked)
-        batch = self._collate(
-            [self._sets[k][i] for k, i in zip(owners, within.tolist(), strict=True)]
-        )
+        return self.join([self._sets[k][i] for k, i in zip(owners, within.tolist(), strict=True)])
+
+    def join(self, examples: list[Any]) -> tuple[Any, Any]:
+        """Collates examples into a batch."""
+        batch = self._collate(examples)
         if isinstance(batch, Mapping) and "labels" in batch:
             return {name: batch[name] for name in batch if name != "labels"}, batch["labels"]
         if not isinstance(batch, list | tuple) or len(batch) != 2:

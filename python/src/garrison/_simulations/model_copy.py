@@ -62,6 +62,14 @@ class ModelCopy:
 
     def warn_of_reference(self, name: str, reach: Reach, remedy: str) -> None:
         """Warns if a part can see what was copied. It may mean the initial weights on purpose."""
+        if self.is_reached_by(reach):
+            _warn(
+                f"{name}: refers to the given model or its hooks, but a copy trains, so it sees"
+                f" only the initial state; {remedy}"
+            )
+
+    def is_reached_by(self, reach: Reach) -> bool:
+        """Whether a part refers to something of the given model that was copied."""
         layers = [layer for layer in self._given.modules() if _trains(layer)]
         hooks = [
             getattr(hook, "__self__", hook)
@@ -69,11 +77,7 @@ class ModelCopy:
             for hook in (*layer._forward_pre_hooks.values(), *layer._forward_hooks.values())
         ]
         copied = map(id, (*layers, *self._given_weights, *hooks))
-        if any(key in reach.objects and key in self._twins for key in copied):
-            _warn(
-                f"{name}: refers to the given model or its hooks, but a copy trains, so it sees"
-                f" only the initial state; {remedy}"
-            )
+        return any(key in reach.objects and key in self._twins for key in copied)
 
     def warn_of_own_references(self) -> None:
         reach = Reach(self.model, {id(weight) for weight in self.model.parameters()})

@@ -6,6 +6,7 @@ import shlex
 import sys
 from collections.abc import Iterable, Mapping
 from contextlib import suppress
+from numbers import Real
 from typing import Any
 
 from garrison._bridge.functions import Functions, colludes
@@ -31,7 +32,7 @@ _REASONS = {
         "experiment experiment_args dataset label schema site_data test_data check_data"
     ),
     "this Python process computes all gradients; leave it out": (
-        "client server sites listen peers mpi transport processes on end_with_stdin"
+        "server sites listen peers mpi transport processes on end_with_stdin"
     ),
     "give the options themselves": "config from",
     "it prints a page, so use the command garrison": "help version list describe",
@@ -40,6 +41,9 @@ _REASONS = {
     "it is about TensorFlow; use torch.set_num_threads": "worker_threads onednn",
     "load those weights into the model instead": "init_from",
     "predict with the model that is returned": "predictions",
+    "give client=, a function that trains the model for a round": "local_epochs local_optimizer",
+    "give evaluate=, a function that returns scores by name": "metrics scores",
+    "only a function that you give as client= reads them": "site_settings",
     "several runs have no last step, so only simulate takes it": "update_objects",
 }
 
@@ -120,6 +124,13 @@ def with_own_names(line: str) -> str:
         return text.ljust(len(cell[0])) if line.startswith("  ", cell.end()) else text
 
     return re.sub(r"\S+( \S+)*", shorten, line)
+
+
+def is_data_set(value: Any) -> bool:
+    """A count may also come as text, or within a list."""
+    if isinstance(value, list | tuple) and len(value) == 1:
+        value = value[0] if isinstance(value[0], str | Real) else value
+    return not (value is None or isinstance(value, str | Real) or getattr(value, "ndim", 1) == 0)
 
 
 def number(text: str) -> Any:

@@ -9,10 +9,16 @@ from torch.utils.data import Subset
 
 from garrison._bridge.part import Part, parameters
 from garrison._errors import GarrisonError
+from garrison._simulations.examples import Examples
 
 
-def divide(part: Part, data: Any, offered: Mapping[str, Any]) -> list[list[int]]:
-    """The indices of each worker's examples. The function gets the values that it names."""
+def divide(part: Part, examples: Examples, offered: Mapping[str, Any]) -> list[list[int]]:
+    """The indices of each worker's examples. The function gets the values that it names.
+
+    It divides the data set that the user gave, and any held-out examples are removed afterwards.
+    """
+    held_out = examples.held_out
+    data = held_out.given[0] if held_out else examples.data_set(0)
     asked = parameters(part.given)
     for name, one in asked.items():
         is_open = one.kind in (one.VAR_POSITIONAL, one.VAR_KEYWORD)
@@ -30,7 +36,12 @@ def divide(part: Part, data: Any, offered: Mapping[str, Any]) -> list[list[int]]
             f"{part.name}: expected a list of indices for each of {offered['n']} workers, got"
             f" {len(shards) if is_list else type(result).__name__}; take a parameter n"
         )
-    return [_indices(f"{part.name}: worker {k}", s, data).tolist() for k, s in enumerate(shards)]
+    shards = [_indices(f"{part.name}: worker {k}", s, data) for k, s in enumerate(shards)]
+    if held_out:
+        shards = [held_out.in_training(shard) for shard in shards]
+        if not all(map(len, shards)):
+            raise GarrisonError(f"{part.name}: all of a worker's examples are held out; give test=")
+    return [shard.tolist() for shard in shards]
 
 
 def _indices(whose: str, shard: Any, data: Any) -> NDArray[np.int64]:

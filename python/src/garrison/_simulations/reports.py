@@ -40,7 +40,7 @@ class RedTeam:
     result: dict[str, Any]
     """The fields of the result line, like `worst-attack` and `worst-score`."""
     attacks: list[dict[str, Any]] = field(repr=False)
-    """A row for each attack, as in `redteam-attacks.csv`."""
+    """A row for each attack, as in `redteam-attacks.csv`. Only `scores` follows `metric`."""
     report: Path
     """The page `redteam.html`, beside the other files."""
     text: str = field(repr=False)
@@ -67,7 +67,7 @@ class RedTeam:
         spread: str = "ci",
     ) -> Path:
         """Draws the curves of the defence and its controls, as `Comparison.plot` does."""
-        return curves.plot(self.report.parent, file, metric, width, spread)
+        return curves.plot(self.report.parent, self.history, file, metric, width, spread)
 
 
 @dataclass(frozen=True)

@@ -4,7 +4,6 @@ import random
 import sys
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
-from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -12,26 +11,32 @@ import numpy as np
 import torch
 from numpy.typing import NDArray
 
-from garrison._batches import each_tensor, has_plain_tuple, leaves, to_device
+from garrison._batches import has_plain_tuple, leaves, to_device
 from garrison._bridge.adversary_view import KnownModel, forge
 from garrison._bridge.callbacks import Callbacks
-from garrison._bridge.connection import Connection
+from garrison._bridge.connection import Connection, Value
 from garrison._bridge.functions import Functions
 from garrison._bridge.server_view import ServerViews
 from garrison._bridge.tensor_rows import TensorRows
 from garrison._errors import GarrisonError
-from garrison._simulations.array_triggers import USERS_FUNCTION, ArrayTriggers, stamp_chosen
+from garrison._simulations.array_triggers import ArrayTriggers
+from garrison._simulations.attacked_examples import Asked, AttackedExamples
 from garrison._simulations.client_loss import ClientLoss
 from garrison._simulations.examples import Examples
 from garrison._simulations.objective import Objective, forward
 from garrison._simulations.output_layer import order_of_use, output_layer
+from garrison._simulations.own_client import OwnClient
+from garrison._simulations.own_scores import own_scores
 from garrison._simulations.partitions import divide
-from garrison._simulations.task import Task
+from garrison._simulations.task import Function, Task
 from garrison._simulations.task_code import TaskCode
 from garrison._sites.model.names import listed
 from garrison.torch import save
 
-_TO_COLLUDE = "An attack that forges rows has a method forge(view) instead."
+# The value of WithheldLoss.java
+_WITHHELD = np.array([0x7FC0_1055], np.uint32).view(np.float32)
+# So many examples show whether a model's outputs are finite
+_TRIED = 32
 
 
 @contextmanager
@@ -57,10 +62,12 @@ class SimulatedWorkers:
         examples: Examples,
         functions: Functions,
         folder: Path,
+        client: OwnClient | None,
     ) -> None:
+        self._client, self._own_evaluate = client, task.evaluate
         self._keep_tuples, self._model_fn = task.keep_tuples, task.model_fn
         self._code, self._model = code, code.copy.model
-        self._is_training = False
+        self._is_training: bool | None = False
         self._examples, self._trigger, self._functions = examples, task.trigger, functions
         self._loss = ClientLoss(task.loss, self._model)
         self._file = folder / "initial.safetensors"
@@ -75,6 +82,8 @@ class SimulatedWorkers:
         self._without_gradient: set[str] = set()
         self.exports = False
         """Whether the JVM is to write the trained model's files."""
+        self.score_names: list[str] = []
+        """The names that the user's function for scores returned last."""
 
     def answer(self, request: str, jvm: Connection) -> None:
         match request:
@@ -84,6 +93,10 @@ class SimulatedWorkers:
                 self._gradient(jvm, self._objective.classes)
             case "evaluate":
                 self._evaluate(jvm)
+            case "client" if self._client:
+                self._train_client(self._client, jvm)
+            case "own-scores" if self._own_evaluate is not None:
+                self._score(self._own_evaluate, jvm)
             case "forge":
                 forge(jvm, self._callbacks, self._answer_within_call, self._known)
             case "partition":
@@ -181,8 +194,11 @@ class SimulatedWorkers:
             part: self._examples.survey(sets, objective.has_outputs)
             for part, sets in self._examples.parts.items()
         }
-        self._targets = np.concatenate([targets for _, targets in self._surveys.values()])
-        objective.check(self._targets)
+        targets = np.concatenate([targets for _, targets in self._surveys.values()])
+        objective.check(targets)
+        self._attacked = AttackedExamples(
+            self._examples, targets, self._arrays, self._trigger, self._functions, self._tuples_as
+        )
         self._objective = objective
         self._loss.settle(self._try_loss)
         save(self._model, self._file)
@@ -198,6 +214,8 @@ class SimulatedWorkers:
             trusted is not None,
             self._loss.takes_start,
             self._model_fn is not None,
+            self._client is not None,
+            self._own_evaluate is not None,
             len(hashes),
             *(text for item in hashes.items() for text in item),
         )
@@ -233,10 +251,12 @@ class SimulatedWorkers:
             offered: dict[str, Any] = {"seed": seed % 2**31, "n": n}
             if self._objective.has_outputs:
                 kind = np.int64 if self._objective.classes else np.float32
-                offered["targets"] = self._surveys["train"][1].astype(kind)
-            part, data = self._functions.part(name), self._examples.data_set(0)
+                targets = self._surveys["train"][1]
+                if held_out := self._examples.held_out:
+                    targets = held_out.joined(targets, self._surveys["test"][1])
+                offered["targets"] = targets.astype(kind)
             with self._seeded(seed):
-                self._shards[n, seed] = divide(part, data, offered)
+                self._shards[n, seed] = divide(self._functions.part(name), self._examples, offered)
         return self._shards[n, seed]
 
     def _divides(self, name: str, n: int, seed: int) -> bool:
@@ -299,50 +319,65 @@ class SimulatedWorkers:
             )
         jvm.write(rows=[_array(scores), np.array([loss.item(), correct], np.float32)])
 
+    def _train_client(self, client: OwnClient, jvm: Connection) -> None:
+        asked = self._read_request(jvm)
+        step, steps, rate_bits = (jvm.read_int() for _ in range(3))
+        rate = float(str(np.int32(rate_bits).view(np.float32)))
+        data = self._attacked.data_set(asked)
+        start = [_array(weight).copy() for weight in self._weights]
+        self._is_training = None
+        try:
+            loss = client.train(self._model, data, step, steps, rate)
+        except Exception:
+            # A loss may raise an error where an attack has merely ruined the model
+            if not self._is_ruined(asked):
+                raise
+            loss, start = np.nan, [np.full_like(part, np.nan) for part in start]
+        with np.errstate(over="ignore", invalid="ignore"):
+            delta = [old - _array(new) for old, new in zip(start, self._weights, strict=True)]
+        if not any(part.any() for part in delta):
+            self._code.refuse_client_of_given_model()
+        reported = _WITHHELD if loss is None else np.array([loss], np.float32)
+        jvm.write(rows=[*delta, *map(_array, self._state()), reported])
+
+    def _is_ruined(self, asked: Asked) -> bool:
+        inputs, _ = self._on_device(self._attacked.batch(asked.part(slice(_TRIED))))
+        with torch.no_grad():
+            outputs = leaves(forward(self._model.eval(), inputs))
+        return not all(part.isfinite().all() for part in outputs if torch.is_tensor(part))
+
+    def _score(self, evaluate: Function, jvm: Connection) -> None:
+        data = self._examples.subset(self._read_request(jvm).indices)
+        self._is_training = None
+        scores = own_scores(evaluate, self._model, data)
+        self.score_names = list(scores)
+        values: list[Value] = [len(scores)]
+        for name, score in scores.items():
+            key = "top1-X-acc" if name == "accuracy" else name
+            values += key, int(np.float64(score).view(np.int64))
+        jvm.write(*values)
+
     def _prepare(self, jvm: Connection, training: bool, offsets: int = 0) -> Any:
         """Loads a request's model, and returns its batch as the attacks want it."""
+        asked = self._read_request(jvm, offsets)
+        if training != self._is_training:
+            self._model.train(training)
+            self._is_training = training
+        made = self._known.made_batch
+        return self._on_device(self._attacked.batch(asked) if made is None else made)
+
+    def _read_request(self, jvm: Connection, offsets: int = 0) -> Asked:
+        """Loads its model, and seeds the generators."""
         seed, loads, poison, has_start = jvm.read_ints()
-        indices, triggered = np.array(jvm.read_ints()), jvm.read_ints()
+        indices, triggers = np.array(jvm.read_ints()), np.array(jvm.read_ints())
         self._count = len(indices)
         size = loads * self._dimension + self._state_size
         values = jvm.read_array(size + offsets + has_start * self._dimension + self._count + 1)
         self._offsets = values[size : size + offsets].copy()
         self._loss.set_start(self._weights, values[size + offsets : -1 - self._count])
-        asked, factor = values[-1 - self._count : -1], float(values[-1])
         _load(loads * self._weights + self._state(), values)
-        if training != self._is_training:
-            self._model.train(training)
-            self._is_training = training
         self._seed(seed % 2**32)
-        if self._known.made_batch is not None:
-            return self._on_device(self._known.made_batch)
-        inputs, targets = self._examples.batch(indices)
-        if (asked != self._targets[indices]).any():
-            targets = torch.from_numpy(asked).to(targets).reshape(targets.shape)
-        if factor != 1:
-            inputs = each_tensor(
-                lambda t: t * factor if t.is_floating_point() else t,
-                inputs,
-                tuples_as=self._tuples_as,
-            )
-        for number in sorted(set(triggered) - {0}):
-            trigger = partial(self._arrays.stamp, number)
-            own = self._trigger if number == USERS_FUNCTION else None
-            chosen = torch.tensor(triggered, device="cpu") == number
-            inputs = stamp_chosen(own or trigger, inputs, chosen, self._tuples_as)
-        if not poison:
-            return self._on_device((inputs, targets))
-        name = list(self._functions)[poison - 1]
-        try:
-            batch = self._functions.part(name).on_batch(inputs, targets)
-        except Exception as error:
-            error.add_note(f"{name} got a batch's inputs and targets. {_TO_COLLUDE}")
-            raise
-        if not isinstance(batch, tuple | list) or len(batch) != 2:
-            raise GarrisonError(
-                f"{name}: expected (inputs, targets), got {type(batch).__name__}. {_TO_COLLUDE}"
-            )
-        return self._on_device(batch)
+        return Asked(indices, triggers, values[-1 - self._count : -1], float(values[-1]), poison)
 
     def _on_device(self, batch: Any) -> Any:
         return to_device(batch, self._device, self._tuples_as)

@@ -1,14 +1,11 @@
 """Trains, red-teams and advises with a PyTorch model. The loop runs in Java."""
 
-import inspect
 import itertools
-import random
 import re
 import shutil
 import sys
 import tempfile
 from collections.abc import Callable
-from numbers import Real
 from pathlib import Path
 from typing import Any
 
@@ -23,8 +20,6 @@ from garrison._simulations.reports import Advice, RedTeam, Simulation
 from garrison._simulations.task import Function, Task
 from garrison._sites.model.description import refuse_sharded
 
-# Without test examples, at most so many training examples are scored
-_SCORED = 5000
 # From the refusal of CodeChanges.java
 _OUTDATED = re.compile("the run there was finished before .* changed")
 
@@ -39,6 +34,8 @@ def simulate(
     collate_fn: Function | None = None,
     keep_tuples: bool | None = None,
     model_fn: Function | None = None,
+    client: Function | None = None,
+    evaluate: Function | None = None,
     update_objects: bool | None = None,
     **options: Any,
 ) -> Simulation:
@@ -52,13 +49,18 @@ def simulate(
         loss: Takes a batch's outputs and targets, and returns their mean loss. By further
             parameters without defaults, it gets the `model` that trains, and as `start` a list
             with the values that its `parameters()` had when the round of local steps began.
-        test: The data set for the scores. Without it, they come from training examples.
+        test: The data set for the scores. Without it, a fifth of the examples is held out.
         trigger: Takes a batch's inputs, and returns them with the mark of a backdoor.
         collate_fn: Joins a list of examples into a batch, as for a `DataLoader`.
         keep_tuples: Whether plain tuples within a batch stay tuples, or become lists. None gives
             lists unless the model fails on them, and warns.
         model_fn: Builds a module like `model`. Each run then begins with the trained weights that
             it returns after `torch.manual_seed(seed)`, and with the rest of `model`.
+        client: Called as `client(model, data)`, it trains the model in place on a worker's data set
+            for one round, and may return the training loss. The worker sends the model's change.
+            With a parameter `round`, it also gets the attributes of a site's `Round`.
+        evaluate: Called as `evaluate(model, data)` on the test examples, it returns scores by name,
+            as at a site. One with the name of a score of Garrison's replaces that score.
         update_objects: Whether a rule or attack object ends with the attributes of the last step.
             None is like True, but a `Rule`, `PreAggregator` or `Attack` then warns of the object.
         **options: Those of `garrison train`, with underscores, and `eval_batch_size`.
@@ -83,7 +85,9 @@ def simulate(
     if (export := options.get("export_dir")) and Path(export).exists():
         raise GarrisonError(f"export_dir: {export} exists; name a new folder")
     check_optional_bool("update_objects", update_objects)
-    task = Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn)
+    task = Task(
+        model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn, client, evaluate
+    )
     functions = Functions()
     try:
         _, text, workers, outcome = _train(task, options, functions)
@@ -92,6 +96,9 @@ def simulate(
             for name in functions:
                 functions.part(name).end_simulation(warns_of_reuse=update_objects is None)
     result, folder = reports.result_line(text)
+    if outcome and (own := [name for name in workers.score_names if name in outcome.scores]):
+        result |= {name: outcome.scores[name] for name in own if name not in ("accuracy", "loss")}
+        print("own scores:", ", ".join(f"{name} {outcome.scores[name]:.4g}" for name in own))
     scores = options.get("evaluation_file") or (folder and folder / "eval")
     history = reports.evaluations(Path(scores)) if scores else []
     steps = reports.csv_rows(folder / "metrics.csv") if folder else []
@@ -108,26 +115,37 @@ def redteam(
     collate_fn: Function | None = None,
     keep_tuples: bool | None = None,
     model_fn: Function | None = None,
+    client: Function | None = None,
+    evaluate: Function | None = None,
     **options: Any,
 ) -> RedTeam:
     """Runs every attack against one defence, prints the tables, and writes the report.
 
     The arguments are those of `simulate`, with the options of `garrison redteam`. `attacks` is a
     list of what `attack` takes there, and of `"standard"` or `"all"`. Without `report_dir`, each
-    call gets a new folder.
+    call gets a new folder. To judge by a score of `evaluate`, give `metric="max:NAME"` if more of
+    it is better, and `"min:NAME"` if less is.
     """
     if options.get("defences") is not None:
         raise GarrisonError("defences: a red team has one aggregator; call garrison.compare")
     if options.get("report_dir") is None:
         options["report_dir"] = new_folder("redteam")
     folder = Path(options["report_dir"]).absolute()
-    task = Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn)
+    task = Task(
+        model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn, client, evaluate
+    )
     passed, text, *_ = _run("redteam", task, options, Functions())
     attacks = reports.csv_rows(folder / "redteam-attacks.csv")
     scores = reports.csv_rows(folder / "redteam-scores.csv", texts=("worst_class", "worst_site"))
     result = reports.result_line(text)[0]
     history = reports.kept_rows(folder, lambda run: reports.evaluations(run / "eval"))
     return RedTeam(passed, result, attacks, folder / "redteam.html", text, scores, history)
+
+
+def check_redteam(model: Any, datasets: Any, **arguments: Any) -> None:
+    """Refuses what `redteam` would refuse before its first run, and writes nothing."""
+    task = Task(model, datasets, *(arguments.pop(name, None) for name in Task._fields[2:]))
+    _run("redteam", task, arguments, Functions(), only_check=True)
 
 
 def advise(
@@ -140,6 +158,8 @@ def advise(
     collate_fn: Function | None = None,
     keep_tuples: bool | None = None,
     model_fn: Function | None = None,
+    client: Function | None = None,
+    evaluate: Function | None = None,
     **options: Any,
 ) -> Advice:
     """Ranks defences on held-out training examples, and prints the call for the best one.
@@ -149,8 +169,13 @@ def advise(
     """
     functions, best = Functions(), dict[str, Any]()
     # The command line cannot express these
-    given: dict[str, Any] = {"model_fn": model_fn} if model_fn else {}
-    if _is_data_set(options.get("trusted_examples")):
+    own = {"model_fn": model_fn, "client": client, "evaluate": evaluate}
+    given: dict[str, Any] = {name: part for name, part in own.items() if part is not None}
+    if client is not None and options.get("site_settings"):
+        given["site_settings"] = options["site_settings"]
+    local = ("local_steps", "local_learning_rate") if client is not None else ()
+    implied = [name for name in local if options.get(name) is None]
+    if cli.is_data_set(options.get("trusted_examples")):
         given["trusted_examples"] = options["trusted_examples"]
 
     def translate(line: str) -> str:
@@ -158,23 +183,20 @@ def advise(
             return line.replace("garrison redteam", "garrison.redteam")
         best.update(cli.keywords(line.removeprefix("garrison train "), functions))
         best.update(given)
+        for name in implied:
+            best.pop(name, None)
         listed = (f"{k}={k if k in given else _named(value)}" for k, value in best.items())
         return f"garrison.simulate(model, datasets, loss, {', '.join(listed)})\n"
 
-    task = Task(model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn)
+    task = Task(
+        model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn, client, evaluate
+    )
     _, text, *_ = _run("advise", task, options, functions, translate)
     return Advice(best or None, reports.first_table(text), text)
 
 
 def _named(value: Any) -> str:
     return getattr(value, "__name__", repr(value))
-
-
-def _is_data_set(value: Any) -> bool:
-    """A count may also come as text, or within a list."""
-    if isinstance(value, list | tuple) and len(value) == 1:
-        value = value[0] if isinstance(value[0], str | Real) else value
-    return not (value is None or isinstance(value, str | Real) or getattr(value, "ndim", 1) == 0)
 
 
 def _is_backdoor(attack: Any) -> bool:
@@ -210,30 +232,32 @@ def _run(
     options: dict[str, Any],
     functions: Functions,
     translate: Callable[[str], str] = str,
+    only_check: bool = False,
 ) -> tuple[bool, str, Any, Outcome | None]:
     """The program's verdict and output, the workers that it used, and a training's outcome."""
     with extra("torch"):
-        from garrison._simulations.examples import Examples
+        from garrison._simulations.data_sets import gather
+        from garrison._simulations.own_client import OwnClient
+        from garrison._simulations.own_scores import check_metric
         from garrison._simulations.simulated_workers import SimulatedWorkers, own_randomness
         from garrison._simulations.task_code import TaskCode
     _check(task)
-    folder = options.get("checkpoint_dir") or options.get("report_dir")
-    stored = Path(str(folder)).expanduser() if folder else None
-    examples = Examples(_data_sets(task, options), task.collate_fn, stored)
+    client = None if task.client is None else OwnClient(task.client, options)
+    examples = gather(verb, task, options)
     words = [verb, *cli.words(options, functions)]
     for part in map(functions.part, functions):
         part.exposure.serves_several_runs = verb != "train"
         if options.get("no_plugin_checks"):
             part.turn_checks_off()
-    if task.test is None and verb != "advise":
-        print("warn: without test=, the scores are on training examples", file=sys.stderr)
     with (
         tempfile.TemporaryDirectory(prefix="garrison-") as scratch,
         own_randomness(),
         as_given(functions.values()),
     ):
-        code = TaskCode(task, options, functions, resumes=verb == "train")
-        workers = SimulatedWorkers(task, code, examples, functions, Path(scratch))
+        code = TaskCode(task, options, functions, resumes=verb == "train", client=client)
+        if options.get("metric"):
+            check_metric(str(options["metric"]), task.evaluate, code.copy.model, examples.test())
+        workers = SimulatedWorkers(task, code, examples, functions, Path(scratch), client)
         workers.exports = bool(options.get("export_dir"))
         if verb != "train":
             words += ["--processes", "1"]
@@ -246,6 +270,8 @@ def _run(
             program.shown = cli.with_own_names
         file = Path(scratch, "outcome.json")
         program.variables["GARRISON_PYTHON_OUTCOME"] = str(file)
+        if only_check:
+            program.variables["GARRISON_PYTHON_CHECK"] = "1"
         try:
             passed = program.run(workers.answer)
         finally:
@@ -260,7 +286,7 @@ def _check(task: Task) -> None:
     check_optional_bool("keep_tuples", task.keep_tuples)
     if not any(weight.requires_grad for weight in task.model.parameters()):
         raise GarrisonError("model: has no parameters to train; unfreeze a layer")
-    for name in "loss", "trigger", "collate_fn":
+    for name in "loss", "trigger", "collate_fn", "client", "evaluate":
         given = getattr(task, name)
         if isinstance(given, type) or not (callable(given) or (given is None and name != "loss")):
             raise GarrisonError(f"{name}: expected a function or a callable object, got {given!r}")
@@ -269,35 +295,3 @@ def _check(task: Task) -> None:
         raise GarrisonError("model_fn: expected a function or a class that builds the model")
     if getattr(task.loss, "reduction", "mean") in ("sum", "none"):
         raise GarrisonError('loss: expected the mean over a batch; give it reduction="mean"')
-
-
-def _data_sets(task: Task, options: dict[str, Any]) -> dict[str, Any]:
-    """All of them by name, in their examples' order. Adds the options that follow from them."""
-    from torch.utils.data import ConcatDataset, Subset
-
-    from garrison._simulations.examples import check_data_set
-
-    if inspect.isfunction(task.datasets):
-        raise GarrisonError("datasets: got a function; give one data set, and partition=FUNCTION")
-    if isinstance(task.datasets, list | tuple) and task.datasets:
-        if options.get("partition") is not None:
-            raise GarrisonError("partition: each worker has its own data set; give one for all")
-        options["partition"] = cli.PER_WORKER
-        options.setdefault("nb_workers", len(task.datasets))
-        named = {f"datasets[{k}]": data for k, data in enumerate(task.datasets)}
-    else:
-        named = {"datasets": task.datasets}
-    for name, data in named.items():
-        check_data_set(name, data)
-    if task.test is not None:
-        check_data_set("test", task.test)
-        named["test"] = task.test
-    else:
-        pooled = ConcatDataset(named.values())
-        drawn = random.Random(0).sample(range(len(pooled)), min(len(pooled), _SCORED))
-        named["test"] = Subset(pooled, sorted(drawn))
-    if _is_data_set(options.get("trusted_examples")):
-        trusted = options["trusted_examples"]
-        check_data_set("trusted_examples", trusted)
-        named["trusted_examples"], options["trusted_examples"] = trusted, len(trusted)
-    return named

@@ -15,3 +15,5 @@ class Task(NamedTuple):
     collate_fn: Function | None
     keep_tuples: bool | None
     model_fn: Function | None
+    client: Function | None
+    evaluate: Function | None

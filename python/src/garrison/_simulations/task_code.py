@@ -8,15 +8,18 @@ from garrison._batches import leaves
 from garrison._bridge.fingerprints import settings_hash
 from garrison._bridge.functions import Functions, colludes
 from garrison._bridge.tensor_rows import TensorRows
+from garrison._errors import GarrisonError
 from garrison._simulations.code_hash import code_hash
 from garrison._simulations.model_copy import LOSS_REMEDY, ModelCopy
 from garrison._simulations.options import ATTACKS
+from garrison._simulations.own_client import OwnClient
 from garrison._simulations.reach import Reach
 from garrison._simulations.task import Task
 
 _FLATTENS = {"parameters_to_vector", "vector_to_parameters"}
 _CONVERTS = {"layout", "to_row", "to_tensors"}
 _VIEW_REMEDY = "a rule's `server` and the view of an attack's forge(view) have the current weights"
+_OWN_REMEDY = "use the model that the function gets, and build any optimizer within the function"
 # The hash that a part had before a simulation, by the hash that the simulation left it with
 _HASH_BEFORE: dict[str, str] = {}
 
@@ -25,9 +28,15 @@ class TaskCode:
     """The model, functions and objects of one command."""
 
     def __init__(
-        self, task: Task, options: Mapping[str, Any], functions: Functions, resumes: bool
+        self,
+        task: Task,
+        options: Mapping[str, Any],
+        functions: Functions,
+        resumes: bool,
+        client: OwnClient | None = None,
     ) -> None:
         """`resumes` says whether the command is one run, which may go on from a checkpoint."""
+        self._client = client
         self.copy = ModelCopy(task.model)
         self._task, self._options, self._functions = task, options, functions
         self._resumes = resumes
@@ -42,19 +51,23 @@ class TaskCode:
         own = {id(member) for member in (*task.model.modules(), *task.model.parameters())}
         parts = {"the model": task.model, "the loss": task.loss, "the trigger": task.trigger}
         parts |= {"the model_fn": task.model_fn, **self._functions}
+        parts |= {"the client": task.client, "the evaluate": task.evaluate}
         return {name: Reach(part, own) for name, part in parts.items() if part is not None}
 
     def hashes(self, trusted_hash: str | None) -> tuple[str, dict[str, str]]:
         """Returns the hash that a folder must have, and one for each part, as in CodeIdentity.java.
 
         The first is that of earlier releases, whose checkpoints hold it. It misses many edits. A
-        red team leaves its rules and attacks out of it, since their edits only outdate runs.
+        red team leaves its rules, attacks and client out of it, since their edits only outdate
+        runs.
         """
         parts = [self.copy.model, self._task.loss, self._task.trigger]
+        if self._client:
+            parts.append(repr((sorted(self._client.settings.items()), self._client.implied)))
         hashes = dict(self._hashes)
         if self._resumes:
             parts += [*self._functions.values(), *self._settings()]
-            parts += filter(None, (self._task.model_fn, trusted_hash))
+            parts += filter(None, (self._task.model_fn, trusted_hash, self._task.client))
         elif trusted_hash:
             hashes["the trusted examples"] = trusted_hash
         # The prefix keeps the bytecode of different Pythons from being compared
@@ -79,6 +92,13 @@ class TaskCode:
             if reach.hash != self._reaches[name].hash:
                 _HASH_BEFORE[reach.hash] = self._hashes[name]
 
+    def refuse_client_of_given_model(self) -> None:
+        """For a round that has left the copy as it was."""
+        if self.copy.is_reached_by(self._reaches["the client"]):
+            raise GarrisonError(
+                f"client: refers to the given model, and left its copy unchanged; {_OWN_REMEDY}"
+            )
+
     def warn_of_slips(self, rows: TensorRows) -> None:
         """Warns of code that is unreadable, refers to the given model, or flattens in its order."""
         for name, reach in self._reaches.items():
@@ -91,6 +111,9 @@ class TaskCode:
         copy = self.copy
         copy.warn_of_own_references()
         copy.warn_of_reference("loss", self._reaches["the loss"], LOSS_REMEDY)
+        for name in "client", "evaluate":
+            if reach := self._reaches.get(f"the {name}"):
+                copy.warn_of_reference(name, reach, _OWN_REMEDY)
         if self._task.trigger is not None:
             copy.warn_of_reference("trigger", self._reaches["the trigger"], _VIEW_REMEDY)
         for name, part in self._functions.items():

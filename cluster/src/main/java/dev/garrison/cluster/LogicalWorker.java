@@ -3,6 +3,8 @@ package dev.garrison.cluster;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.ProtocolFault;
+import dev.garrison.cluster.internal.update.ClientRounds;
+import dev.garrison.cluster.internal.update.GradientRequest;
 import dev.garrison.cluster.internal.update.GradientSource;
 import dev.garrison.cluster.internal.update.LocalMomentum;
 import dev.garrison.cluster.internal.update.Transforms;
@@ -10,6 +12,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.internal.ClientRound;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -175,6 +178,13 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
       ComputeSlot bench,
       float[] row,
       float[] averages) {
+    Optional<ClientRounds> client = batch.gradients().client();
+    if (client.isPresent()) {
+      GradientRequest request = bench.request(step, parameters, attacks, row, averages);
+      float loss = client.get().train(request, new ClientRound(step, work.steps(), work.rate()));
+      attacks.forEach(attack -> attack.steer(row));
+      return loss;
+    }
     return work.steps() == 0
         ? gradient(batch, step, parameters, bench, row, averages)
         : descend(batch, step, work, parameters, bench, row, averages);
@@ -234,7 +244,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
     return loss;
   }
 
-  /** The mean gradient over all batches of a step, as they are before any attack. */
+  /** The mean gradient over all batches of a step, or a client's delta, before any attack. */
   private static float[] cleanGradient(
       List<Part> sources, long step, LocalWork work, Parameters parameters, ComputeSlot bench) {
     int steps = Math.max(1, work.steps());
@@ -243,6 +253,13 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
     WeightedRow mean = new WeightedRow();
     mean.clear(row.length);
     for (Part source : sources) {
+      Optional<ClientRounds> client = source.gradients().client();
+      if (client.isPresent()) {
+        GradientRequest request = bench.request(step, parameters, List.of(), row, averages);
+        client.get().train(request, new ClientRound(step, work.steps(), work.rate()));
+        mean.add(1.0 / sources.size(), row);
+        continue;
+      }
       for (long number = step * steps; number < (step + 1) * steps; number++) {
         source.gradients().compute(bench.request(number, parameters, List.of(), row, averages));
         mean.add(1.0 / steps / sources.size(), row);

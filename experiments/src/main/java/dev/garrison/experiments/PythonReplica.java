@@ -6,9 +6,12 @@ import dev.garrison.aggregators.internal.python.PythonConnection;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.internal.ClientRound;
 import dev.garrison.experiments.internal.ComputedInPython;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -78,6 +81,56 @@ final class PythonReplica {
     };
   }
 
+  /** See {@link GradientComputer#clientDelta}. */
+  float clientDelta(
+      Parameters start,
+      Batch examples,
+      ClientRound round,
+      Seed seed,
+      float[] out,
+      float[] statistics) {
+    float[] state = stateOf(start);
+    float[] loss = new float[1];
+    return caller.call(
+        python -> {
+          ask(python, "client", start, state, NONE, examples, seed);
+          python.writeLong(round.step());
+          python.writeInts(round.localSteps(), Float.floatToIntBits(round.rate()));
+          python.flush();
+          // The client changes the weights that Python has loaded
+          caller.switchTo(round);
+          python.readRows(out, state, loss);
+          System.arraycopy(state, 0, statistics, 0, statistics.length);
+          return loss[0];
+        });
+  }
+
+  /** See {@link Replica#ownScores}. */
+  Map<String, Double> ownScores(Parameters parameters, Dataset examples) {
+    float[] state = stateOf(parameters);
+    Batch all = new Batch(data, examples.size());
+    for (int slot = 0; slot < all.size(); slot++) {
+      examples.read(slot, all, slot);
+    }
+    return caller.call(
+        python -> {
+          ask(python, "own-scores", parameters, state, NONE, all, new Seed(0));
+          // The user's function may change the weights that Python has loaded
+          caller.switchTo(all);
+          Map<String, Double> scores = new LinkedHashMap<>();
+          for (int left = python.readInt(); left > 0; left--) {
+            scores.put(python.readText(), Double.longBitsToDouble(python.readLong()));
+          }
+          return scores;
+        });
+  }
+
+  private float[] stateOf(Parameters parameters) {
+    float[] state = initialState.clone();
+    parameters.state().ifPresent(server -> server.copyTo(state));
+    return state;
+  }
+
   /** See {@link Replica#limitPythonGradients}. */
   void limitGradients(double norm) {
     maxNorm = norm;
@@ -107,8 +160,7 @@ final class PythonReplica {
       Dataset examples,
       int batchSize,
       Optional<Replica.OutputListener> listener) {
-    float[] state = initialState.clone();
-    parameters.state().ifPresent(server -> server.copyTo(state));
+    float[] state = stateOf(parameters);
     return caller.call(
         python -> {
           double losses = 0;

@@ -95,9 +95,13 @@ public record Assessment(
     return constants;
   }
 
-  /** The model's score; NaN if it is undefined. */
+  /**
+   * The model's score; NaN if it is undefined. Python has checked the name of a user's own score,
+   * so that is absent only if it was not finite, which counts as the worst.
+   */
   public double value(Criterion metric) {
-    return equals(DIVERGED) ? metric.worst() : scores.getOrDefault(metric.key(), Double.NaN);
+    boolean absentIsWorst = metric.isOwn() || equals(DIVERGED);
+    return scores.getOrDefault(metric.key(), absentIsWorst ? metric.worst() : Double.NaN);
   }
 
   /** The model's score; refuses {@code --metric} if it is undefined. */

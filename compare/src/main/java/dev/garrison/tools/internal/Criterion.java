@@ -1,6 +1,7 @@
 package dev.garrison.tools.internal;
 
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.aggregators.internal.python.PythonCaller;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
@@ -8,6 +9,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.runner.internal.scores.Metric;
 import dev.garrison.runner.internal.scores.Scorecard;
+import dev.garrison.runner.internal.scores.Scores;
 import dev.garrison.runner.internal.vote.VoteScores;
 import java.util.Collection;
 import java.util.Optional;
@@ -16,7 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * The score that {@code --metric} names: a {@link Metric}, its value at the worst site, the pooled
- * accuracy of all sites, an ensemble's certified score, or one class's recall or precision.
+ * accuracy of all sites, an ensemble's certified score, one class's recall or precision, or a
+ * Python program's own score after {@code max:} or {@code min:}.
  *
  * @param label as users type it
  */
@@ -34,6 +37,9 @@ public record Criterion(String label) {
 
   /** The score that every model has. */
   public static final Criterion LOSS = of(Metric.LOSS);
+
+  private static final String MAX = "max:";
+  private static final String MIN = "min:";
 
   private static final ImmutableMap<String, Metric> VARIANTS =
       ImmutableMap.of(
@@ -60,7 +66,11 @@ public record Criterion(String label) {
         .or(
             () ->
                 Optional.of(new Criterion(name))
-                    .filter(one -> one.metric().isPresent() || Metric.isOfClass(name)));
+                    .filter(
+                        one ->
+                            one.metric().isPresent()
+                                || Metric.isOfClass(name)
+                                || (one.isOwn() && PythonCaller.exists())));
   }
 
   /** Reads the option, and refuses an unknown name. */
@@ -86,9 +96,24 @@ public record Criterion(String label) {
             .findFirst();
   }
 
+  /** Whether a Python program computes it, so that only its direction is known. */
+  public boolean isOwn() {
+    return label.startsWith(MAX) || label.startsWith(MIN);
+  }
+
+  /** Its name in tables and messages. */
+  public String name() {
+    return isOwn() ? label.substring(label.indexOf(':') + 1) : label;
+  }
+
   /** Its name in evaluations. */
   public String key() {
-    return Metric.find(label).map(Metric::key).orElse(label);
+    return Metric.find(name()).map(Metric::key).orElse(name());
+  }
+
+  /** Its name among the best values of a run. */
+  public String bestKey() {
+    return label.startsWith(MIN) ? Scores.LEAST + key() : name();
   }
 
   /** The same score for a single site. */
@@ -102,12 +127,13 @@ public record Criterion(String label) {
 
   /** Returns 1 if more is better, and otherwise −1. */
   public int sign() {
-    return Metric.isHigherBetter(key()) ? 1 : -1;
+    boolean isHigherBetter = isOwn() ? label.startsWith(MAX) : Metric.isHigherBetter(key());
+    return isHigherBetter ? 1 : -1;
   }
 
   /** Whether all values lie in [0, 1]. */
   public boolean isShare() {
-    return sign() > 0 && !metric().equals(Optional.of(Metric.R2));
+    return sign() > 0 && !isOwn() && !metric().equals(Optional.of(Metric.R2));
   }
 
   /** Whether only a regression has it. */
@@ -125,12 +151,12 @@ public record Criterion(String label) {
     if (value == other) {
       return 0;
     }
-    return sign() > 0 ? other - value : value / other - 1;
+    return sign() > 0 ? other - value : value / Math.abs(other) - Math.copySign(1, other);
   }
 
   /** Whether examples of this shape can have the score. */
   public boolean fits(DataShape shape) {
-    return metric().orElse(Metric.WORST_RECALL).fits(shape);
+    return isOwn() || metric().orElse(Metric.WORST_RECALL).fits(shape);
   }
 
   /** Refuses data that cannot have this score. */
@@ -156,6 +182,6 @@ public record Criterion(String label) {
 
   @Override
   public String toString() {
-    return label;
+    return name();
   }
 }

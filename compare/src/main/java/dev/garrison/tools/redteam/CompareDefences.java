@@ -67,12 +67,12 @@ public final class CompareDefences {
     DefenceTables tables = new DefenceTables(redTeams);
     DefenceTables shown = DefenceTables.forPeople(redTeams);
     EstimateStyle style = EstimateStyle.of(options);
-    if (style.percent() && !metric.isShare()) {
+    if (style.percent() && !metric.isShare() && !metric.isOwn()) {
       System.err.println(
           "warn: percent is ignored, since %s is not a share".formatted(metric.label()));
       style = new EstimateStyle(style.spread(), false, true);
     }
-    writeSummary(dir, tables.summary(style, false), shown.summary(style, options.has("bold")));
+    writeSummary(dir, shown.summary(style, false), shown.summary(style, options.has("bold")));
     write(dir, "scores", tables.scores(), shown.scores());
     write(dir, "differences", tables.differences(), shown.differences());
     if (names.size() > 1) {

@@ -57,7 +57,7 @@ record CostTables(Findings findings) {
   private TextTable table(List<Line> lines) {
     Criterion metric = findings.metric();
     return new TextTable(
-            List.of("attack", "rule", metric.label(), CLASS, SITE),
+            List.of("attack", "rule", metric.name(), CLASS, SITE),
             lines.stream()
                 .map(
                     line ->

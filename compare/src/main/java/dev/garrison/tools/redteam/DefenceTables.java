@@ -65,10 +65,10 @@ final class DefenceTables {
     defences = List.copyOf(redTeams.keySet());
     redTeams.forEach(
         (defence, rows) -> {
-          rows.forEach(row -> add(row.attack(), row.metric().label(), defence, row));
+          rows.forEach(row -> add(row.attack(), row.metric().name(), defence, row));
           Row.trainedOrAll(rows).stream()
               .min(Comparator.comparingDouble(Row::merit))
-              .ifPresent(row -> add(WORST, row.metric().label(), defence, row));
+              .ifPresent(row -> add(WORST, row.metric().name(), defence, row));
           rows.stream()
               .filter(row -> row.rates(Detail::success).findAny().isPresent())
               .forEach(row -> add(row.attack(), SUCCESS, defence, row));

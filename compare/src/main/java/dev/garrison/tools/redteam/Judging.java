@@ -23,7 +23,7 @@ record Judging(Optional<Criterion> metric, OptionalDouble require, boolean contr
     Criterion score = metric.orElse(Criterion.ACCURACY);
     double least = score.isShare() || score.sign() < 0 ? 0 : -Double.MAX_VALUE;
     double most = score.sign() > 0 ? 1 : Double.MAX_VALUE;
-    if (!(require >= least && require <= most)) {
+    if (score.isOwn() ? !Double.isFinite(require) : !(require >= least && require <= most)) {
       String given = options.text(REQUIRE).orElseThrow();
       throw metric.isEmpty()
           ? UserException.expected(REQUIRE, "an accuracy in [0, 1]", given)
@@ -32,7 +32,10 @@ record Judging(Optional<Criterion> metric, OptionalDouble require, boolean contr
               REQUIRE,
               "a value of %s %s"
                   .formatted(
-                      score, score.isShare() ? "in [0, 1]" : score.sign() > 0 ? "<= 1" : ">= 0"),
+                      score,
+                      score.isOwn()
+                          ? "that is finite"
+                          : score.isShare() ? "in [0, 1]" : score.sign() > 0 ? "<= 1" : ">= 0"),
               given);
     }
     return new Judging(

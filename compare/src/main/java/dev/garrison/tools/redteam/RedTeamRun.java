@@ -49,6 +49,9 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   /** The workers' folder within the report's, while runs are under way. */
   private static final String STORE = ".runs";
 
+  /** Set by Python's {@code compare}, which checks all its defences before it runs the first. */
+  private static final String ONLY_CHECK = "GARRISON_PYTHON_CHECK";
+
   /** About how much longer a run takes under an attack, since many try the defence first. */
   private static final double ATTACKED = 2;
 
@@ -191,6 +194,12 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
    * @throws RunFailedException if a run failed
    */
   int run() throws IOException {
+    if (System.getenv(ONLY_CHECK) != null) {
+      if (!open.isEmpty()) {
+        new Preflight(registry, plan, judging, stop).refuseWhatCannotRun(line -> {});
+      }
+      return 0;
+    }
     kept.foundWarnings().stream().filter(warnings::add).forEach(found -> err.println(found.line()));
     if (open.isEmpty()) {
       err.printf(

@@ -69,7 +69,7 @@ record Trial(
     return new Trial(
         key,
         value,
-        scores.scores().getOrDefault(StoredRun.Result.BEST_OF + by.label(), value),
+        scores.scores().getOrDefault(StoredRun.Result.BEST_OF + by.bestKey(), value),
         diverged,
         skipped,
         seconds,

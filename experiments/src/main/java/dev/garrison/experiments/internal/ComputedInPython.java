@@ -1,6 +1,7 @@
 package dev.garrison.experiments.internal;
 
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.Model;
 import java.util.Map;
 import java.util.Optional;
 
@@ -9,6 +10,22 @@ public interface ComputedInPython extends Graphless {
   /** Why no other process can compute with it. */
   String NOT_HERE =
       "only its Python program has this model's code; use the model that garrison.simulate returns";
+
+  /** Whether a function of the user's trains this model in place of Garrison's local steps. */
+  static boolean hasClient(Model model) {
+    return model instanceof ComputedInPython python && python.hasClient();
+  }
+
+  /** Whether a function of the user's scores this model. */
+  static boolean hasOwnScores(Model model) {
+    return model instanceof ComputedInPython python && python.hasOwnScores();
+  }
+
+  /** Whether the program gave {@code client}. */
+  boolean hasClient();
+
+  /** Whether the program gave {@code evaluate}. */
+  boolean hasOwnScores();
 
   /** Whether it gives class scores or one value for each example, and not only a loss. */
   boolean hasOutputs();

@@ -10,6 +10,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.StandardArguments;
+import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.Graphless;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tensors.Tensors;
@@ -58,6 +59,11 @@ final class ClassChoice {
         partition.map(ClassChoice::isEven).orElseGet(() -> experiment.partition() instanceof Iid);
     if ((even && !run.workersOwnData())
         || Flags.CLASS_WEIGHTS.find(run.given).filter("none"::equals).isPresent()) {
+      return;
+    }
+    if (ComputedInPython.hasClient(experiment.model())) {
+      run.notes.add(
+          "your client draws its own batches, and the defence is weaker if the workers' data differ");
       return;
     }
     DataShape shape = experiment.train().shape();

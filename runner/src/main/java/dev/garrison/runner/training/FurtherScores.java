@@ -10,6 +10,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.validation.ServerValidation;
 import dev.garrison.runner.diagnostics.SourceReview;
@@ -239,6 +240,9 @@ final class FurtherScores {
   private void noteBest(String key, double value) {
     if (Double.isFinite(value)) {
       best.merge(key, value, Metric.isHigherBetter(key) ? Math::max : Math::min);
+      if (ComputedInPython.hasOwnScores(parts.experiment().model())) {
+        best.merge(Scores.LEAST + key, value, Math::min);
+      }
     }
   }
 

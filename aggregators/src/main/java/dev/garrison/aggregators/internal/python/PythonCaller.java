@@ -40,6 +40,11 @@ public final class PythonCaller {
     return OF_THREAD.get();
   }
 
+  /** Whether a Python program has started this process. */
+  public static boolean exists() {
+    return System.getenv(VARIABLE) != null;
+  }
+
   /** Sends this thread's calls to the connection whose requests it answers. */
   public static void serve(PythonConnection connection) {
     OF_THREAD.set(new PythonCaller(connection));

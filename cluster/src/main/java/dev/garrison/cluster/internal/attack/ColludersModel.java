@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Suppliers;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.KnownModel;
+import dev.garrison.cluster.internal.update.ClientRounds;
 import dev.garrison.cluster.internal.update.LocalMomentum;
 import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.core.Batch;
@@ -18,6 +19,8 @@ import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.Weight;
+import dev.garrison.experiments.internal.ClientRound;
+import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.python.PythonExperiment;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -215,6 +218,15 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
   @Override
   public void update(int worker, long number, float[] out) {
     int steps = moment().localSteps;
+    if (ComputedInPython.hasClient(experiment.model())) {
+      Seed draws = seed().derive("draws", worker).derive("step", number);
+      Batch examples = new ClientRounds(experiment.train(), shard(worker), draws).examples(draws);
+      ClientRound round = new ClientRound(moment().step, steps, moment().localRate);
+      lanes
+          .computeIfAbsent(experiment.batchSize(), run().replica::lane)
+          .clientDelta(moment().parameters, examples, round, draws, out, new float[0]);
+      return;
+    }
     if (steps == 0) {
       gradient(parameters(), batch(worker, number), out);
       return;

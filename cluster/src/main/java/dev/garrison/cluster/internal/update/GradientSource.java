@@ -3,7 +3,9 @@ package dev.garrison.cluster.internal.update;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.sites.ClassCounts;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** The sampling and gradient stages at work on one share of the examples. One thread at a time. */
@@ -13,6 +15,7 @@ public final class GradientSource implements AutoCloseable {
   private final Samples samples;
   private final GradientStage.Computation gradient;
   private final RandomSource random;
+  private final Optional<ClientRounds> client;
 
   /**
    * Opens the examples.
@@ -40,6 +43,15 @@ public final class GradientSource implements AutoCloseable {
                             spec.balancesClasses()
                                 || experiment.partition().order() == BatchOrder.BALANCED));
     samples = custody.samples(spec, experiment, shard, order);
+    client =
+        ComputedInPython.hasClient(experiment.model())
+            ? Optional.of(new ClientRounds(experiment.train(), shard, draws))
+            : Optional.empty();
+  }
+
+  /** The user's own client, which takes the place of both stages and of the local steps. */
+  public Optional<ClientRounds> client() {
+    return client;
   }
 
   /** Computes a gradient, and returns its loss; NaN if that has to stay at the site. */

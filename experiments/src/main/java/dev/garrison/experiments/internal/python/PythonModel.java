@@ -28,6 +28,8 @@ record PythonModel(
     boolean hasOutputs,
     boolean usesRoundStart,
     boolean drawsWeights,
+    boolean hasClient,
+    boolean hasOwnScores,
     Map<String, String> codeHashes)
     implements Model, ComputedInPython {
   @Override

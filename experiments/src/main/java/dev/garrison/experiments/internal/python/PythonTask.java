@@ -59,9 +59,12 @@ record PythonTask(
     boolean hasTrusted = python.readInt() != 0;
     boolean usesRoundStart = python.readInt() != 0;
     boolean drawsWeights = python.readInt() != 0;
+    boolean hasClient = python.readInt() != 0;
+    boolean hasOwnScores = python.readInt() != 0;
     Map<String, String> code = readCodeHashes(python);
     PythonModel model =
-        new PythonModel(tensors(file), hasOutputs, usesRoundStart, drawsWeights, code);
+        new PythonModel(
+            tensors(file), hasOutputs, usesRoundStart, drawsWeights, hasClient, hasOwnScores, code);
     python.writeText("layout");
     for (List<Weight> part : List.of(model.weights(shape), model.state(shape))) {
       python.writeInts(part.size());

@@ -35,6 +35,11 @@ public record Scores(
   /** The key of the ε that a private run has spent. */
   public static final String EPSILON = "epsilon";
 
+  /**
+   * Begins the key of a score's least value, since a run cannot know which way a user's is good.
+   */
+  @Internal public static final String LEAST = "least-";
+
   /** The key, among the values, of the number of groups, if some examples share one. */
   private static final String GROUPS = "groups";
 

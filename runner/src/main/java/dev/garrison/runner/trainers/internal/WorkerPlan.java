@@ -27,6 +27,7 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Internal;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.ComputedInPython;
@@ -139,6 +140,7 @@ public final class WorkerPlan implements StepsPerEpoch {
     ShardConditions.check(parts);
     refuseRoundStartAmongPeers();
     update = updateOfOptions();
+    refuseWhatNoClientDoes();
     update.checkClasses(parts.experiment().train().shape(), parts.experiment().model());
     if (update.privacy().isPresent()) {
       PrivacyConditions.check(parts, this::assignments);
@@ -155,6 +157,19 @@ public final class WorkerPlan implements StepsPerEpoch {
         && !config.hasOneServer()) {
       throw new UserException(
           "loss: takes `start`, which only the rounds of a single server have; leave out that parameter, or the trainer");
+    }
+  }
+
+  private void refuseWhatNoClientDoes() {
+    if (!ComputedInPython.hasClient(parts.experiment().model())) {
+      return;
+    }
+    if (!config.hasOneServer()) {
+      throw new UserException("client: only a single server has rounds; leave out the trainer");
+    }
+    if (update.balancesClasses() || parts.experiment().partition().order() == BatchOrder.BALANCED) {
+      throw new UserException(
+          "client: draws its own batches, so Garrison cannot balance their classes; use garrison.torch.balanced_sampler there");
     }
   }
 

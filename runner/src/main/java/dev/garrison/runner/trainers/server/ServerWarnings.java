@@ -8,6 +8,7 @@ import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
 import dev.garrison.cluster.internal.SeatedPool;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.SamplingRisk;
 import dev.garrison.runner.config.WorkerRoles;
@@ -103,7 +104,9 @@ final class ServerWarnings {
     if (!(parts.pool instanceof SeatedPool)) {
       parts.plan.repeatsWarning().ifPresent(warnings::add);
     }
-    warnings.addAll(lengths(config));
+    if (!ComputedInPython.hasClient(parts.experiment.model())) {
+      warnings.addAll(lengths(config));
+    }
     return warnings
         .addAll(
             RunRules.warnings(

@@ -1,0 +1,85 @@
+"""Gathers a simulation's data sets, and sets the options that follow from them."""
+
+import inspect
+import json
+import random
+import sys
+from pathlib import Path
+from typing import Any
+
+from torch.utils.data import ConcatDataset, Subset
+
+from garrison._errors import GarrisonError
+from garrison._simulations.examples import Examples, check_data_set
+from garrison._simulations.held_out import HeldOut
+from garrison._simulations.options import PER_WORKER, is_data_set
+from garrison._simulations.task import Task
+
+# Where nothing is held out, at most so many training examples stand for the test examples
+_SCORED = 5000
+
+
+def gather(verb: str, task: Task, options: dict[str, Any]) -> Examples:
+    """Returns the training, test and trusted examples, in this order."""
+    folder = options.get("checkpoint_dir") or options.get("report_dir")
+    stored = Path(str(folder)).expanduser() if folder else None
+    named = _training_sets(task, options)
+    held_out = None
+    if task.test is not None:
+        check_data_set("test", task.test)
+        named["test"] = task.test
+    elif verb == "advise":
+        # It holds examples out by itself, and reports no test scores
+        named["test"] = _sample(named)
+    elif stored and not options.get("overwrite") and _has_learnt_all(stored, named):
+        print(
+            f"warn: the run in {stored} has learnt all examples, so its scores are on training"
+            " examples; use a new folder to have some held out",
+            file=sys.stderr,
+        )
+        named["test"] = _sample(named)
+    else:
+        held_out = HeldOut([*named.values()])
+        named = dict(zip(named, held_out.train, strict=True)) | {"test": held_out.test}
+        print(
+            f"note: without test=, {len(held_out.test)} examples are held out for the scores",
+            file=sys.stderr,
+        )
+    if is_data_set(trusted := options.get("trusted_examples")):
+        check_data_set("trusted_examples", trusted)
+        named["trusted_examples"] = trusted
+        options["trusted_examples"] = len(named["trusted_examples"])
+    return Examples(named, task.collate_fn, stored, held_out)
+
+
+def _training_sets(task: Task, options: dict[str, Any]) -> dict[str, Any]:
+    if inspect.isfunction(task.datasets):
+        raise GarrisonError("datasets: got a function; give one data set, and partition=FUNCTION")
+    if isinstance(task.datasets, list | tuple) and task.datasets:
+        if options.get("partition") is not None:
+            raise GarrisonError("partition: each worker has its own data set; give one for all")
+        options["partition"] = PER_WORKER
+        options.setdefault("nb_workers", len(task.datasets))
+        named = {f"datasets[{k}]": data for k, data in enumerate(task.datasets)}
+    else:
+        named = {"datasets": task.datasets}
+    for name, data in named.items():
+        check_data_set(name, data)
+    return named
+
+
+def _sample(named: dict[str, Any]) -> Any:
+    pooled: Any = ConcatDataset(named.values())
+    drawn = random.Random(0).sample(range(len(pooled)), min(len(pooled), _SCORED))
+    return Subset(pooled, sorted(drawn))
+
+
+def _has_learnt_all(folder: Path, named: dict[str, Any]) -> bool:
+    """Whether the folder has a run of 0.8.0 or earlier, which held nothing out."""
+    try:
+        run = json.loads((folder / "run.json").read_bytes())
+        learnt = run["identity"]["data"]["train"]["examples"]
+    except (OSError, ValueError, KeyError, TypeError):
+        # There is no run, or the JVM will say what is wrong with it
+        return False
+    return bool(learnt == sum(map(len, named.values())))

@@ -1,0 +1,83 @@
+"""Calls the user's own client, which trains a worker's model for a round as at a site."""
+
+from collections.abc import Mapping
+from dataclasses import dataclass, field
+from functools import cached_property
+from typing import Any
+
+from garrison._bridge.part import parameters
+from garrison._errors import GarrisonError
+from garrison._simulations.task import Function
+from garrison._sites.model.layout import Tensors
+from garrison._sites.scores import number
+from garrison.torch import get_tensors
+
+_DOES_IT = {
+    "does the local steps; set it there": "local_momentum",
+    "draws its own batches; balance them with garrison.torch.balanced_sampler": "logit_offset",
+    "decides what an epoch is; count rounds with max_step and evaluation_delta": (
+        "epochs max_epoch evaluation_epoch"
+    ),
+    "computes no private gradients; leave one of them out": "privacy",
+}
+# The JVM treats rows as model deltas if it has these. Only the client acts on their values.
+_LOCAL = "local_steps", "local_learning_rate"
+
+
+@dataclass(frozen=True)
+class SimulatedRound:
+    """Has the attributes of a site's `Round`."""
+
+    step: int
+    local_steps: int | None
+    learning_rate: float | None
+    total_rounds: int | None
+    settings: dict[str, Any]
+    tensors: Tensors = field(repr=False)
+    run: str = "simulation"
+
+
+class OwnClient:
+    """The function of one command."""
+
+    def __init__(self, function: Function, options: dict[str, Any]) -> None:
+        """Takes from the options what only the client reads, and adds those that it implies."""
+        for reason, names in _DOES_IT.items():
+            for name in filter(options.get, names.split()):
+                raise GarrisonError(f"{name}: not with client=, since your function {reason}")
+        self._function = function
+        settings = options.pop("site_settings", None) or {}
+        if not isinstance(settings, Mapping):
+            raise GarrisonError('site_settings: expected a dictionary, like {"epochs": 2}')
+        self.settings = dict(settings)
+        self.implied = [name for name in _LOCAL if options.get(name) is None]
+        options |= dict.fromkeys(self.implied, 1)
+        self._until, self._length = options.get("until_step"), options.get("max_step")
+
+    @cached_property
+    def _takes_round(self) -> bool:
+        return "round" in parameters(self._function)
+
+    def train(self, model: Any, data: Any, step: int, steps: int, rate: float) -> float | None:
+        """Returns the training loss, if the function gives one."""
+        model.zero_grad()
+        keywords = {"round": self._round(model, step, steps, rate)} if self._takes_round else {}
+        loss = self._function(model.train(), data, **keywords)
+        if loss is None:
+            return None
+        if hasattr(loss, "state_dict") or isinstance(loss, Mapping):
+            raise GarrisonError("client: train the given model in place, and return the loss")
+        return number("client: the loss", loss.detach() if hasattr(loss, "detach") else loss)
+
+    def _round(self, model: Any, step: int, steps: int, rate: float) -> SimulatedRound:
+        if self._until is None and self._length is not None and int(self._length) > 0:
+            # A resumed run makes that many further steps
+            self._until = step + int(self._length)
+        return SimulatedRound(
+            step,
+            None if "local_steps" in self.implied else steps,
+            None if "local_learning_rate" in self.implied else rate,
+            None if self._until is None else int(self._until),
+            dict(self.settings),
+            get_tensors(model),
+        )

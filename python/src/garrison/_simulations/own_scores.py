@@ -1,0 +1,37 @@
+"""Calls the user's function for scores, whose result is read as a site's is."""
+
+import copy
+import re
+from typing import Any
+
+import torch
+
+from garrison._errors import GarrisonError
+from garrison._simulations.score_names import RESERVED, STANDARD
+from garrison._simulations.task import Function
+from garrison._sites.scores import Scores, read_scores
+
+
+def own_scores(evaluate: Function, model: Any, data: Any) -> Scores:
+    with torch.no_grad():
+        scores = read_scores(evaluate(model.eval(), data))
+    for name in filter(RESERVED.fullmatch, scores):
+        raise GarrisonError(f'evaluate: Garrison uses the name "{name}" itself; choose another')
+    return scores
+
+
+def check_metric(metric: str, evaluate: Function | None, model: Any, data: Any) -> None:
+    """Refuses to judge by a score that the function lacks, or whose direction is unknown."""
+    name = re.sub("^(max|min):", "", metric)
+    if STANDARD.fullmatch(metric) or (name == metric and evaluate is None):
+        return
+    if evaluate is None:
+        raise GarrisonError(f'metric: "{metric}" names a score of your own; give evaluate=')
+    names = own_scores(evaluate, copy.deepcopy(model), data).keys()
+    if name == metric and name in names:
+        raise GarrisonError(
+            f'metric: only you know which way {name} is better; write "max:{name}" if more is'
+            f' better, or "min:{name}" if less is'
+        )
+    if name != metric and name not in names:
+        raise GarrisonError(f'metric: evaluate returns no "{name}"; take one of {", ".join(names)}')
