@@ -3,9 +3,11 @@ package dev.garrison.core;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
+import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.core.internal.UserText;
 import java.io.File;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +24,8 @@ import java.util.regex.Pattern;
  * first node is the job {@code ps}, the others are {@code workers}, all on port 7000 unless the
  * file says another. Several tasks on a host take the ports that follow. {@code slurm:PORT} begins
  * at another port, and with 0 nodes choose theirs. {@code hostfile:FILE} is a host file of Open MPI
- * or MPICH, {@code TF_CONFIG} the cluster of {@link TfConfig}.
+ * or MPICH, {@code TF_CONFIG} the cluster of {@link TfConfig}. A file's name alone stands for the
+ * form that the file has.
  */
 public final class ClusterSource {
   /** The forms, for help texts. */
@@ -31,6 +34,10 @@ public final class ClusterSource {
   private static final int PORT = 7000;
   private static final String HOSTFILE = "hostfile:";
   private static final Pattern SLURM = Pattern.compile("slurm(?::([0-9]{1,5}))?");
+
+  /** A list, but no IPv6 address, at the start; or a Markdown fence. */
+  private static final Pattern OTHER_JSON = Pattern.compile("(?m)\\A\\s*\\[\\s*[\"'{\\]]|^```");
+
   private static final String SUBJECT = "cluster specification: ";
 
   private ClusterSource() {}
@@ -46,9 +53,7 @@ public final class ClusterSource {
       return file(text.substring(1));
     }
     if (text.startsWith(HOSTFILE)) {
-      HostLines lines =
-          new HostLines(SUBJECT + text, content(HOSTFILE, text.substring(HOSTFILE.length())));
-      return hosts(text, numbered(lines.slots(), PORT));
+      return slots(text);
     }
     Matcher slurm = SLURM.matcher(text);
     if (slurm.matches()) {
@@ -58,22 +63,55 @@ public final class ClusterSource {
     return switch (text) {
       case "G5k" -> hosts(text, oarNodes(environment));
       case TfConfig.VARIABLE -> TfConfig.read(environment).cluster();
-      default -> {
-        if (new File(text).isFile()) {
-          throw new UserException(
-              "cluster specification: %s is a file; write @%s".formatted(text, text));
-        }
-        yield ClusterSpec.parse(text);
-      }
+      default ->
+          new File(text).isFile() ? read(withForm(text), environment) : ClusterSpec.parse(text);
     };
+  }
+
+  /**
+   * Returns {@code hostfile:FILE} for a file that counts slots, and {@code @FILE} for any other.
+   *
+   * @throws UserException if the file has both slots and ports
+   */
+  @Internal
+  public static String withForm(String file) {
+    // A pipe can be read only once
+    String text = Files.isRegularFile(UserPath.parse(file)) ? content("", file) : "";
+    boolean slots = !isJson(text) && new HostLines(SUBJECT + file, text).hasSlots();
+    return (slots ? HOSTFILE : "@") + file;
+  }
+
+  private static boolean isJson(String text) {
+    return UserJson.beginsAsObject(text) || OTHER_JSON.matcher(text).find();
+  }
+
+  private static ClusterSpec slots(String source) {
+    String text = content(HOSTFILE, source.substring(HOSTFILE.length()));
+    if (isJson(text)) {
+      throw new UserException(
+          SUBJECT + source + ": is JSON, and hostfile:FILE reads slots; write @FILE");
+    }
+    return hosts(source, numbered(new HostLines(SUBJECT + source, text).slots(), PORT));
   }
 
   private static ClusterSpec file(String name) {
     String text = content("@", name);
     String source = SUBJECT + "@" + name;
-    return UserJson.beginsAsObject(text)
-        ? ClusterSpec.of(UserJson.parse(source, text))
-        : hosts("@" + name, new HostLines(source, text).addresses());
+    if (!isJson(text)) {
+      return hosts("@" + name, new HostLines(source, text).addresses());
+    }
+    UserJson json = UserJson.parse(source, text);
+    if (json.isList()) {
+      throw new UserException(
+          source
+              + ": is a JSON list; name the jobs, like {\"ps\": [\"a:7000\"], \"workers\": [\"b:7000\"]}");
+    }
+    if (json.isObject() && json.find("cluster").filter(UserJson::isObject).isPresent()) {
+      throw new UserException(
+          source
+              + ": is a saved TF_CONFIG; put its text into that variable, and give TF_CONFIG as the cluster");
+    }
+    return ClusterSpec.of(json);
   }
 
   private static List<String> oarNodes(Map<String, String> environment) {

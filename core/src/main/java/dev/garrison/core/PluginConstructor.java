@@ -86,6 +86,28 @@ final class PluginConstructor {
    * @throws UserException for a bad argument, or when the constructor refuses its values
    */
   Object create(String name, Map<String, String> args, Bindings bindings) {
+    refuseUnknown(name, args);
+    return instantiate(name, args, bindings);
+  }
+
+  /** Refuses unknown, missing and bad arguments, and builds nothing. */
+  void check(String name, Map<String, String> args) {
+    refuseUnknown(name, args);
+    checkValues(name, args);
+  }
+
+  private void checkValues(String name, Map<String, String> args) {
+    for (Parameter parameter : constructor.getParameters()) {
+      Arg arg = parameter.getAnnotation(Arg.class);
+      if (parameter.isAnnotationPresent(ArgGroup.class)) {
+        of(parameter.getType()).checkValues(name, args);
+      } else if (arg != null) {
+        argument(name, parameter, arg, args.get(arg.name()));
+      }
+    }
+  }
+
+  private void refuseUnknown(String name, Map<String, String> args) {
     ImmutableList<ArgDescription> known = arguments();
     for (String key : args.keySet()) {
       if (known.stream().noneMatch(argument -> argument.name().equals(key))
@@ -100,7 +122,6 @@ final class PluginConstructor {
                 + list(known));
       }
     }
-    return instantiate(name, args, bindings);
   }
 
   /** How to hand an unknown argument on to a plugin that was given before it. */

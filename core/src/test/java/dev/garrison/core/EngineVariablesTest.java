@@ -3,7 +3,6 @@ package dev.garrison.core;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Joiner;
 import com.google.common.base.Splitter;
@@ -110,11 +109,8 @@ class EngineVariablesTest {
   }
 
   @Test
-  void aFileWithoutItsSignIsPointedOut(@TempDir Path folder) throws IOException {
-    Path file = Files.createFile(folder.resolve("c.json"));
-    assertTrue(
-        assertThrows(UserException.class, () -> ClusterSource.read(file.toString(), Map.of()))
-            .getMessage()
-            .endsWith("write @" + file));
+  void aFileNeedsNoSign(@TempDir Path folder) throws IOException {
+    Path file = Files.writeString(folder.resolve("hosts"), "a\nb:7001\n");
+    assertEquals("a:7000 b:7001", nodes(ClusterSource.read(file.toString(), Map.of())));
   }
 }

@@ -5,7 +5,10 @@ import dev.garrison.core.cli.HelpText;
 /** The text of {@code --help}. */
 final class DeployHelp {
   private static final String HEADER =
-      "Starts the nodes of a cluster over SSH, Slurm, MPI or kubectl and takes them down when it ends.\n\nOptions:";
+      "Starts the nodes of a cluster over SSH, Slurm, MPI or kubectl, trains, and takes them down."
+          + " CLUSTER is a file of JSON or of hosts, or any other value of --cluster. RUN is a JSON file with the options of"
+          + " garrison train, which may also follow as ordinary words, or the folder of a run to resume."
+          + " Without a run, the cluster stays up.\n\nOptions:";
   private static final String FOOTER =
       "\nThe nodes end when this program does, however it ends. Exit status: 0 ended by a"
           + " signal; 1 too few nodes came up, none is left, or the machine failed; 2 a mistake in the"
@@ -18,10 +21,6 @@ final class DeployHelp {
    */
   static String text(int width) {
     return HelpText.of(
-        width,
-        "garrison deploy --cluster CLUSTER --deploy --id ps:0 --omit [options]",
-        HEADER,
-        DeployOptions.all(),
-        FOOTER);
+        width, "garrison deploy CLUSTER [RUN] [options]", HEADER, DeployOptions.all(), FOOTER);
   }
 }

@@ -15,30 +15,35 @@ final class DeployOptions {
     all.cluster();
     all.hosts();
     all.others();
+    all.aggregaThor();
     return all.set.options();
   }
 
-  private void cluster() {
+  private void aggregaThor() {
+    set.group("AggregaThor's options");
     set.one(
         "cluster",
         ClusterSource.FORMS,
         "the whole cluster, like '{\"ps\": [\"a:7000\"], \"workers\": [\"b:7000\", \"c:7000\"]}';"
             + " also slurm:PORT, hostfile:FILE, TF_CONFIG");
-    set.flag("deploy", "start every node of the cluster on its host");
+    set.flag("deploy", "start every node of the cluster on its host, also the server's");
     set.one("id", "JOB:INDEX", "this process's node; --deploy does not start it");
     set.flag("omit", "with --deploy and --id: do not start that node at all");
+    set.one("runner", "ARGS", "once the cluster is up, run the runner with these arguments");
+    set.one("UDP", "N", "first N workers of that runner send gradients over UDP");
+  }
+
+  private void cluster() {
     set.one("ps-job-name", "JOB", "parameter server job; default ps");
     set.many("nice", "JOB", "run this process, or these jobs' nodes, at the lowest priority");
-    set.one("runner", "ARGS", "once the cluster is up, run the runner with these arguments");
     set.one(
         "graph",
         "SPEC",
-        "no parameter server: the cluster's nodes train what --runner says, each with its neighbours in"
+        "no parameter server: the cluster's nodes train the run, each with its neighbours in"
             + " this graph, like ring or file,path:FILE; see the runner's --list graphs");
-    set.one("UDP", "N", "first N workers of that runner send gradients over UDP");
     set.flag(
         "MPI",
-        "run --runner as one MPI job, with MPI as transport; Garrison is at the same path on all hosts");
+        "make the run as one MPI job, with MPI as transport; Garrison is at the same path on all hosts");
     set.one(
         "transport",
         "grpc|tensorflow",
@@ -47,11 +52,11 @@ final class DeployOptions {
   }
 
   private void others() {
-    set.flag("doctor", "check this machine, and with --cluster its hosts; starts no node");
+    set.flag("doctor", "check this machine, and the hosts of CLUSTER; starts no node");
     set.one(
         "export",
         "kubernetes|archive",
-        "write manifests for --cluster and --runner, or the distribution as a tar.gz file");
+        "write manifests for CLUSTER and RUN, or the distribution as a tar.gz file");
     set.one("to", "PATH", "with --export: the new folder or file");
     set.one("image", "NAME", "with --export kubernetes: the image built from the Dockerfile");
   }
@@ -61,7 +66,7 @@ final class DeployOptions {
         "launcher",
         "SPEC",
         "how to start nodes: ssh, local, srun, mpirun, kubectl, a program's path or one of your own,"
-            + " like 'ssh,command:ssh -p 2222'; default ssh, with --cluster slurm srun");
+            + " like 'ssh,command:ssh -p 2222'; default ssh, for loopback addresses local, for the cluster slurm srun");
     set.one(
         "ssh",
         "COMMAND",

@@ -11,10 +11,7 @@ import dev.garrison.core.ClusterSource;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.runner.cli.Request;
-import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.recommendation.task.ReplacedDefence;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -147,17 +144,12 @@ record DeployRequest(
   }
 
   private Optional<OptionValues> runnerOptions() {
-    return runner.map(
-        words -> ReplacedDefence.complete(Request.arguments(words.toArray(String[]::new))));
+    return runner.map(RunnerArguments::options);
   }
 
-  /** Refuses misspelt plugins in the runner's options. */
-  void checkPlugins() {
-    try {
-      runnerOptions().ifPresent(PluginNames::check);
-    } catch (UserException e) {
-      throw TypedNames.inRunner(e, String.join(" ", runner.orElseThrow()));
-    }
+  /** Refuses whatever the runner's options alone reveal. */
+  void checkRun() {
+    runner.ifPresent(RunnerArguments::check);
   }
 
   /** Whether this deployment starts the node of a slot. */
@@ -224,7 +216,7 @@ record DeployRequest(
 
   @Override
   public int run(Signals signals, Path home) throws IOException, InterruptedException {
-    checkPlugins();
+    checkRun();
     return new DeployCommand(this, signals, home).run();
   }
 }

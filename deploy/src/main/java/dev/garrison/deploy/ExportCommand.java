@@ -14,6 +14,7 @@ import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.recommendation.task.ReplacedDefence;
+import dev.garrison.runner.training.EarlyCheck;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -60,7 +61,7 @@ record ExportCommand(Path to, Optional<Manifests> manifests, ImmutableList<Path>
               Request.arguments(CommandWords.split(runner).toArray(String[]::new)));
       // The user's own plugins are in the image
       if (!run.has("plugins")) {
-        PluginNames.check(run);
+        EarlyCheck.ofNames(run);
       }
     } catch (UserException e) {
       throw TypedNames.inRunner(e, runner);

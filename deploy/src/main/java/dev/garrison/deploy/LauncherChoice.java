@@ -49,6 +49,9 @@ record LauncherChoice(Launcher launcher, ImmutableList<Path> plugins) {
     }
     Optional<PluginSpec> spec = named(arguments);
     String command = arguments.text(SSH).orElse(SSH);
+    if (spec.isEmpty() && !arguments.has(SSH)) {
+      return new LauncherChoice(DefaultLauncher.of(nodes.values(), () -> ssh(SSH)), places);
+    }
     LauncherChoice choice =
         spec.isPresent()
             ? plugin(spec.get(), places, resources)

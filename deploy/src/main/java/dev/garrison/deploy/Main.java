@@ -1,6 +1,7 @@
 package dev.garrison.deploy;
 
 import com.google.common.io.Closer;
+import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.internal.ConsoleLog;
@@ -38,7 +39,7 @@ public final class Main {
   static int run(Signals signals, String... words) throws InterruptedException {
     return Program.<InterruptedException>run(
         () -> {
-          Arguments arguments = Arguments.parse(DeployOptions.all(), words);
+          Arguments arguments = DeployWords.parse(words);
           if (arguments.has("help")) {
             System.out.print(DeployHelp.text(Terminal.pageWidth()));
             return 0;
@@ -46,6 +47,8 @@ public final class Main {
           Path home = Path.of(System.getProperty("garrison.home"));
           try (Closer resources = Closer.create()) {
             return Command.read(arguments, System.getenv(), resources).run(signals, home);
+          } catch (UserException e) {
+            throw DeployWords.asTyped(e, words);
           }
         });
   }

@@ -61,7 +61,7 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
 
   @Override
   public int run(Signals signals, Path home) throws IOException, InterruptedException {
-    request.checkPlugins();
+    request.checkRun();
     List<String> hosts = new ArrayList<>(List.of("localhost"));
     String workers = request.runnerOption("wk-job-name").orElse("workers");
     request.roster().spec().job(workers).forEach(node -> hosts.add(node.getHost()));

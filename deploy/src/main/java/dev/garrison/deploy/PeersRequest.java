@@ -213,6 +213,7 @@ record PeersRequest(
 
   @Override
   public int run(Signals signals, Path home) throws IOException, InterruptedException {
+    RunnerArguments.check(words(0, plugins.stream().map(Path::toString).toList()));
     return new PeersCommand(this, signals, home).run();
   }
 }

@@ -1,14 +1,23 @@
 package dev.garrison.deploy;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.CommandWords;
+import dev.garrison.runner.cli.CommandLineOptions;
+import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.cli.internal.ShortForm;
 import dev.garrison.runner.cli.internal.TypedNames;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.recommendation.task.ReplacedDefence;
+import dev.garrison.runner.training.EarlyCheck;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 
 /** The runner's arguments: those in {@code --runner}, and those that follow from the cluster. */
 final class RunnerArguments {
@@ -31,11 +40,46 @@ final class RunnerArguments {
     try {
       ImmutableList<String> words =
           complete(arguments, CommandWords.split(text), roster, plugins, udp);
-      dev.garrison.runner.cli.Request.parse(words.toArray(String[]::new));
+      config(words);
       return words;
     } catch (UserException e) {
       throw TypedNames.inRunner(e, text);
     }
+  }
+
+  /** The options in the runner's words, with those of the file that they name. */
+  static OptionValues options(List<String> words) {
+    return ReplacedDefence.complete(parse(words));
+  }
+
+  /** Refuses the plugins, arguments and defence that the runner would refuse without its data. */
+  static void check(List<String> words) {
+    try {
+      config(words).ifPresentOrElse(EarlyCheck::of, () -> EarlyCheck.ofNames(options(words)));
+    } catch (UserException e) {
+      throw TypedNames.inRunner(e, String.join(" ", words));
+    }
+  }
+
+  /** Empty if the words are no run, or name a table, from which the runner chooses the rest. */
+  private static Optional<RunConfig> config(List<String> words) {
+    String[] all = words.toArray(String[]::new);
+    Optional<ShortForm> table = ShortForm.parse(all);
+    if (table.isPresent()) {
+      table.get().checkFile();
+      return Optional.empty();
+    }
+    // The runner prints the warnings itself
+    return Request.read(warning -> {}, all).action() instanceof Request.Run run
+        ? Optional.of(run.config())
+        : Optional.empty();
+  }
+
+  private static Arguments parse(List<String> words) {
+    return Arguments.parse(
+        CommandLineOptions.withLabel(),
+        Collections.nCopies(words.size(), "FILE"),
+        words.toArray(String[]::new));
   }
 
   private static ImmutableList<String> complete(
@@ -44,7 +88,7 @@ final class RunnerArguments {
       ClusterMembers roster,
       List<Path> plugins,
       List<String> udp) {
-    Arguments given = dev.garrison.runner.cli.Request.arguments(words.toArray(String[]::new));
+    Arguments given = parse(words);
     ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(words);
     if (!HostFlags.SERVER.isGiven(given)) {
       all.add("--server", roster.spec().canonical());

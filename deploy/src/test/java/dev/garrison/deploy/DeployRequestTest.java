@@ -8,6 +8,7 @@ import com.google.common.io.Closer;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.CommandWords;
+import dev.garrison.deploy.launchers.LocalLauncher;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +30,7 @@ class DeployRequestTest {
     assertEquals(Set.of(FIRST, SECOND), request.remote());
     assertEquals(Optional.empty(), request.own());
     assertEquals(new TaskId("ps", 0), request.roster().server());
-    assertEquals("ssh", request.hosts().launcher().toString());
+    assertEquals(LocalLauncher.class, request.hosts().launcher().getClass());
     assertTrue(request.restarts());
     assertFalse(request.ownNice());
     assertEquals(Optional.empty(), request.runner());

@@ -37,17 +37,20 @@ public final class StandardArguments {
                 && plugin.arguments().stream().noneMatch(own -> own.name().equals(key)));
   }
 
+  /** Returns the spec without the arguments that Garrison applies. */
+  public static PluginSpec declared(PluginRegistry registry, PluginSpec spec) {
+    Map<String, String> standard = in(registry, spec);
+    Map<String, String> args = registry.spelled(Experiment.KIND, spec).args();
+    return new PluginSpec(
+        spec.name(), ImmutableMap.copyOf(Maps.filterKeys(args, key -> !standard.containsKey(key))));
+  }
+
   static Experiment create(PluginRegistry registry, PluginSpec spec, Bindings bindings) {
     Map<String, String> standard = in(registry, spec);
     if (standard.isEmpty()) {
       return registry.create(Experiment.KIND, spec, bindings);
     }
-    Map<String, String> declared =
-        Maps.filterKeys(
-            registry.spelled(Experiment.KIND, spec).args(), key -> !standard.containsKey(key));
-    Experiment own =
-        registry.create(
-            Experiment.KIND, new PluginSpec(spec.name(), ImmutableMap.copyOf(declared)), bindings);
+    Experiment own = registry.create(Experiment.KIND, declared(registry, spec), bindings);
     return new RebatchedExperiment(
         own,
         standard.containsKey(BATCH_SIZE)

@@ -7,13 +7,13 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.internal.Internal;
-import dev.garrison.deploy.PluginNames;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.internal.EndSignals;
 import dev.garrison.runner.internal.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.EarlyCheck;
 import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
 import java.util.List;
@@ -65,7 +65,7 @@ public final class TaskMain {
     TaskRequest task = TaskRequest.read(arguments, System.getenv());
 
     // In every rank, so that none waits for another that has given up
-    PluginNames.check(task.run());
+    EarlyCheck.ofNames(task.run());
     if (task.isMpi()) {
       return overMpi(task);
     }
@@ -109,7 +109,7 @@ public final class TaskMain {
                 Arguments.parse(Request.options(), args.toArray(String[]::new)),
                 Map.of("GARRISON_RANK", "0", "GARRISON_SIZE", "2"))
             .run();
-    PluginNames.check(run);
+    EarlyCheck.ofNames(run);
     return run;
   }
 }

@@ -5,8 +5,10 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.runner.config.ConfigFile;
+import dev.garrison.runner.config.FileSpellings;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 
 /** Tells where in the file of {@code --config} a refused value stands. */
@@ -28,9 +30,10 @@ final class ConfigLines {
     }
     UserJson json = UserJson.read(file.get());
     String remedy = error.remedy().map(text -> text + "; ").orElse("");
-    return json.find(ConfigFile.OPTIONS)
-        .orElse(json)
-        .find(option.get())
+    return json.find(ConfigFile.OPTIONS).orElse(json).members().entrySet().stream()
+        .filter(member -> FileSpellings.option(member.getKey()).equals(option.get()))
+        .map(Map.Entry::getValue)
+        .findFirst()
         .map(value -> error.withRemedy(remedy + value.located("see " + file.get())))
         .orElse(error);
   }

@@ -108,19 +108,20 @@ public final class ConfigFile {
     UserJson file = json(source);
     try {
       JsonObject json = file.tree().getAsJsonObject();
-      // A saved run's options are repeated as that run took them
       if (!json.has("identity") && !json.has(StoredFormat.KEY)) {
-        file.find(OPTIONS).orElse(file).members().forEach(ConfigFile::check);
+        return RunOptions.check(
+            OptionValues.of(FileSpellings.read(file.find(OPTIONS).orElse(file))));
       }
+      // A saved run's options are repeated as that run took them
+      OptionValues stored =
+          RepeatedRun.options(
+              SavedRun.of(runFolder(source).orElse(Path.of("")).resolve(SavedRun.FILE), json)
+                  .orElseThrow(),
+              given);
       return RunOptions.check(
-          SavedRun.of(runFolder(source).orElse(Path.of("")).resolve(SavedRun.FILE), json)
-              .map(run -> RepeatedRun.options(run, given))
-              .map(
-                  stored ->
-                      runFolder(source)
-                          .map(dir -> SchemaArgument.ofRepeatedRun(stored, dir, given))
-                          .orElse(stored))
-              .orElseGet(() -> OptionValues.of(json)));
+          runFolder(source)
+              .map(dir -> SchemaArgument.ofRepeatedRun(stored, dir, given))
+              .orElse(stored));
     } catch (JsonParseException | IllegalStateException | ClassCastException e) {
       throw UserException.option(
               OPTION, source, "expected a JSON object of options, like {\"nb-workers\": 11}")
@@ -138,26 +139,6 @@ public final class ConfigFile {
         .map(text -> OptionValues.path(OPTION, text))
         .map(path -> path.endsWith(SavedRun.FILE) ? path.resolveSibling("") : path)
         .filter(Files::isDirectory);
-  }
-
-  private static void check(String option, UserJson value) {
-    JsonObject alone = new JsonObject();
-    alone.add(option, value.tree());
-    try {
-      OptionValues read = RunOptions.check(OptionValues.of(alone));
-      if (!read.has(option) || takesList(option)) {
-        return;
-      }
-      if (read.all(option).size() > 1) {
-        throw UserException.option(option, "expected one value, got " + value)
-            .withRemedy("garrison sweep (bin/sweep) makes a run for each");
-      }
-      if (read.all(option).isEmpty() && !Switches.includes(option)) {
-        throw UserException.option(option, "is not a switch; expected a value, got " + value);
-      }
-    } catch (UserException e) {
-      throw new UserException(value.located(e.getMessage()), e);
-    }
   }
 
   static boolean takesList(String option) {

@@ -58,6 +58,15 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
     return of(new Choices(registry, config, kind, () -> readQuietly(registry, config)));
   }
 
+  /** Refuses a run for which the options alone rule out a recommendation. Reads no data. */
+  public static void check(PluginRegistry registry, RunConfig config) {
+    Choices run =
+        new Choices(registry, config, RunKind.FULL_FORM, () -> readQuietly(registry, config));
+    if (config.isServed() && !resume(run)) {
+      ChainChoice.make(run);
+    }
+  }
+
   private static Recommendation of(Choices open) {
     Choices run = resume(open) ? open : SourceBalance.settle(choose(open), Recommendation::choose);
     // One NaN would cost a whole proposal, whereas a lost sign abstains

@@ -78,12 +78,33 @@ class ConfigFileTest {
         "{aggregator: median, aggregator: average} | --config {aggregator: median, aggregator: average}: aggregator: given twice (line 1, column 22)",
         "{aggregator: [median, average]} | --config: --aggregator: expected one value, got [\"median\",\"average\"]; garrison sweep (bin/sweep) makes a run for each (line 1, column 2)",
         "{options: {seed: true}} | --config: --seed: is not a switch; expected a value, got true (line 1, column 12)",
+        "{f: 1, nb-decl-byz-workers: 2} | --config: --nb-decl-byz-workers: given twice",
+        "{attack-args: {std: {a: 1}}} | --config: --attack-args: std: expected a text, a number",
+        "{stdout-to: log} | --config: --stdout-to: is no part of a run; give it on the command line",
         "none.json | --config none.json: cannot be read: ",
       })
   void mistakesAreNamed(String source, String expected) {
     UserException e =
         assertThrows(UserException.class, () -> ConfigFile.complete(config(source.trim())));
     assertTrue(e.getMessage().startsWith(expected.trim()), e.getMessage());
+  }
+
+  @Test
+  void aFileTakesTheSpellingsOfTheCommandLineAndArgumentsAsAnObject() {
+    String file =
+        """
+        {"f": 1, "lr": 0.1, "dataset": "csv", "--epochs": 2, "nb-work": 5,
+         "experiment-args": {"drop": ["a", "b"], "model": "mlp,hidden:3", "text": []},
+         "aggregator-args": {"gamma": 0.5, "on": false}, "site-settings": {"local-epochs": 2}}
+        """;
+    assertEquals(
+        "--nb-decl-byz-workers 1 --learning-rate 0.1 --experiment csv --max-epoch 2 --nb-workers 5"
+            + " --experiment-args drop:(a,b) model:(mlp,hidden:3) text:()"
+            + " --aggregator-args gamma:0.5 on:false --site-settings local-epochs=2",
+        ConfigFile.complete(config(file)).toString());
+    assertEquals(
+        "--learning-rate 0.3",
+        ConfigFile.complete(config("{lr: 0.1}").with("learning-rate", 0.3)).toString());
   }
 
   /** Whoever adds an option to the program says here whether it is a run's. */

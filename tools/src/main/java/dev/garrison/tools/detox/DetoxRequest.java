@@ -92,11 +92,6 @@ record DetoxRequest(
   }
 
   private static ImmutableList<String> deployerWords(Hosts cluster, ImmutableList<String> runner) {
-    ImmutableList.Builder<String> words = ImmutableList.builder();
-    words.add("--cluster", cluster.source(), "--deploy", "--id", "ps:0", "--omit");
-    if (cluster.areHere()) {
-      words.add("--ssh", "local");
-    }
-    return words.add("--runner", ShellWords.join(runner)).build();
+    return ImmutableList.of(cluster.source(), "--runner", ShellWords.join(runner));
   }
 }

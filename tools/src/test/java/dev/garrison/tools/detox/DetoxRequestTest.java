@@ -109,17 +109,12 @@ class DetoxRequestTest {
     DetoxRequest request = parse(words);
     assertEquals("deploy", request.program());
     ImmutableList<String> command = request.words();
-    assertEquals(
-        List.of("--cluster", "@" + hosts, "--deploy", "--id", "ps:0", "--omit", "--runner"),
-        command.subList(0, 7));
+    assertEquals(List.of("@" + hosts, "--runner"), command.subList(0, 2));
     // As the deployer completes it
-    String runner = command.get(7) + " --server @" + hosts;
+    String runner = command.get(2) + " --server @" + hosts;
     assertEquals(new Request.Run(request.run()), read(List.of(runner.split(" "))));
     assertEquals(3, request.run().population().workers());
     assertEquals(6, parse(words + " -n 7").run().population().workers());
-
-    Files.writeString(hosts, "127.0.0.1\n127.0.0.2\n");
-    assertTrue(String.join(" ", parse(words + " -n 7").words()).contains(" --ssh local --runner"));
   }
 
   @ParameterizedTest(name = "{0}")

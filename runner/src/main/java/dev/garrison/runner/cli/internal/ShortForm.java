@@ -249,12 +249,17 @@ public final class ShortForm {
     return spec;
   }
 
-  private PluginSpec data(PluginRegistry registry) {
+  /** Refuses a file or folder that does not exist. */
+  public void checkFile() {
     if (!Files.exists(UserPath.parse(path))) {
       throw new UserException(
           path
               + ": no such file or folder; name a table, an .npz file or a folder of class folders");
     }
+  }
+
+  private PluginSpec data(PluginRegistry registry) {
+    checkFile();
     PluginSpec place = DataFile.experiment(writable(path, "rename the file"));
     DataFormat format = DataFormat.named(place.name()).orElseThrow();
     for (String column : Stream.of(LABEL, Flags.SOURCE.name()).filter(given::has).toList()) {

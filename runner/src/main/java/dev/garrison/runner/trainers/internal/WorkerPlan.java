@@ -229,13 +229,21 @@ public final class WorkerPlan implements StepsPerEpoch {
 
   private Attack attack(String option, PluginSpec spec) {
     Attack built = parts.attack(option, spec);
-    if (option.equals(Flags.LOCAL_ATTACK.name()) && !(built instanceof LocalAttack)) {
+    if (option.equals(Flags.LOCAL_ATTACK.name())) {
+      requireLocal(spec, built.getClass());
+    }
+    return built;
+  }
+
+  /** Refuses a {@code --local-attack} of a class that cannot run inside a worker. */
+  @Internal
+  public static void requireLocal(PluginSpec attack, Class<?> type) {
+    if (!LocalAttack.class.isAssignableFrom(type)) {
       throw Flags.LOCAL_ATTACK.refusal(
-          spec.name()
+          attack.name()
               + " is not local, it forges the rows of several workers; give it as"
               + " --attack, with --nb-real-byz-workers");
     }
-    return built;
   }
 
   /** Nobody runs it, so a mistake in it is worth only a warning. */
