@@ -69,7 +69,10 @@ public final class Reasons {
     String text =
         causes.isEmpty() ? status.getDescription() : Iterables.getLast(causes).getMessage();
     if (text == null) {
-      text = status.isOk() ? "it ended the connection" : status.getCode().toString();
+      text =
+          status.isOk()
+              ? "it ended the connection"
+              : "the connection ended without a reason (" + status.getCode() + ")";
     }
     return PeerText.clean(NATIVE.matcher(text).replaceFirst(""));
   }

@@ -27,6 +27,11 @@ interface ByteStream {
   /** Writes what ends the stream, or says why it failed. A {@link #flush} has to follow. */
   default void finish() throws IOException {}
 
+  /** Whether the other end has begun a handshake of TLS. Any thread may ask. */
+  default boolean hasSeenHandshake() {
+    return false;
+  }
+
   /** Frees native memory. The stream is not used afterwards. */
   default void release() {}
 }

@@ -184,6 +184,7 @@ final class Link {
     } catch (IOException e) {
       LOG.debug("a connection could not be closed in good order", e);
     } finally {
+      queue.release();
       side.released();
     }
   }

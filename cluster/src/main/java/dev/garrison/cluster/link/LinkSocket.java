@@ -55,6 +55,11 @@ final class LinkSocket implements Closeable {
     return reader;
   }
 
+  /** Whether the other end has begun a handshake of TLS. Any thread may ask. */
+  boolean hasSeenHandshake() {
+    return stream.hasSeenHandshake();
+  }
+
   /**
    * Sends a few bytes of the greeting and receives others, after the handshake of TLS.
    *
@@ -113,6 +118,7 @@ final class LinkSocket implements Closeable {
   @Override
   public void close() throws IOException {
     try (channel) {
+      reader.release();
       stream.release();
     }
   }

@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.garrison.cluster.wire.FrameMarshaller;
 import dev.garrison.cluster.wire.PeerText;
+import dev.garrison.core.Reason;
 import io.grpc.Status;
+import java.io.EOFException;
 import java.nio.ByteBuffer;
 
 /**
@@ -40,6 +42,13 @@ record Message(Kind kind, ByteBuffer body) {
   /** Encodes the body of a {@link Kind#CLOSE}. */
   static ByteBuffer closing(Status status) {
     String reason = status.getDescription() == null ? "" : status.getDescription();
+    if (reason.isEmpty() && status.getCause() != null) {
+      String failure =
+          status.getCause() instanceof EOFException
+              ? "nothing more could be received"
+              : Reason.of(status.getCause());
+      reason = "the connection broke at its end (" + failure + "); check the network on the way";
+    }
     byte[] text = PeerText.clean(reason).getBytes(UTF_8);
     return ByteBuffer.allocate(1 + text.length)
         .put((byte) status.getCode().value())

@@ -22,6 +22,7 @@ final class MessageReader {
   private static final Kind[] KINDS = Kind.values();
 
   private final ByteStream stream;
+  private final NativeBuffers buffers = new NativeBuffers();
 
   /** The unread bytes, between position and limit. Small as long as a stranger may be sending. */
   private ByteBuffer bytes = ByteBuffer.allocate(MAX_GREETING + ByteStream.RECORD).flip();
@@ -40,7 +41,7 @@ final class MessageReader {
    */
   Optional<Message> next() throws IOException, StatusException {
     if (bytes.capacity() < CAPACITY) {
-      bytes = ByteBuffer.allocateDirect(CAPACITY).order(ByteOrder.LITTLE_ENDIAN).put(bytes).flip();
+      bytes = buffers.allocate(CAPACITY).order(ByteOrder.LITTLE_ENDIAN).put(bytes).flip();
     }
     if (!has(Message.PREFIX)) {
       return Optional.empty();
@@ -108,5 +109,10 @@ final class MessageReader {
   /** Returns how many bytes have been read from the stream, also of incomplete messages. */
   long total() {
     return total;
+  }
+
+  /** Frees the buffer. Neither this reader nor what it has returned is used afterwards. */
+  void release() {
+    buffers.free();
   }
 }

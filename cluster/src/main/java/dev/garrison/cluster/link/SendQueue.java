@@ -23,9 +23,7 @@ final class SendQueue {
   /** Four records of TLS. */
   private static final int CHUNK = 64 << 10;
 
-  /** Enough for a full queue and the frame that filled it. */
-  private static final int MAX_SPARE = (FULL + Kind.FRAME.maxLength) / CHUNK + 2;
-
+  private final NativeBuffers buffers = new NativeBuffers();
   private final Deque<ByteBuffer> chunks = new ArrayDeque<>();
   private final Deque<ByteBuffer> spare = new ArrayDeque<>();
   private final Appender appender = new Appender();
@@ -88,7 +86,7 @@ final class SendQueue {
     if (chunks.isEmpty()) {
       return false;
     }
-    if (current.capacity() == CHUNK && spare.size() < MAX_SPARE) {
+    if (current.capacity() == CHUNK) {
       spare.push(current.clear());
     }
     current = chunks.remove().flip();
@@ -96,12 +94,18 @@ final class SendQueue {
     return true;
   }
 
+  /** Frees the chunks, and takes no more messages. Called by the thread that writes, at its end. */
+  synchronized void release() {
+    closed = true;
+    buffers.free();
+  }
+
   /** Appends to the last chunk. Used under the queue's lock. */
   private final class Appender extends OutputStream implements FloatOutput {
     /** Returns the last chunk, which is a new one if fewer bytes were free. */
     ByteBuffer tail(int free) {
       if (chunks.isEmpty() || chunks.getLast().remaining() < free) {
-        ByteBuffer chunk = spare.isEmpty() ? ByteBuffer.allocateDirect(CHUNK) : spare.pop();
+        ByteBuffer chunk = spare.isEmpty() ? buffers.allocate(CHUNK) : spare.pop();
         chunks.add(chunk.order(ByteOrder.LITTLE_ENDIAN));
       }
       return chunks.getLast();

@@ -27,6 +27,8 @@ final class TlsStream implements ByteStream {
 
   private final ByteChannel socket;
   private final SSLEngine engine;
+  private final KeyUpdates keyUpdates;
+  private final NativeBuffers buffers = new NativeBuffers();
   private final ByteBuffer nothing = ByteBuffer.allocate(0);
 
   /** Encrypted bytes from the socket, between position and limit. */
@@ -37,7 +39,7 @@ final class TlsStream implements ByteStream {
 
   private int flushed;
   private boolean started;
-  private boolean sawRecord;
+  private volatile boolean sawRecord;
   private boolean authenticated;
 
   /**
@@ -48,6 +50,7 @@ final class TlsStream implements ByteStream {
   TlsStream(ByteChannel socket, SSLEngine engine) {
     this.socket = socket;
     this.engine = engine;
+    this.keyUpdates = new KeyUpdates(engine);
   }
 
   @Override
@@ -64,6 +67,9 @@ final class TlsStream implements ByteStream {
       boolean served = !closed && serve(result.getHandshakeStatus());
       if (result.bytesProduced() > 0) {
         requireAuthenticated();
+        if (keyUpdates.requestAfter(result.bytesProduced())) {
+          serve(engine.getHandshakeStatus());
+        }
         return result.bytesProduced();
       } else if (closed) {
         return -1;
@@ -132,8 +138,8 @@ final class TlsStream implements ByteStream {
       // Throws unless the handshake has verified a certificate
       var unused = engine.getSession().getPeerCertificates();
       authenticated = true;
-      received = ByteBuffer.allocateDirect(RECEIVED_BYTES).put(received).flip();
-      sealed = ByteBuffer.allocateDirect(SEALED_BYTES).put(sealed.flip());
+      received = buffers.allocate(RECEIVED_BYTES).put(received).flip();
+      sealed = buffers.allocate(SEALED_BYTES).put(sealed.flip());
     }
   }
 
@@ -180,7 +186,13 @@ final class TlsStream implements ByteStream {
   }
 
   @Override
+  public boolean hasSeenHandshake() {
+    return sawRecord;
+  }
+
+  @Override
   public void release() {
+    buffers.free();
     ReferenceCountUtil.release(engine);
   }
 }

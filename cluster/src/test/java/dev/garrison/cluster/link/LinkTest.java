@@ -17,18 +17,23 @@ import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.FrameMarshaller;
 import io.grpc.Metadata;
 import io.grpc.Status;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
+import java.lang.management.BufferPoolMXBean;
+import java.lang.management.ManagementFactory;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Open links whose other end is slow, silent or hostile. */
@@ -163,11 +168,80 @@ class LinkTest extends LinkSuite {
   }
 
   @Test
+  void aFailureAtTheNodesEndIsNamed() throws Exception {
+    Socket server = greeted(node(Optional.empty(), PATIENT).port());
+    server.shutdownOutput();
+    String said = new String(server.getInputStream().readAllBytes(), US_ASCII);
+    assertEquals(
+        "the connection broke at its end (nothing more could be received); check the network on the way",
+        said.substring(Message.PREFIX + 1));
+  }
+
+  private Socket greeted(int port) throws IOException {
+    Socket socket = closing(new Socket(LOOPBACK, port));
+    socket.getOutputStream().write(GREETING);
+    assertArrayEquals(GREETING, socket.getInputStream().readNBytes(GREETING.length));
+    return socket;
+  }
+
+  @Test
   void oneAddressGetsOnlyItsShareOfTheConnections() throws Exception {
     int port = node(Optional.empty(), PATIENT, new ConnectionLimits(9, 1, NEVER)).port();
-    Socket silent = closing(new Socket(LOOPBACK, port));
+    greeted(port);
     assertEquals(-1, closing(new Socket(LOOPBACK, port)).getInputStream().read());
-    silent.getOutputStream().write(GREETING);
-    assertArrayEquals(GREETING, silent.getInputStream().readNBytes(GREETING.length));
+    assertFalse(accepted.take().call.isCancelled());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"256, 16", "16, 256"})
+  void silentConnectionsDoNotKeepTheServerOut(int connections, int perAddress) throws Exception {
+    ConnectionLimits limits = new ConnectionLimits(connections, perAddress, NEVER);
+    int port = node(Optional.of(listening(NODE, SslProvider.OPENSSL)), PATIENT, limits).port();
+    List<Socket> silent = new ArrayList<>();
+    for (int i = 0; i < 16; i++) {
+      silent.add(closing(new Socket(LOOPBACK, port)));
+    }
+    Dialled server = dial(port, Optional.of(dialling(SERVER, SslProvider.OPENSSL)), PATIENT);
+    while (!server.ready.tryAcquire(10, TimeUnit.MILLISECONDS)) {
+      assertFalse(server.ended.isDone(), "the server was refused");
+    }
+    // Each further one replaces the oldest of its kind, and never the server
+    for (int i = 0; i < 20; i++) {
+      silent.get(i).getInputStream().readAllBytes();
+      silent.add(closing(new Socket(LOOPBACK, port)));
+    }
+    Accepted node = accepted.take();
+    node.call.sendMessage(new Frame.Raw<>(new byte[7]));
+    assertEquals(7, server.frames.take().size());
+  }
+
+  @Test
+  @Tag("gate")
+  void fiveHundredReconnectionsLeaveNoBuffersBehind() throws Exception {
+    BufferPoolMXBean direct =
+        ManagementFactory.getPlatformMXBeans(BufferPoolMXBean.class).stream()
+            .filter(pool -> pool.getName().equals("direct"))
+            .findAny()
+            .orElseThrow();
+    long before = direct.getMemoryUsed();
+    LinkServer node = node(Optional.of(listening(NODE, SslProvider.OPENSSL)), PATIENT);
+    Optional<SslContext> tls = Optional.of(dialling(SERVER, SslProvider.OPENSSL));
+    InetSocketAddress address = new InetSocketAddress(LOOPBACK, node.port());
+    // These stay reachable, as the links of long connections do until a full collection
+    List<Object> ends = new ArrayList<>();
+    for (int i = 0; i < 500; i++) {
+      LinkChannel channel = new LinkChannel(() -> List.of(address), tls, PATIENT);
+      Dialled server = dial(channel);
+      Accepted end = accepted.take();
+      end.call.request(1);
+      server.call.sendMessage(new Frame.Raw<>(new byte[7]));
+      end.sizes.take();
+      assertTrue(channel.shutdownNow().awaitTermination(5, TimeUnit.MINUTES));
+      ((AcceptedCall) end.call).link().awaitEnd(System.nanoTime() + NEVER.toNanos());
+      ends.add(List.of(server, end));
+    }
+    long grown = direct.getMemoryUsed() - before;
+    // One chunk of a queue for each would be four times as much
+    assertTrue(grown < 8 << 20, grown + " bytes after " + ends.size() + " connections");
   }
 }
