@@ -95,11 +95,6 @@ public sealed interface Column {
    * @param revision the version of the rules that split a text into words
    */
   record Text(String name, int width, int revision) implements Sparse {
-    /** Creates a column of revision 1, like a schema that names none. */
-    public Text(String name, int width) {
-      this(name, width, 1);
-    }
-
     /** Checks the revision and the number of buckets. */
     public Text {
       if (revision < 1 || revision > TextHashing.REVISION) {

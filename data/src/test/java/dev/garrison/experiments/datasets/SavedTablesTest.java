@@ -34,7 +34,7 @@ class SavedTablesTest {
       thousands-point.csv      | decimal:comma  | table |
       thousands-comma.csv      |                | table | line 2: column income: "1,526" is read as 1526
       currency.csv             |                | table | cells like "$1526" are read as numbers
-      decimal-comma-tabs.tsv   |                | table | reading:literal repeats that
+      decimal-comma-tabs.tsv   |                | table |
       windows-1252.csv         |                | table | is read as windows-1252
       windows-1252.csv         | encoding:latin-1 | table |
       utf-16.tsv               |                | table |

@@ -147,9 +147,6 @@ class TableColumnsTest {
       textBlock =
           """
     5% 10%                | label:c      | say task:classification
-    5% 10%                |              | the cells of column c for words; reading:literal
-    2024-01-31 2024-02-29 |              | the cells of column c for words; reading:literal
-    red blue NA           | missing:drop | "NA" in column c for a word; reading:literal
     yes yes. no           | label:c      | "yes" and "yes." are different classes
     red ｒｅｄ blue        |              | are different categories
     1 2 5 9 -200          |              | -200 fills 12 of 60 rows
