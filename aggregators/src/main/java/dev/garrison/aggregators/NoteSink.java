@@ -2,11 +2,9 @@ package dev.garrison.aggregators;
 
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.check.PluginChecks;
 
 /** Receives the numbers that plugins give to {@link Proposals#note}. Thread-safe. */
-@Internal
 @FunctionalInterface
 public interface NoteSink {
   /** Stands for the worker of a number that belongs to the whole step. */

@@ -1,7 +1,6 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.TrialDistances;
-import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +16,6 @@ import java.util.stream.IntStream;
  * so have its weights. Only the inner product rounds differently, unless {@link Caf} has so many
  * short rows that it measures no distances. One thread at a time.
  */
-@Internal
 public final class ProjectedTrials {
   private final DistanceRule rule;
   private final int clamped;

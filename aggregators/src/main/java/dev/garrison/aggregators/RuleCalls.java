@@ -3,7 +3,6 @@ package dev.garrison.aggregators;
 import com.google.common.collect.MapMaker;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.check.PluginCall;
 import dev.garrison.core.internal.check.PluginGuard;
 import java.util.Arrays;
@@ -12,7 +11,6 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Calls rules and pre-aggregators, through their {@link PluginGuard} if they have one. */
-@Internal
 public final class RuleCalls {
   /** The f that each checked plugin with a {@link Requires} was built for, by identity. */
   private static final Map<Object, Integer> DECLARED_F = new MapMaker().weakKeys().makeMap();

@@ -2,7 +2,6 @@ package dev.garrison.aggregators;
 
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
@@ -12,7 +11,6 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /** Collects the numbers that plugins note during one step. Thread-safe. */
-@Internal
 public final class StepNotes implements NoteSink {
   /** Such names need no quoting in a CSV file, an option or a shell. */
   private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}_][\\p{L}\\p{N}_./:-]{0,199}");

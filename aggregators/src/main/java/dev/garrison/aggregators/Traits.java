@@ -1,6 +1,5 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.core.internal.Internal;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -9,7 +8,6 @@ import java.lang.annotation.Target;
 /**
  * What a run's checks and reports need to know about a bundled stage, beside its public promises.
  */
-@Internal
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.TYPE)
 public @interface Traits {
@@ -17,7 +15,6 @@ public @interface Traits {
   Trait[] value();
 
   /** A property of a stage. */
-  @Internal
   enum Trait {
     /** With f hostile rows, each coordinate of its result lies between honest values. */
     BOUNDS_COORDINATES,

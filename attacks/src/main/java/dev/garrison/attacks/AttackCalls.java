@@ -3,7 +3,6 @@ package dev.garrison.attacks;
 import com.google.common.collect.ObjectArrays;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.check.PluginCall;
 import dev.garrison.core.internal.check.PluginGuard;
 import java.util.Arrays;
@@ -12,7 +11,6 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 /** Calls attacks that forge rows, through their {@link PluginGuard} if they have one. */
-@Internal
 public final class AttackCalls {
   private AttackCalls() {}
 

@@ -4,7 +4,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.hash.Hashing;
 import dev.garrison.core.Arg;
-import dev.garrison.core.internal.Internal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -107,7 +106,6 @@ public record ImageTrigger(
    * @param black a value for each channel, like {@code white}
    * @throws IllegalArgumentException if the square does not fit
    */
-  @Internal
   public Map<Integer, Float> pixels(int height, int width, float[] black, float[] white) {
     boolean whole = blend.isPresent();
     int step = spacing.orElse(1);

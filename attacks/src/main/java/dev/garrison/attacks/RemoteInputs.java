@@ -1,11 +1,9 @@
 package dev.garrison.attacks;
 
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.Map;
 
 /** The encoding of examples whose inputs stay in another process, which stamps the triggers. */
-@Internal
 public interface RemoteInputs extends InputEncoding {
   /** The dimensions of an example's real inputs, with an image's channels last. */
   List<Integer> dimensions();

@@ -1,7 +1,5 @@
 package dev.garrison.cluster;
 
-import dev.garrison.core.internal.Internal;
-
 /**
  * Splits the time for which a server waited for its nodes' proposals. All times are in nanoseconds.
  *
@@ -9,7 +7,6 @@ import dev.garrison.core.internal.Internal;
  * @param moving the part in which parameters and proposals were encrypted, sent and received
  * @param stragglers the rest, in which the server waited for nodes that were slower than most
  */
-@Internal
 public record WaitTimes(long computing, long moving, long stragglers) {
   /** No time at all. */
   public static final WaitTimes NONE = new WaitTimes(0, 0, 0);

@@ -3,7 +3,6 @@ package dev.garrison.core;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.core.internal.UserText;
 import java.io.File;
@@ -73,7 +72,6 @@ public final class ClusterSource {
    *
    * @throws UserException if the file has both slots and ports
    */
-  @Internal
   public static String withForm(String file) {
     // A pipe can be read only once
     String text = Files.isRegularFile(UserPath.parse(file)) ? content("", file) : "";

@@ -1,7 +1,6 @@
 package dev.garrison.core;
 
 import com.google.common.base.Throwables;
-import dev.garrison.core.internal.Internal;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,7 +12,6 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Explains why TensorFlow's library did not load, since its loader hides the cause. */
-@Internal
 public final class NativeLibrary {
   private static final long NEEDED_MB =
       neededMegabytes(System.getProperty("os.name"), System.getProperty("os.arch"), isGpuBuild());

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSetMultimap;
 import com.google.gson.JsonObject;
-import dev.garrison.core.internal.Internal;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
 import java.util.LinkedHashMap;
@@ -19,7 +18,6 @@ import java.util.regex.Pattern;
  * plugin, and earlier names of classes. A stored run gets today's form where it is read. A new run
  * may spell out today's value, and is refused any other.
  */
-@Internal
 public final class Retired {
   /**
    * An argument that plugins do not declare, since they always behave as under one of its values.

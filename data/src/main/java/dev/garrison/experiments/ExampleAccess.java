@@ -1,9 +1,6 @@
 package dev.garrison.experiments;
 
-import dev.garrison.core.internal.Internal;
-
 /** How this process can reach the examples of a {@link Dataset}. */
-@Internal
 public enum ExampleAccess {
   /** Any example can be read by its index. */
   RANDOM,

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.hash.Hasher;
-import dev.garrison.core.internal.Internal;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
  * Says who supplied each row of a data set, such as a rater, a branch or a sensor. Sources are
  * numbered in the order of their names, and a subset keeps those numbers. Immutable.
  */
-@Internal
 public final class RowSources {
   private final ImmutableList<String> names;
   private final int[] byRow;

@@ -6,7 +6,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.Version;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserCode;
 import dev.garrison.experiments.internal.ComputedInPython;
 import dev.garrison.experiments.internal.Graphless;
@@ -24,7 +23,6 @@ import org.apache.logging.log4j.Logger;
  * maps the name of each part, as messages show it, to a hash. {@link PluginRegistry#hashes} gives
  * those of plugins and their libraries, and this class adds the model's.
  */
-@Internal
 public final class CodeIdentity {
   /** The part that stands for the model's operations and constants. */
   public static final String GRAPH = "the model's graph";

@@ -4,13 +4,11 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import java.util.stream.Stream;
 import org.tensorflow.exceptions.TFFailedPreconditionException;
 import org.tensorflow.exceptions.TFInvalidArgumentException;
 
 /** Recognizes a model's graph that refuses a batch, which is a fault of the data or the model. */
-@Internal
 public final class ModelFailure {
   private static final ImmutableSet<String> CALLERS =
       ImmutableSet.of(GraphGradients.class.getName(), Replica.class.getName());

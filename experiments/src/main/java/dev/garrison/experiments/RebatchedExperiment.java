@@ -2,14 +2,12 @@ package dev.garrison.experiments;
 
 import com.google.common.io.ByteSource;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
 import java.util.Optional;
 
 /** A user's experiment with another batch size or partition. Immutable and thread-safe. */
-@Internal
 public record RebatchedExperiment(Experiment original, int batchSize, Partition partition)
     implements Experiment {
   @Override

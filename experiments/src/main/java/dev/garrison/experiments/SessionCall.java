@@ -1,7 +1,6 @@
 package dev.garrison.experiments;
 
 import com.google.common.base.Throwables;
-import dev.garrison.core.internal.Internal;
 import java.lang.reflect.Field;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -26,7 +25,6 @@ import org.tensorflow.types.TFloat32;
  * {@link Session.Runner} allocates its native arguments anew each time, which a small model
  * notices. One thread at a time; the session is not closed meanwhile.
  */
-@Internal
 public final class SessionCall implements AutoCloseable {
   private static final Field SESSION = field(Session.class, "nativeHandle");
   private static final Field TENSOR = field(RawTensor.class, "tensorHandle");

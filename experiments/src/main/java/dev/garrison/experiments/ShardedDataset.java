@@ -1,7 +1,6 @@
 package dev.garrison.experiments;
 
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import java.util.stream.IntStream;
  * worker the numbers of its shards in place of the indices of its examples, and reading by index is
  * refused.
  */
-@Internal
 public interface ShardedDataset extends Dataset {
   /** Returns the shards of a data set whose examples are streamed. */
   static Optional<ShardedDataset> of(Dataset data) {

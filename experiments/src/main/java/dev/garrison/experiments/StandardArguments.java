@@ -9,7 +9,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.Map;
 
@@ -17,7 +16,6 @@ import java.util.Map;
  * Gives {@code batch-size} and {@code partition} to a user's experiment that does not declare them.
  * Validation and class weights arrive as partitions.
  */
-@Internal
 public final class StandardArguments {
   private static final String BATCH_SIZE = "batch-size";
   private static final String PARTITION = "partition";

@@ -1,10 +1,15 @@
 package dev.garrison.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Joiner;
+import com.google.common.io.MoreFiles;
+import dev.garrison.testing.Modules;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -29,6 +34,22 @@ class SupportedApiTest {
   }
 
   @Test
+  void onlySupportedTypesHaveInternalMembers() throws IOException {
+    List<String> marked = new ArrayList<>();
+    for (String module : Modules.of(Desk.ROOT)) {
+      Path sources = Desk.ROOT.resolve(module).resolve("src/main/java");
+      for (Path file : MoreFiles.fileTraverser().depthFirstPreOrder(sources)) {
+        if (Files.isRegularFile(file) && Files.readString(file).contains("@Internal")) {
+          marked.add(Joiner.on('.').join(sources.relativize(file)).replaceFirst("\\.java$", ""));
+        }
+      }
+    }
+    assertTrue(marked.contains("dev.garrison.runner.training.Training"), marked::toString);
+    marked.removeAll(listed());
+    assertEquals(List.of(), marked, "not in release/api.txt, so the mark says nothing");
+  }
+
+  @Test
   void nestedTypesCountIfOtherPackagesSeeThemAndTheyAreNotInternal() {
     String source =
         """
@@ -37,7 +58,6 @@ class SupportedApiTest {
             public enum C {}
           }
           @Internal
-          @Deprecated
           public static class F {
             public enum G {}
           }

@@ -1,7 +1,6 @@
 package dev.garrison.aggregators.algorithms;
 
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.DoubleStream;
@@ -19,7 +18,6 @@ import java.util.stream.IntStream;
  * @param unshared the share of a row's squared norm in columns where at most f rows reach a tenth
  *     of its magnitude. Unlike {@code removed}, it stays low for rows that are merely noisy
  */
-@Internal
 public record ClampingLoss(double removed, double unshared) {
   /** A loss above this share counts as most of a row. */
   public static final double MAX_SHARE = 0.5;

@@ -1,6 +1,5 @@
 package dev.garrison.aggregators.algorithms;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.function.Function;
 
@@ -24,7 +23,6 @@ public final class CovarianceFilter {
   }
 
   /** Returns a filter that finds only the top eigenvector of that matrix. */
-  @Internal
   public static CovarianceFilter ofInnerProducts(RowGeometry geometry) {
     int n = geometry.count();
     double[][] scratch = new double[n][n];
@@ -33,7 +31,6 @@ public final class CovarianceFilter {
   }
 
   /** Returns a filter that finds the top eigenvector of the finite rows' d×d covariance matrix. */
-  @Internal
   public static CovarianceFilter ofShortRows(float[][] rows) {
     double[][] wide = new double[rows.length][rows[0].length];
     for (int i = 0; i < rows.length; i++) {

@@ -1,7 +1,6 @@
 package dev.garrison.aggregators.algorithms;
 
 import dev.garrison.aggregators.kernels.RowGram;
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 
 /**
@@ -195,7 +194,6 @@ public final class RowGeometry {
    * Returns the rows' squared projections on their direction of greatest variance, about their mean
    * and up to a common factor. Equal rows get equal values.
    */
-  @Internal
   public double[] squaredProjections() {
     int n = g.length;
     double[] equal = new double[n];

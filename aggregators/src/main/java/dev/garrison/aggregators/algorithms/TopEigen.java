@@ -1,7 +1,6 @@
 package dev.garrison.aggregators.algorithms;
 
 import dev.garrison.aggregators.kernels.DoubleRows;
-import dev.garrison.core.internal.Internal;
 import java.util.SplittableRandom;
 
 /**
@@ -22,7 +21,6 @@ import java.util.SplittableRandom;
  * <p>The same input gives the same bits. Cost: n² multiplications for each of a few dozen
  * iterations, and n³/6 for the second proof. The worst matrix takes about 4·n³. Not thread-safe.
  */
-@Internal
 public final class TopEigen {
   private static final double TOLERANCE = 1e-9;
 

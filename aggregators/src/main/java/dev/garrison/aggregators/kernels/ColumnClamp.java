@@ -1,6 +1,5 @@
 package dev.garrison.aggregators.kernels;
 
-import dev.garrison.core.internal.Internal;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -9,7 +8,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
  *
  * <p>Rows are not modified. One call at a time, itself parallel over blocks of columns.
  */
-@Internal
 public final class ColumnClamp {
   private final ColumnSorter sorter = new ColumnSorter(new Bounds());
   private float[] low = {};

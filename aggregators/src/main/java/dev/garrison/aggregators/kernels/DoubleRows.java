@@ -1,12 +1,9 @@
 package dev.garrison.aggregators.kernels;
 
-import dev.garrison.core.internal.Internal;
-
 /**
  * Linear algebra on rows of doubles. The compiler vectorizes these loops across columns, which
  * leaves the order of each sum, and so its bits, the same for every vector width. Thread-safe.
  */
-@Internal
 public final class DoubleRows {
   /** The rows of a Cholesky factor that stay in the cache while they update all later rows. */
   private static final int PANEL = 32;

@@ -1,6 +1,5 @@
 package dev.garrison.aggregators.kernels;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 
 /**
@@ -8,7 +7,6 @@ import java.util.Arrays;
  * have the same bits as those of {@link Matrices}: they skip only zeros, and keep each sum's order.
  * Not thread-safe.
  */
-@Internal
 public final class SparseMatrix {
   /** Narrower or fuller matrices are multiplied faster by the vectorized kernels. */
   private static final int MIN_WIDTH = 1024;

@@ -1,7 +1,6 @@
 package dev.garrison.aggregators.kernels;
 
 import com.google.common.collect.ObjectArrays;
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -16,13 +15,11 @@ import java.util.function.Consumer;
  * over blocks of columns. Cost: one reading of n·d floats for a call, and O(n·d) operations for a
  * trial, or O(n²·d) with winsorizing or {@link ProductDistances}.
  */
-@Internal
 public final class TrialDistances {
   /** Doubles of scratch beyond which fewer trials share a reading. */
   private static final int MOST_SUMS = 1 << 20;
 
   /** Fills the changing array. */
-  @Internal
   @FunctionalInterface
   public interface Writer {
     /** Writes columns [from, to) of a trial's row. Called by several threads at a time. */
@@ -169,7 +166,6 @@ public final class TrialDistances {
   }
 
   /** What one trial measured. */
-  @Internal
   public static final class Trial {
     private final int[] index;
     private final double[] sums;

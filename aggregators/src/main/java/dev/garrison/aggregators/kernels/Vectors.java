@@ -1,6 +1,5 @@
 package dev.garrison.aggregators.kernels;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Objects;
 
 /**
@@ -100,7 +99,6 @@ public final class Vectors {
   /**
    * Sets both vectors to β·momentum + (1 − β)·update, with 0 for each magnitude below the floor.
    */
-  @Internal
   public static void addToMomentum(float beta, float floor, float[] update, float[] momentum) {
     checkLengths(update, momentum);
     kernelsFor(update.length).addToMomentum(beta, floor, update, momentum, 0);
@@ -109,7 +107,6 @@ public final class Vectors {
   /**
    * out ← share·a + (1 − share)·b, with 0 for each magnitude below the floor; out may be a or b.
    */
-  @Internal
   public static void mix(float share, float[] a, float[] b, float floor, float[] out) {
     checkLengths(a, out);
     checkLengths(b, out);
@@ -117,7 +114,6 @@ public final class Vectors {
   }
 
   /** out ← min(max(x, low), high) over columns [from, to); out may be x. */
-  @Internal
   public static void clamp(float[] x, float[] low, float[] high, float[] out, int from, int to) {
     for (int i = from; i < to; i++) {
       out[i] = Math.min(Math.max(x[i], low[i]), high[i]);

@@ -4,7 +4,6 @@ import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.wire.FrameMarshaller;
 import dev.garrison.cluster.wire.GrpcLog;
 import dev.garrison.cluster.wire.NodeMethod;
-import dev.garrison.core.internal.Internal;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.Optional;
@@ -48,7 +47,6 @@ public final class Dialler implements Route {
   }
 
   /** Returns a channel to a peer, which speaks gRPC. Closed by the caller. */
-  @Internal
   public ManagedChannel peerChannel() {
     return forFrames(Sockets.withLargeFrames(node.channel()));
   }

@@ -1,6 +1,5 @@
 package dev.garrison.cluster.dial;
 
-import dev.garrison.core.internal.Internal;
 import io.grpc.ManagedChannel;
 import java.util.Optional;
 
@@ -14,7 +13,6 @@ public interface Route {
   ManagedChannel channel();
 
   /** Returns the name of the node's machine, if that is known. */
-  @Internal
   default Optional<String> host() {
     return Optional.empty();
   }

@@ -5,7 +5,6 @@ import com.google.common.io.MoreFiles;
 import com.google.protobuf.ByteString;
 import dev.garrison.cluster.wire.proto.FileList;
 import dev.garrison.cluster.wire.proto.ListedFile;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.folders.PartFiles;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -15,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** Describes a file or folder by names, sizes and hashes, alike at the server and at its nodes. */
-@Internal
 public final class FileLists {
   /** The limits in words. */
   public static final String LIMITS = "1 GiB and 500 files";

@@ -4,7 +4,6 @@ import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
@@ -33,7 +32,6 @@ public interface InboundRoute extends Route {
   /**
    * Whether the latest worker to attach sends its momentum itself, whatever the run's stages say.
    */
-  @Internal
   default boolean sendsPlainMomentum() {
     return false;
   }

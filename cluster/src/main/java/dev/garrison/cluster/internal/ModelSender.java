@@ -8,7 +8,6 @@ import dev.garrison.cluster.wire.RunningAverages;
 import dev.garrison.cluster.wire.proto.Averages;
 import dev.garrison.cluster.wire.proto.EvaluationAsked;
 import dev.garrison.cluster.wire.proto.ToNode;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -89,7 +88,6 @@ public final class ModelSender {
   }
 
   /** The same, on a site's validation examples if so chosen. */
-  @Internal
   public void askEvaluation(long step, Parameters model, boolean validation) {
     together(
         () -> {

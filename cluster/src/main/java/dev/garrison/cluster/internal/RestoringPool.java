@@ -1,6 +1,5 @@
 package dev.garrison.cluster.internal;
 
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.Set;
 
@@ -8,7 +7,6 @@ import java.util.Set;
  * A pool whose workers lose their state with their connection, and get the server's copy when they
  * return. A worker is <em>reset</em> if that copy is outdated. The training loop calls it.
  */
-@Internal
 public interface RestoringPool {
   /**
    * Names the classes of a worker's local attacks, before the first step. An attacker whose classes

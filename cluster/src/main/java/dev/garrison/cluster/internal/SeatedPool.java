@@ -1,7 +1,6 @@
 package dev.garrison.cluster.internal;
 
 import dev.garrison.cluster.WorkerPool;
-import dev.garrison.core.internal.Internal;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
@@ -17,7 +16,6 @@ public interface SeatedPool extends WorkerPool {
   long[] claims();
 
   /** Whether a step was given up for good, because too few holders have privacy budget left. */
-  @Internal
   default boolean isSpent() {
     return false;
   }

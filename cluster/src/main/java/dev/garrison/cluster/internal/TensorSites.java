@@ -1,13 +1,11 @@
 package dev.garrison.cluster.internal;
 
 import dev.garrison.core.DataShape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Model;
 import java.util.List;
 import java.util.Map;
 
 /** Sites that train named tensors, some of which may be frozen. The training loop calls it. */
-@Internal
 public interface TensorSites {
   /** By seat, the frozen tensors that a site says it changed for its latest answer, if any. */
   Map<Integer, List<String>> changedFrozen();

@@ -1,7 +1,6 @@
 package dev.garrison.cluster.link;
 
 import dev.garrison.cluster.tls.TlsContexts;
-import dev.garrison.core.internal.Internal;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ClientStreamTracer;
@@ -26,13 +25,11 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
 
 /** Dials one node, with a connection of its own for each call. Thread-safe. */
-@Internal
 public final class LinkChannel extends ManagedChannel {
   private static final Status SHUT_DOWN =
       Status.UNAVAILABLE.withDescription("the channel was shut down");
 
   /** Finds a node's addresses, and may wait for name servers. */
-  @Internal
   public interface Lookup {
     /** Returns the addresses in the order in which they are tried. */
     List<InetSocketAddress> addresses() throws UnknownHostException;

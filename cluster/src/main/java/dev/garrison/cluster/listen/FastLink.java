@@ -1,7 +1,6 @@
 package dev.garrison.cluster.listen;
 
 import com.google.common.base.Ticker;
-import dev.garrison.core.internal.Internal;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -12,7 +11,6 @@ import java.util.concurrent.TimeUnit;
  * within a second. gRPC takes only whole frames as signs of life, so large ones would make a slow
  * link look dead. The first handler of a pipeline; its event loop only.
  */
-@Internal
 public final class FastLink extends ChannelInboundHandlerAdapter {
   private static final int MIN_BYTES_PER_SECOND = 1 << 20;
 

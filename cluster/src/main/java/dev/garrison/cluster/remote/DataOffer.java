@@ -16,7 +16,6 @@ import dev.garrison.cluster.wire.proto.ListedFile;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserPath;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,7 +33,6 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** The files that a server sends to nodes that lack them. A node can get no others. Any thread. */
-@Internal
 public final class DataOffer {
   private static final Logger LOG = LogManager.getLogger();
 

@@ -12,7 +12,6 @@ import dev.garrison.cluster.internal.RunUpdates;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.proto.Evaluated;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
@@ -60,7 +59,6 @@ public final class RemoteEvaluator implements AutoCloseable {
   }
 
   /** The same with the files that the node may get. */
-  @Internal
   public RemoteEvaluator(Route node, RunSetup run, DataOffer data) {
     this.link =
         new NodeLink(

@@ -23,7 +23,6 @@ import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.udp.UdpOptions;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.OneDnn;
 import java.time.Duration;
 import java.util.List;
@@ -196,7 +195,6 @@ public final class RemotePool implements WorkerPool, RestoringPool {
   }
 
   /** The same with the port for datagrams, 0 for a free one, and the files that nodes may get. */
-  @Internal
   public RemotePool(
       ImmutableList<Route> nodes,
       RunSetup run,
@@ -242,13 +240,11 @@ public final class RemotePool implements WorkerPool, RestoringPool {
   }
 
   /** Has a step end without enough proposals once sites have declined it several times. */
-  @Internal
   public void skipDeclinedSteps() {
     skipsDeclined = true;
   }
 
   /** Changes the number of running averages in a proposal, while no site is connected. */
-  @Internal
   public void expectAverages(int size) {
     workers.receptions().forEach(one -> one.expectAverages(size));
     links.forEach(link -> link.expectAverages(size));
@@ -322,7 +318,6 @@ public final class RemotePool implements WorkerPool, RestoringPool {
         .reduce(new TrafficCounts(0, datagrams.bytes(), 0), TrafficCounts::plus);
   }
 
-  @Internal
   @Override
   public Optional<WaitTimes> waitTimes() {
     return Optional.of(workers.waits().sum());
@@ -346,20 +341,17 @@ public final class RemotePool implements WorkerPool, RestoringPool {
     workers.reception(worker).ifPresent(one -> one.backup().restore(Map.of()));
   }
 
-  @Internal
   @Override
   public void declareAttacks(int worker, List<Class<?>> attacks) {
     StateKind kind = StateKind.of(update, codec, attacks);
     workers.reception(worker).ifPresent(one -> one.backup().attacks(kind));
   }
 
-  @Internal
   @Override
   public Set<Integer> takeResets() {
     return workers.withBackup(WorkerBackup::takeReset);
   }
 
-  @Internal
   @Override
   public Set<Integer> outdatedWorkers() {
     return workers.withBackup(WorkerBackup::isOutdated);

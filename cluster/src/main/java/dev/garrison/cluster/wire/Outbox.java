@@ -3,7 +3,6 @@ package dev.garrison.cluster.wire;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.protobuf.MessageLite;
-import dev.garrison.core.internal.Internal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -25,7 +24,6 @@ public final class Outbox<M extends MessageLite> {
     void send(Frame<M> frame);
 
     /** Runs a task that sends frames, which may wait until it returns; see {@link Batching}. */
-    @Internal
     default void batch(Runnable sends) {
       sends.run();
     }
@@ -101,7 +99,6 @@ public final class Outbox<M extends MessageLite> {
   }
 
   /** Queues all that a task sends with nothing in between, and lets it leave in one write. */
-  @Internal
   public synchronized void together(Runnable sends) {
     line.batch(sends);
   }

@@ -3,7 +3,6 @@ package dev.garrison.tools.common;
 import com.google.common.collect.ImmutableList;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.FigureFile;
 import dev.garrison.runner.internal.DurableFiles;
@@ -41,7 +40,6 @@ public record Chart(String title, Supplier<Figure> figure, TextTable numbers) {
   }
 
   /** Writes all formats, for a paper if a width is given. */
-  @Internal
   public void write(Path name, Optional<PrintWidth> width) throws IOException {
     DurableFiles.write(Path.of(name + ".csv"), numbers.in(TextTable.Format.CSV));
     if (width.isPresent()) {

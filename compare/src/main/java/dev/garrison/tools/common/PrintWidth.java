@@ -5,7 +5,6 @@ import com.google.common.io.MoreFiles;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.OptionSet;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.figures.Figure;
 import dev.garrison.runner.figures.FigureFile;
 import dev.garrison.runner.figures.PrintLayout;
@@ -24,7 +23,6 @@ import java.util.regex.Pattern;
  *
  * @param points in PDF's points, of which an inch has 72
  */
-@Internal
 public record PrintWidth(double points) {
   /** The option's name. */
   public static final String OPTION = "width";

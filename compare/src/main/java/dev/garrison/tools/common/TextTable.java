@@ -5,7 +5,6 @@ import com.google.common.base.Enums;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.console.Table;
 import java.util.ArrayList;
 import java.util.List;
@@ -79,7 +78,6 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
   /**
    * Returns the whole table with some cells in bold. Plain text gives them a star, and CSV nothing.
    */
-  @Internal
   public String in(Format format, BiPredicate<Integer, Integer> bold) {
     return switch (format) {
       case TEXT -> Table.text(columns, styled(cell -> cell, "%s *", bold).rows, column -> false);

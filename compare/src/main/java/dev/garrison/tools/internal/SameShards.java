@@ -2,7 +2,6 @@ package dev.garrison.tools.internal;
 
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.python.PythonExperiment;
@@ -13,7 +12,6 @@ import dev.garrison.runner.options.internal.Flags;
 import java.util.List;
 
 /** Gives all runs of a seed the same honest workers' data, so that only their attacks differ. */
-@Internal
 public final class SameShards {
   private SameShards() {}
 

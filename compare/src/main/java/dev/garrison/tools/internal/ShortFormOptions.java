@@ -4,7 +4,6 @@ import com.google.common.collect.Sets;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.cli.internal.ShortForm;
 import dev.garrison.runner.options.internal.Flags;
@@ -17,7 +16,6 @@ import org.apache.commons.cli.Options;
 /**
  * Lets a program that compares runs take {@code FILE --label NAME}, as {@code garrison train} does.
  */
-@Internal
 public final class ShortFormOptions {
   private final ShortForm form;
   private final Arguments given;

@@ -3,7 +3,6 @@ package dev.garrison.tools.redteam;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.OptionSet;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.cli.internal.TypedNames;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.DurableFiles;
@@ -23,7 +22,6 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Writes the tables of Python's {@code garrison.compare}, once its red teams are done. */
-@Internal
 public final class CompareDefences {
   static {
     ConsoleLog.select();

@@ -10,7 +10,6 @@ import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import dev.garrison.aggregators.internal.python.PythonNames;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.tools.internal.EarlierResults;
 import dev.garrison.tools.sweep.store.StoredRun;
@@ -28,7 +27,6 @@ import java.util.Set;
  * The evaluations and notes of a red team's runs. Each run has a folder like one in a sweep's
  * store, so a sweep's queries can read them.
  */
-@Internal
 public final class KeptRuns {
   /** Their folder within the report's. */
   static final String FOLDER = "redteam-runs";

@@ -1,10 +1,8 @@
 package dev.garrison.tools.sweep;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.trainers.StopSignal;
 
 /** A program of another module that {@code sweep batch} can run. It is found as a service. */
-@Internal
 public interface BatchProgram {
   /** Returns the word that names the program in a batch's file. */
   String name();

@@ -16,7 +16,6 @@ import java.util.Set;
  * @param strings the string literals
  * @param texts all texts, including the names and descriptors of members
  */
-@Internal
 public record ConstantPool(Set<String> classes, Set<String> strings, Set<String> texts) {
   /** Reads the start of a class file, as section 4.4 of the JVM specification defines it. */
   public static ConstantPool read(byte[] classFile) throws IOException {

@@ -26,7 +26,6 @@ import java.util.stream.Stream;
  * Changes files so that the change survives a power cut once the method has returned. A name is
  * stored in its folder, so each method syncs that too. Any thread; an interrupt stays pending.
  */
-@Internal
 public final class Durable {
   private Durable() {}
 

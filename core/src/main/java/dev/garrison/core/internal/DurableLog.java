@@ -11,7 +11,6 @@ import java.nio.channels.AsynchronousFileChannel;
 import java.nio.file.Path;
 
 /** Appends to an existing file with the guarantee of {@link Durable}. One thread at a time. */
-@Internal
 public final class DurableLog implements Closeable {
   // Unlike a FileChannel, neither of these is closed by an interrupt
   private final OutputStream out;

@@ -34,7 +34,6 @@ public final class Escape {
   }
 
   /** Quotes a CSV cell where needed, but leaves a formula as it is. */
-  @Internal
   public static String csvQuoted(String cell) {
     return NEEDS_QUOTES.matchesAnyOf(cell) || cell.startsWith("#") || !cell.equals(cell.strip())
         ? '"' + cell.replace("\"", "\"\"") + '"'

@@ -1,7 +1,6 @@
 package dev.garrison.core.internal;
 
 /** A full collection stops all threads, so Garrison asks for one only in the JVM of a command. */
-@Internal
 public final class GarbageCollection {
   private GarbageCollection() {}
 

@@ -7,12 +7,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a type or member that is public only so that Garrison's own packages can reach it. Any
- * release may change or remove it, together with its nested types.
+ * Marks a member or nested type of a supported type that is public only so that Garrison's own
+ * packages can reach it. Any release may change or remove it.
  *
- * <p>What a release has shipped without this mark never gets it.
+ * <p>Types that {@code release/api.txt} does not list are unsupported as a whole, and need no mark.
  */
-@Internal
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.TYPE, ElementType.METHOD, ElementType.CONSTRUCTOR, ElementType.FIELD})

@@ -22,7 +22,6 @@ import java.util.Set;
  * any way. It is not reentrant. The file is created if necessary, and stays: if it were deleted,
  * two processes could each lock a file of their own. Any thread.
  */
-@Internal
 public final class ProcessLock implements Closeable {
   /** Whether several may hold the lock. */
   public enum Mode {

@@ -44,28 +44,21 @@ public enum StoredFormat {
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
   SITES(1),
   /** A run's {@code outcome.json}. */
-  @Internal
   OUTCOME(4),
   /** A manifest of shards. */
-  @Internal
   MANIFEST(3),
   /** The list of models in the run or the export of an ensemble. */
-  @Internal
   ENSEMBLE(2),
   /** A rehearsal's folder, marked in {@code rehearsal.json}. */
-  @Internal
   REHEARSAL(1),
 
   /** The file that ties a model without text or source to the model that it stands in for. */
-  @Internal
   TEXT_FALLBACK(2),
 
   /** A table's summary. */
-  @Internal
   SUMMARY(2),
 
   /** The leaderboard's {@code results.json}. */
-  @Internal
   LEADERBOARD(2);
 
   /** The property, or the file, that holds the version. */

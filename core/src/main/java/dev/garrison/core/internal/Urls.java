@@ -6,7 +6,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Keeps a URL from being taken for a local path, which would make a folder like {@code hdfs:}. */
-@Internal
 public final class Urls {
   /**
    * One slash is enough: Hadoop writes {@code dbfs:/a}, and libraries for paths drop the second.

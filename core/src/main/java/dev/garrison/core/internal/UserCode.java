@@ -37,7 +37,6 @@ import java.util.stream.Collectors;
  * and the classes and resources that these load by a literal name or as services. Garrison and its
  * own libraries are left out. Not thread-safe.
  */
-@Internal
 public final class UserCode {
   private static final String CLASS = ".class";
   private static final String SERVICES = "META-INF/services/";

@@ -1,12 +1,10 @@
 package dev.garrison.experiments.internal;
 
-import dev.garrison.core.internal.Internal;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.format.DateTimeFormatter;
 
 /** Writes the dates that a file stores as numbers, in a form that has only one reading. */
-@Internal
 public final class IsoDates {
   private IsoDates() {}
 

@@ -1,12 +1,10 @@
 package dev.garrison.experiments.internal;
 
 import com.google.common.math.Quantiles;
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.stream.DoubleStream;
 
 /** Finds medians by sorting. Guava's selection takes quadratic time if most values are equal. */
-@Internal
 public final class Medians {
   private Medians() {}
 

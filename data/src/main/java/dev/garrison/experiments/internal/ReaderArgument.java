@@ -1,10 +1,8 @@
 package dev.garrison.experiments.internal;
 
 import dev.garrison.core.ShellWords;
-import dev.garrison.core.internal.Internal;
 
 /** Spells the table reader's arguments for messages. */
-@Internal
 public final class ReaderArgument {
   private ReaderArgument() {}
 

@@ -1,7 +1,6 @@
 package dev.garrison.experiments.schema;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.internal.Internal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -10,7 +9,6 @@ import java.util.Set;
  * Inputs that are 1 where a number or date is missing. In a schema, the mark of the column {@code
  * x} is the column {@code missing(x)} with the one category {@code missing}.
  */
-@Internal
 public final class MissingMarks {
   /** A mark's only category. */
   public static final String CATEGORY = "missing";

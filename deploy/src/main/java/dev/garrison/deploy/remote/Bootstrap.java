@@ -8,7 +8,6 @@ import com.google.common.io.Resources;
 import dev.garrison.core.NativeLibrary;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.deploy.launchers.CommandWords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -69,7 +68,6 @@ public record Bootstrap(
   }
 
   /** The script's settings and functions for a host, which start nothing. */
-  @Internal
   public String functions(String host) {
     StringBuilder script = new StringBuilder();
     // First: the shell needs it to find programs, and it cannot override the script's own variables

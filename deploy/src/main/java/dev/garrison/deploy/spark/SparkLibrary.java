@@ -6,7 +6,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.deploy.remote.Distribution;
 import dev.garrison.deploy.task.EmbeddedRank;
 import dev.garrison.deploy.task.TaskMain;
@@ -50,7 +49,6 @@ import org.apache.logging.log4j.LogManager;
  * their signatures. These have only the JDK's types, since the two sides share no other class.
  * Thread-safe.
  */
-@Internal
 public final class SparkLibrary {
   private static final Gson PANEL_JSON =
       new GsonBuilder().serializeSpecialFloatingPointValues().create();

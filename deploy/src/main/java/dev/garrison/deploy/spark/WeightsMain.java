@@ -1,7 +1,6 @@
 package dev.garrison.deploy.spark;
 
 import dev.garrison.core.cli.Program;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.ProbabilityNote;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.state.internal.StoredModel;
@@ -14,7 +13,6 @@ import org.apache.logging.log4j.LogManager;
  * Copies a model's weights out of its checkpoint. That takes TensorFlow's native library, which
  * stays out of Spark's processes, since these may have another version of it.
  */
-@Internal
 public final class WeightsMain {
   static {
     ConsoleLog.select();

@@ -1,7 +1,6 @@
 package dev.garrison.deploy.task;
 
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.cli.Request;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -15,7 +14,6 @@ import java.util.function.Supplier;
  * Does the work of rank 0 within another program, which saves a JVM. That program starts the
  * runner, and then calls {@link #get} several times a second. Not thread-safe.
  */
-@Internal
 public final class EmbeddedRank implements Supplier<byte[]>, Closeable {
   private final TaskRequest task;
   private final Rendezvous meeting;

@@ -6,7 +6,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.Program;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndOfInput;
@@ -102,7 +101,6 @@ public final class TaskMain {
   }
 
   /** Checks a run's options as every rank would, and returns them under their full names. */
-  @Internal
   public static OptionValues checkOptions(List<String> args) {
     OptionValues run =
         TaskRequest.read(

@@ -5,7 +5,6 @@ import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.Unlisted;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.internal.TestShare;
@@ -20,7 +19,6 @@ import java.util.Optional;
  */
 @Plugin(name = JavaData.NAME, summary = "examples that a Java program holds in memory")
 @Unlisted
-@Internal
 public final class JavaData extends DatasetExperiment {
   /** The plugin's name. */
   public static final String NAME = "java-data";

@@ -10,7 +10,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
@@ -38,7 +37,6 @@ import java.util.function.Supplier;
     name = "shards",
     summary =
         "Parquet, CSV or TFRecord files that stream from the workers' own disks, listed in a manifest; default model logistic, for values linregnet, for images resnet18")
-@Internal
 public final class Shards implements Experiment, ServerValidation, SendsFiles {
   private final Options options;
   private final boolean balanced;

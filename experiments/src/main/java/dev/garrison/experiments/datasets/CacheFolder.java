@@ -1,12 +1,10 @@
 package dev.garrison.experiments.datasets;
 
-import dev.garrison.core.internal.Internal;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 
 /** Where downloads are kept, as each operating system wants it. */
-@Internal
 public final class CacheFolder {
   private CacheFolder() {}
 

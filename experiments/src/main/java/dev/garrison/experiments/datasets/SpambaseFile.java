@@ -4,7 +4,6 @@ import com.google.common.annotations.VisibleForTesting;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -13,7 +12,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds or downloads Spambase, the table of e-mails in the UCI Machine Learning Repository. */
-@Internal
 public final class SpambaseFile {
   private static final String NAME = "spambase.data";
 

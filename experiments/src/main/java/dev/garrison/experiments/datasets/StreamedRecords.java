@@ -3,7 +3,6 @@ package dev.garrison.experiments.datasets;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
@@ -18,7 +17,6 @@ import java.util.function.IntFunction;
 import java.util.function.ObjIntConsumer;
 
 /** ImageNet's kind of TFRecord files, for a caller that keeps their index on disk. */
-@Internal
 public final class StreamedRecords {
   private StreamedRecords() {}
 

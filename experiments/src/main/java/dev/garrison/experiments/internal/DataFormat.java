@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Streams;
-import dev.garrison.core.internal.Internal;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
@@ -13,7 +12,6 @@ import java.util.stream.Stream;
  * A kind of data that users bring, with what it can do. The implementations are listed in {@code
  * META-INF/services}, since they depend on the packages that ask for them.
  */
-@Internal
 public interface DataFormat {
   /** The format that an experiment reads; empty if it has its own data. */
   static Optional<DataFormat> named(String experiment) {

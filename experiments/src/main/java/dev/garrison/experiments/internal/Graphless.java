@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -20,19 +19,16 @@ public interface Graphless {
   void write(Path dir, float[] values) throws IOException;
 
   /** The classes' names in the order of its outputs; empty if they are unknown. */
-  @Internal
   default ImmutableList<String> labels() {
     return ImmutableList.of();
   }
 
   /** Whether a site with any other {@link #labels} is refused. */
-  @Internal
   default boolean requiresLabels() {
     return false;
   }
 
   /** Its tensors' names in the order that the sites' code expects; empty if that is unknown. */
-  @Internal
   default ImmutableList<String> order() {
     return ImmutableList.of();
   }
@@ -45,7 +41,6 @@ public interface Graphless {
   /**
    * The same model, with the tensors that only its file froze as state; empty if none can travel.
    */
-  @Internal
   default Optional<Graphless> unfrozen() {
     return Optional.empty();
   }

@@ -1,12 +1,10 @@
 package dev.garrison.experiments.internal;
 
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A text file that says what an export's probabilities mean. Programs read only its name. */
-@Internal
 public enum ProbabilityNote {
   /** The classes were balanced in training, and nothing undoes that. */
   BALANCED(

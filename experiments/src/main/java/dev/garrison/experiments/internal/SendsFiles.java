@@ -1,10 +1,8 @@
 package dev.garrison.experiments.internal;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Set;
 
 /** An experiment whose small files a cluster's server sends to the nodes that lack them. */
-@Internal
 public interface SendsFiles {
   /**
    * The arguments that name such a file or folder. A node builds the experiment with the paths of

@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal;
 
-import dev.garrison.core.internal.Internal;
 import org.tensorflow.types.TInt32;
 
 /**
@@ -10,7 +9,6 @@ import org.tensorflow.types.TInt32;
  * address, and TensorFlow Java throws on that. TensorFlow chooses the allocator once, at the first
  * tensor, and takes the pool only if a session or a server has been opened by then.
  */
-@Internal
 public final class TensorAllocator {
   private TensorAllocator() {}
 

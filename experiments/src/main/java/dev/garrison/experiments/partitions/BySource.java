@@ -6,7 +6,6 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.RowSources;
@@ -19,7 +18,6 @@ import java.util.Optional;
  * the sources that the screening suspects share one worker. Immutable.
  */
 @Plugin(name = BySource.NAME, summary = "each source's rows stay with one worker; see --source")
-@Internal
 public final class BySource implements Partition {
   /** The plugin's name. */
   public static final String NAME = "by-source";

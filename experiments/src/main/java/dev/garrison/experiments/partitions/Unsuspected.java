@@ -2,7 +2,6 @@ package dev.garrison.experiments.partitions;
 
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.internal.sources.SourceAudit;
@@ -15,7 +14,6 @@ import java.util.Arrays;
 @Plugin(
     name = Unsuspected.NAME,
     summary = "every worker draws from the rows of all sources that do not look faulty")
-@Internal
 public final class Unsuspected implements Partition {
   /** The plugin's name. */
   public static final String NAME = "unsuspected";

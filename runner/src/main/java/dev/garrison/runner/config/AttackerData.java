@@ -3,7 +3,6 @@ package dev.garrison.runner.config;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.Optional;
 
@@ -11,7 +10,6 @@ import java.util.Optional;
  * The values of {@code --attacker-data}. Under each, the honest workers of a seed have the same
  * examples whatever the attack, and also without one.
  */
-@Internal
 public enum AttackerData {
   /** The honest workers divide all examples, and the attackers hold copies of some. */
   COPIED,

@@ -6,7 +6,6 @@ import com.google.common.base.Splitter;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.SavedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -30,7 +29,6 @@ import java.util.regex.Pattern;
  * The files that a command reads, and the check that none of its outputs replaces one. Files are
  * compared by identity, so links and other spellings of a path make no difference. One thread.
  */
-@Internal
 public final class CommandInputs {
   /** An argument of a plugin, at any depth. The group is its value, which may be in parentheses. */
   private static final Pattern ARGUMENT =

@@ -9,7 +9,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.runner.internal.SavedRun;
@@ -57,7 +56,6 @@ public final class ConfigFile {
    *
    * @param change applied before the given options override them
    */
-  @Internal
   public static OptionValues complete(OptionValues given, UnaryOperator<OptionValues> change) {
     refuseStoredReading(given);
     if (!given.has(OPTION)) {
@@ -132,7 +130,6 @@ public final class ConfigFile {
   }
 
   /** Returns the folder of the run that the option names, or empty for other JSON. */
-  @Internal
   public static Optional<Path> runFolder(String source) {
     return Optional.of(source)
         .filter(text -> !UserJson.beginsAsObject(text))

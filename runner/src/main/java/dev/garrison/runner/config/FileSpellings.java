@@ -6,7 +6,6 @@ import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
@@ -18,7 +17,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Reads a file of options, whose names are spelled in any way that the command line takes. */
-@Internal
 public final class FileSpellings {
   private FileSpellings() {}
 

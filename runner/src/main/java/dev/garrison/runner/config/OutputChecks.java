@@ -1,7 +1,6 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.FallbackFile;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.HostFlags;
@@ -11,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** Compares each output of a run with the files that the run reads. */
-@Internal
 public final class OutputChecks {
   private OutputChecks() {}
 

@@ -1,7 +1,6 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.options.internal.Flags;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -11,7 +10,6 @@ import java.util.Optional;
  * Judges a {@code --round-f} that some samples exceed. Papers accept that, so a simulation only
  * warns. With real workers, one such step could ruin the model, so it is refused.
  */
-@Internal
 public final class SamplingRisk {
   private SamplingRisk() {}
 

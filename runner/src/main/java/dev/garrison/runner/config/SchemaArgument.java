@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.bundled.Csv;
 import dev.garrison.experiments.bundled.JavaData;
 import dev.garrison.experiments.bundled.Shards;
@@ -18,7 +17,6 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Reads and replaces the argument {@code schema} of a run on a table or on shards. */
-@Internal
 public final class SchemaArgument {
   private static final String NAME = "schema";
 

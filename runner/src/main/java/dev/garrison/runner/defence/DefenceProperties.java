@@ -14,7 +14,6 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.OutlierRules;
 import dev.garrison.runner.internal.PluginTree;
 import dev.garrison.runner.options.internal.Flags;
@@ -30,7 +29,6 @@ import java.util.Optional;
  * @param before the pre-aggregators
  * @param f the declared number of Byzantine workers
  */
-@Internal
 public record DefenceProperties(
     PluginRegistry registry, List<PluginSpec> before, PluginSpec rule, int f) {
   /** The first stage that would see the mostly zero rows of a codec like top-k, and go wrong. */

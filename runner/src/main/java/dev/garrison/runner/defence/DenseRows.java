@@ -13,14 +13,12 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Finds the stages that go wrong at coordinates where most rows are zero. */
-@Internal
 public final class DenseRows {
   private DenseRows() {}
 

@@ -2,12 +2,10 @@ package dev.garrison.runner.defence;
 
 import com.google.gson.JsonObject;
 import dev.garrison.aggregators.Traits;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.Degradation;
 import java.util.Optional;
 
 /** Tells whether a defence skipped more steps than is usual for it. */
-@Internal
 public final class SkippedSteps {
   private SkippedSteps() {}
 

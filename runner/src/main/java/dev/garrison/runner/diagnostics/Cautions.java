@@ -8,7 +8,6 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Caution;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceProperties;
 import dev.garrison.runner.options.internal.Flags;
@@ -17,7 +16,6 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Finds the parts of a defence that run with a default which does not protect. */
-@Internal
 public final class Cautions {
   private Cautions() {}
 

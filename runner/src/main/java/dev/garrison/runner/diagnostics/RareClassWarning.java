@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableMap;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
@@ -20,7 +19,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** Warns before training if a run's defence and batch size are likely to erase a rare class. */
-@Internal
 public final class RareClassWarning {
   private RareClassWarning() {}
 

@@ -3,7 +3,6 @@ package dev.garrison.runner.diagnostics;
 import com.google.gson.JsonObject;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.ShardedDataset;
@@ -27,7 +26,6 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Says whose rows the workers have, or that they are nobody's in particular. */
-@Internal
 public final class RowOwners {
   private static final int MAX_NAMES = 3;
 

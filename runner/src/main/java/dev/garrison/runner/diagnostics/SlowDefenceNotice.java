@@ -1,12 +1,10 @@
 package dev.garrison.runner.diagnostics;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.trainers.PhaseTimes;
 import java.util.Locale;
 import java.util.Optional;
 
 /** Says once, as soon as it is clear, that the defence dominates a run's time. Not thread-safe. */
-@Internal
 public final class SlowDefenceNotice {
   private static final double MIN_SECONDS = 10;
   private static final double MIN_SECONDS_LEFT = 60;

@@ -2,7 +2,6 @@ package dev.garrison.runner.diagnostics;
 
 import com.google.common.collect.Streams;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
@@ -35,7 +34,6 @@ import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
 /** Gathers a run's {@link SourceReport}. Not thread-safe. */
-@Internal
 public final class SourceReview {
   /** A loss of so much accuracy, or five times that share of the RMSE, is worth a warning. */
   private static final double MAX_COST = 0.03;

@@ -3,7 +3,6 @@ package dev.garrison.runner.diagnostics;
 import com.google.common.base.Joiner;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.Degradation;
 import dev.garrison.runner.options.internal.HostFlags;
 import dev.garrison.runner.records.WorkerTotals;
@@ -20,7 +19,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Counts the training examples that a cluster's absent workers kept from the model. */
-@Internal
 public final class UnusedRows {
   private static final int MOST_NAMED = 10;
 

@@ -1,7 +1,6 @@
 package dev.garrison.runner.diagnostics;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.console.Table;
 import dev.garrison.runner.records.WorkerTotals;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A table for a terminal, of the workers with late, missing or malformed proposals. */
-@Internal
 public final class WorkersTable {
   private static final int MOST_ROWS = 20;
   private static final ImmutableList<String> TITLES =

@@ -1,6 +1,5 @@
 package dev.garrison.runner.figures;
 
-import dev.garrison.core.internal.Internal;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.text.NumberFormat;
@@ -90,7 +89,6 @@ public final class Axes {
    * Returns an axis for values of any sign and size. It is logarithmic only for positive values: on
    * request, or if great ones would hide the rest.
    */
-  @Internal
   public static ValueAxis anyValues(
       String label, Collection<YIntervalSeriesCollection> panels, Range x, boolean logarithmic) {
     Range values = values(panels, x, Double.POSITIVE_INFINITY);

@@ -3,7 +3,6 @@ package dev.garrison.runner.figures;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.DurableFiles;
 import java.awt.Font;
 import java.awt.font.FontRenderContext;
@@ -45,7 +44,6 @@ public final class FigureFile {
   }
 
   /** Throws a UserException that names the file, if this Java cannot draw. */
-  @Internal
   public static void checkFonts(Path file) {
     if (System.getProperty("java.awt.headless") == null) {
       System.setProperty("java.awt.headless", "true");

@@ -6,7 +6,6 @@ import com.google.common.collect.Lists;
 import com.google.common.math.IntMath;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
-import dev.garrison.core.internal.Internal;
 import java.awt.Color;
 import java.awt.FontMetrics;
 import java.awt.Graphics2D;
@@ -35,7 +34,6 @@ import org.jfree.data.xy.XYDataset;
  * @param figure has no title or caption; is wider than was asked if its contents need that
  * @param caption the removed text, in one line
  */
-@Internal
 public record PrintLayout(Figure figure, String caption) {
   // All lengths are in pixels.
   private static final int MIN_PANEL_WIDTH = 180;

@@ -1,13 +1,11 @@
 package dev.garrison.runner.internal;
 
-import dev.garrison.core.internal.Internal;
 import java.util.stream.Stream;
 
 /**
  * Selects the log format of Garrison's programs. Log4j does not find that file by itself, so an
  * application that embeds Garrison keeps its own.
  */
-@Internal
 public final class ConsoleLog {
   private static final String PROPERTY = "log4j2.configurationFile";
 

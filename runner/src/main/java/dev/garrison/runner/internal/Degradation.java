@@ -2,7 +2,6 @@ package dev.garrison.runner.internal;
 
 import com.google.common.base.Ascii;
 import com.google.gson.JsonObject;
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -31,7 +30,6 @@ public record Degradation(Kind kind, String why) {
     /** An error ended the run before its last step. */
     FAILED,
     /** More training rows went unused than the user allows. */
-    @Internal
     UNUSED_ROWS;
 
     /** The name in files and output, like {@code never-started}. */

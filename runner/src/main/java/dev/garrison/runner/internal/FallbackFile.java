@@ -1,7 +1,6 @@
 package dev.garrison.runner.internal;
 
 import com.google.gson.JsonObject;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.schema.Schema;
@@ -19,7 +18,6 @@ import java.util.Optional;
  *     unknown
  * @param omitsSource whether it does without the source, instead of text
  */
-@Internal
 public record FallbackFile(String schemaDigest, boolean takesEmptyRows, boolean omitsSource) {
   /** The subfolder, which is an ordinary run or export. */
   public static final String FOLDER = "text-fallback";

@@ -5,7 +5,6 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
-import dev.garrison.core.internal.Internal;
 import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -23,7 +22,6 @@ import java.util.concurrent.TimeUnit;
  * An HTTP server that drops clients who break off. The JDK's own time limits are off by default,
  * and can be set only for the whole JVM, before its first server starts. Any thread.
  */
-@Internal
 public final class HttpPort implements AutoCloseable {
   private static final int THREADS = 64;
   private static final Duration REQUEST_TIME = Duration.ofSeconds(5);

@@ -1,7 +1,6 @@
 package dev.garrison.runner.internal;
 
 import com.google.common.base.Throwables;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.Graphs;
 import java.util.concurrent.CompletableFuture;
@@ -10,7 +9,6 @@ import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 
 /** Starts TensorFlow and Log4j on other cores, since each takes some tenths of a second. */
-@Internal
 public final class Libraries {
   private Libraries() {}
 

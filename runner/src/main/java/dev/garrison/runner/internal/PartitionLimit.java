@@ -1,10 +1,8 @@
 package dev.garrison.runner.internal;
 
-import dev.garrison.core.internal.Internal;
 import java.time.Duration;
 
 /** The time limit that lets a deployed node and its SSH connection outlast a network partition. */
-@Internal
 public final class PartitionLimit {
   private static final Duration LONGEST_PARTITION = Duration.ofSeconds(60);
 

@@ -12,7 +12,6 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.StandardArguments;
 import java.util.List;
@@ -25,7 +24,6 @@ import java.util.stream.Stream;
  *
  * @param registry plugins that it does not know are left as they are
  */
-@Internal
 public record PluginTree(PluginRegistry registry) {
   /** Changes the arguments of one plugin. */
   @FunctionalInterface

@@ -1,11 +1,9 @@
 package dev.garrison.runner.internal;
 
-import dev.garrison.core.internal.Internal;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.ThreadContext;
 
 /** Keeps the remarks on data out of the log, where they would be repeated. */
-@Internal
 public final class Quietly {
   /** While a thread has this key, garrison-log4j2.xml drops its messages. */
   private static final String QUIET = "garrison.quiet";

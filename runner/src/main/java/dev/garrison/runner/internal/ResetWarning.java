@@ -1,6 +1,5 @@
 package dev.garrison.runner.internal;
 
-import dev.garrison.core.internal.Internal;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -9,7 +8,6 @@ import java.util.regex.Pattern;
  * Writes and recognizes the warning that workers went on from an outdated state. Runs store it, so
  * its beginning must not change. Steps count from 1, as in {@code metrics.csv}.
  */
-@Internal
 public final class ResetWarning {
   /** The part of a checkpoint that records resets. */
   public static final String PART = "resets";

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableMap;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.garrison.aggregators.StepNotes;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.Map;
 import java.util.Set;
 
 /** Collects what the parts of a run add to its outcome. Any thread. */
-@Internal
 public final class RunNotes {
   /** Remote workers can cause warnings, so their number is bounded. */
   private static final int MOST_WARNINGS = 100;

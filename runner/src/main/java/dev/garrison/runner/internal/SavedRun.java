@@ -14,7 +14,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -214,7 +213,6 @@ public final class SavedRun {
   }
 
   /** Returns whether its table has sources, but one notation for all of them. */
-  @Internal
   public boolean readsSourcesTogether() {
     return get(
         run -> {

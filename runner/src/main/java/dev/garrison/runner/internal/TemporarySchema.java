@@ -1,6 +1,5 @@
 package dev.garrison.runner.internal;
 
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -9,7 +8,6 @@ import java.nio.file.Path;
 /**
  * A derived schema in a temporary file. Readers and nodes need a file before the run has a folder.
  */
-@Internal
 public final class TemporarySchema implements AutoCloseable {
   private final Path file;
 

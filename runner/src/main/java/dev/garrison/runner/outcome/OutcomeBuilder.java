@@ -3,7 +3,6 @@ package dev.garrison.runner.outcome;
 import com.google.common.collect.Streams;
 import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.defence.SkippedSteps;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.ClassScores;
@@ -33,7 +32,6 @@ import java.util.stream.Stream;
  * Builds every {@link RunOutcome}: from what a folder records, and what the run itself knows
  * better. One thread.
  */
-@Internal
 public final class OutcomeBuilder {
   private final Optional<Path> dir;
   final JsonObject identity;

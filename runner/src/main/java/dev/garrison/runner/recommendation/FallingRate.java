@@ -7,7 +7,6 @@ import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
 import com.google.gson.JsonObject;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.PluginTree;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.schedules.Polynomial;
@@ -25,7 +24,6 @@ import java.util.Optional;
  *
  * @param ends the rising steps at which it reaches zero
  */
-@Internal
 public record FallingRate(double peak, double power, List<Long> ends) {
   private static final String ONCE = "polynomial";
   private static final String EXTENDED = "warm-restarts";

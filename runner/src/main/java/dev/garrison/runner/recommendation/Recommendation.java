@@ -5,7 +5,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
@@ -34,7 +33,6 @@ import java.util.stream.Stream;
  * @param notes what the choices imply, a line each
  * @param warnings where the run is not known to be safe, each with its remedy
  */
-@Internal
 public record Recommendation(OptionValues chosen, List<String> notes, List<String> warnings) {
   /** Fits the recommendation to a new run. Reads its data. */
   public static Recommendation of(PluginRegistry registry, OptionValues options) {

@@ -1,9 +1,6 @@
 package dev.garrison.runner.recommendation;
 
-import dev.garrison.core.internal.Internal;
-
 /** Who has chosen a run's task and its schedule. */
-@Internal
 public enum RunKind {
   /** The user has named the task, and the recommendation may choose the learning rate. */
   FULL_FORM,

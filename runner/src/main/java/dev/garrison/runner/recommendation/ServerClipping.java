@@ -1,13 +1,11 @@
 package dev.garrison.runner.recommendation;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.optimizers.Sgdw;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.Optional;
 
 /** Lets other rules be compared with the recommended defence, whose high rate needs clipping. */
-@Internal
 public final class ServerClipping {
   private static final String PREFIX = "clipping,threshold:";
 

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Durable;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import java.io.IOException;
@@ -22,7 +21,6 @@ import org.apache.logging.log4j.LogManager;
  * @param missing proposals that a step went without
  * @param malformed answers that could not be read
  */
-@Internal
 public record FaultTotals(long skipped, long missing, long malformed) {
   /** Those of a run without steps. */
   public static final FaultTotals NONE = new FaultTotals(0, 0, 0);

@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -20,7 +19,6 @@ import java.util.function.ToDoubleFunction;
 /**
  * The means of the finite numbers that a run's plugins noted under one name. Immutable once read.
  */
-@Internal
 public final class NoteSummary {
   /** Marks a note among the metrics of a plot or a sweep. */
   public static final String PREFIX = "note:";

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.primitives.Doubles;
 import dev.garrison.aggregators.NoteSink;
-import dev.garrison.core.internal.Internal;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import java.util.regex.Pattern;
  * {@code plugin-notes.csv}: a row for each number that a rule or an attack noted. The file exists
  * once there is one. Not thread-safe.
  */
-@Internal
 public final class NotesFile implements AutoCloseable {
   /** Its name in a run's folder. */
   public static final String NAME = "plugin-notes.csv";

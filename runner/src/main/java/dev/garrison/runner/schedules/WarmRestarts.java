@@ -3,7 +3,6 @@ package dev.garrison.runner.schedules;
 import com.google.common.collect.Ordering;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 
 /**
@@ -16,7 +15,6 @@ import java.util.List;
     name = "warm-restarts",
     summary =
         "Falls to zero at each of the given steps, and then continues as a run to the next one would")
-@Internal
 public final class WarmRestarts implements LearningRate {
   private final double initial;
   private final double power;

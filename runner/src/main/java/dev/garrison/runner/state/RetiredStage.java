@@ -10,7 +10,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.Reason;
 import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.internal.PluginTree;
 import dev.garrison.runner.internal.SavedRun;
@@ -27,7 +26,6 @@ import java.util.regex.Pattern;
  * Migrates the stage {@link Retired#AUTO_WINSORIZE} to what it had decided on: {@code winsorize},
  * or no stage. Its checkpoints have the share of the first update that clamping would remove.
  */
-@Internal
 public final class RetiredStage {
   private static final String OPTION = "pre-aggregators";
   private static final String WINSORIZE = "winsorize";

@@ -1,9 +1,6 @@
 package dev.garrison.runner.suspects;
 
-import dev.garrison.core.internal.Internal;
-
 /** What may be wrong with a worker, the gravest first. */
-@Internal
 public enum Concern {
   OPPOSED_OR_OVERSIZED("opposed or oversized"),
   DEFECTIVE("defective"),

@@ -1,6 +1,5 @@
 package dev.garrison.runner.suspects;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.records.internal.ProposalStats;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -14,7 +13,6 @@ import java.util.Locale;
  * @param evidence a clause with the figures
  * @param rows the records that show it, if it comes from any
  */
-@Internal
 public record Finding(Concern concern, String evidence, List<ProposalStats> rows) {
   Finding(Concern concern, String evidence) {
     this(concern, evidence, List.of());

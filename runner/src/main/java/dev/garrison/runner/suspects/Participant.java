@@ -1,7 +1,6 @@
 package dev.garrison.runner.suspects;
 
 import dev.garrison.cluster.internal.federation.Tenure;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.records.internal.ProposalStats;
 import java.util.BitSet;
@@ -19,7 +18,6 @@ import java.util.Optional;
  * @param stats what it sent, in order
  * @param scores the model's latest scores on a site's own test examples
  */
-@Internal
 public record Participant(
     String name,
     Optional<Tenure> tenure,

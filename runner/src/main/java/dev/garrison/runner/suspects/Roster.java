@@ -13,7 +13,6 @@ import dev.garrison.cluster.internal.federation.SiteFiles;
 import dev.garrison.cluster.internal.federation.SiteStatus;
 import dev.garrison.cluster.internal.federation.Tenure;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.runner.internal.scores.DataNames;
 import dev.garrison.runner.internal.scores.Scorecard;
@@ -35,7 +34,6 @@ import java.util.stream.Stream;
 /**
  * Reads from a run's folder who took part. A seat's records count for whoever had it at that step.
  */
-@Internal
 public final class Roster {
   private static final ImmutableList<String> EVENTS =
       ImmutableList.of("missing", "late", "malformed", "excluded");

@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.shards.ShardNotes;
 import dev.garrison.experiments.partitions.AllExamples;
 import dev.garrison.experiments.partitions.BySource;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
 /**
  * Recognizes runs whose workers stand for nobody, so that a finding about one would mean nothing.
  */
-@Internal
 public final class SimulatedWorkers {
   private SimulatedWorkers() {}
 

@@ -5,7 +5,6 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.gson.JsonObject;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.scores.Scorecard;
 import dev.garrison.runner.internal.vote.EnsembleFile;
 import dev.garrison.runner.records.internal.ProposalStats;
@@ -26,7 +25,6 @@ import java.util.stream.Collectors;
  * Gathers the findings about all participants, and puts them into words. It uses only what the run
  * observed, never the list of simulated attackers, so it says what it would say on a real cluster.
  */
-@Internal
 public final class Suspects {
   /** The number of measured proposals that {@link #wasCompared} needs. */
   public static final int LEAST_PROPOSALS = ProposalEvidence.LEAST_PROPOSALS;

@@ -2,7 +2,6 @@ package dev.garrison.runner.suspects;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Streams;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +15,6 @@ import java.util.Map;
  *
  * @param cells by column, in the file's order
  */
-@Internal
 public record WorkerRow(Map<String, String> cells) {
   private static final Splitter COMMAS = Splitter.on(',');
 

@@ -12,7 +12,6 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.StandardArguments;
 import dev.garrison.experiments.internal.DataFile;
@@ -38,7 +37,6 @@ import java.util.List;
  * Refuses what a run's options alone reveal, for programs that would otherwise start a cluster
  * first. It reads no data, and contacts no host.
  */
-@Internal
 public final class EarlyCheck {
   private static final ImmutableMap<RunOption<?>, PluginKind<?>> KINDS =
       ImmutableMap.<RunOption<?>, PluginKind<?>>builder()

@@ -4,7 +4,6 @@ import dev.garrison.attacks.AttackTarget;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
@@ -16,7 +15,6 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The model of a finished run, on which a program tries triggers. One thread. */
-@Internal
 public final class ProbedModel implements AutoCloseable {
   private final PreparedRun run;
   private final ResultModel result;

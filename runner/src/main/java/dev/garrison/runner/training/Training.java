@@ -292,7 +292,8 @@ public final class Training implements AutoCloseable {
     return conclusion.scores(result);
   }
 
-  /** The scores and the verdict of the result that {@link #run} returned. Not API. */
+  /** The scores and the verdict of the result that {@link #run} returned. */
+  @Internal
   public Scorecard scorecard() {
     return run.verdict.card();
   }

@@ -1,6 +1,5 @@
 package dev.garrison.runner.trials;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.validation.Answers.Answer;
 import java.util.List;
@@ -21,7 +20,6 @@ import java.util.stream.IntStream;
  * @param other the other model's mean error
  * @param standardError of the difference, with each item as one observation
  */
-@Internal
 public record Comparison(int rows, double usual, double other, double standardError) {
   /** Takes each model's answers, and each row's source and item. */
   static Comparison of(

@@ -5,7 +5,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.items.MajorityLabels;
@@ -26,7 +25,6 @@ import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 
 /** Training without a defence, on the pooled rows of all sources but the suspects. */
-@Internal
 public final class PooledTraining {
   /** The one worker's batch stands for those of all workers, up to this size. */
   private static final int MAX_BATCH = 256;

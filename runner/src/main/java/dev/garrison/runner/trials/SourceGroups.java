@@ -1,6 +1,5 @@
 package dev.garrison.runner.trials;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.sources.SourcePacking;
 import dev.garrison.experiments.internal.sources.SourceWorkers;
@@ -11,7 +10,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Keeps f sources from deciding a comparison on validation rows. */
-@Internal
 public final class SourceGroups {
   private SourceGroups() {}
 

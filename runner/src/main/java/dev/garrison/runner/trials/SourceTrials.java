@@ -8,7 +8,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Partition;
@@ -39,7 +38,6 @@ import java.util.stream.IntStream;
  * Compares two ways to train a table with sources, on one or two quarters of its items. No test row
  * is read, and no suspect's row is scored. Thread-safe.
  */
-@Internal
 public final class SourceTrials {
   private static final int FOLDS = 4;
   private static final int MAX_STEPS = 300;
@@ -59,7 +57,6 @@ public final class SourceTrials {
    *
    * @param data has the rows of the trials' experiment, perhaps with other inputs and another model
    */
-  @Internal
   public record Candidate(RunConfig run, Experiment data) {}
 
   private final PluginRegistry registry;

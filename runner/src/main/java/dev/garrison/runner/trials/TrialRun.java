@@ -13,7 +13,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserCode;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
@@ -61,7 +60,6 @@ import java.util.stream.LongStream;
  *
  * @param options of the short run; the caller supplies the experiment
  */
-@Internal
 public record TrialRun(OptionValues options) {
   /** A long run's rate falls almost to zero, which would waste most of the few steps. */
   private static final double MIN_DECAY = 1.0 / 128;

@@ -1,11 +1,9 @@
 package dev.garrison.tools.signsgd;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.sweep.BatchProgram;
 
 /** Offers {@link SignSgd} to {@code sweep batch}. */
-@Internal
 public final class BatchedSignSgd implements BatchProgram {
   @Override
   public String name() {

@@ -2,7 +2,6 @@ package dev.garrison.aggregators.internal.python;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 
 /**
  * The inputs of an example that stays in Python. They say which example it is, and what attacks
@@ -26,7 +25,6 @@ public enum ExampleField {
   public static final int COUNT = values().length;
 
   /** The index of a batch's example among all. */
-  @Internal
   public static int index(Batch batch, int slot) {
     return (INDEX_HIGH.of(batch, slot) << 16) + INDEX_LOW.of(batch, slot);
   }

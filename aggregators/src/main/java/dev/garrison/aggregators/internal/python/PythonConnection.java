@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import dev.garrison.core.internal.Internal;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
@@ -164,7 +163,6 @@ public final class PythonConnection implements Closeable {
   }
 
   /** Answers a question of a view in {@code step_view.py}. */
-  @Internal
   public void reply(float[] values, int... numbers) throws IOException {
     writeText(OK);
     writeList(numbers);

@@ -3,7 +3,6 @@ package dev.garrison.aggregators.internal.python;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ObjectArrays;
 import dev.garrison.core.Stateful;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Map;
@@ -12,7 +11,6 @@ import java.util.Map;
  * The state of a Python object, which only Python can read. It travels with each call, so trials,
  * runs and checkpoints treat it like any plugin's. One call at a time.
  */
-@Internal
 public final class PythonMemory implements Stateful {
   private static final String KEY = "python-object";
 

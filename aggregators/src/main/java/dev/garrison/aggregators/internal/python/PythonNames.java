@@ -1,6 +1,5 @@
 package dev.garrison.aggregators.internal.python;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Collection;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -10,7 +9,6 @@ import java.util.regex.Pattern;
  * Gives Python's rules and attacks their own names, for tables and figures. Files that programs
  * read keep the specs, which {@code functions.py} writes.
  */
-@Internal
 public final class PythonNames {
   private static final Pattern SPEC =
       Pattern.compile("(?<![\\w-])python(?:,function|-attack,name|-backdoor,name):([^,\\s)]+)");

@@ -4,12 +4,10 @@ import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.List;
 
 /** Finds the provided types that a Python function asks for by the names of its parameters. */
-@Internal
 public final class PythonNeeds {
   private PythonNeeds() {}
 

@@ -1,11 +1,9 @@
 package dev.garrison.aggregators.internal.python;
 
 import dev.garrison.aggregators.Proposals;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 
 /** Receives the numbers that {@code notes.py} sends before a call's result. */
-@Internal
 public final class PythonNotes {
   /** The word before each note. Python expects no reply. */
   public static final String REQUEST = "note";

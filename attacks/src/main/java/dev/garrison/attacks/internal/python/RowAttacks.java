@@ -11,11 +11,9 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 
 /** Decides which attacks can run where Python has the model and the data, and Java only rows. */
-@Internal
 public final class RowAttacks {
   private RowAttacks() {}
 

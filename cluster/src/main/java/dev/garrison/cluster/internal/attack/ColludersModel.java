@@ -11,7 +11,6 @@ import dev.garrison.cluster.internal.update.UpdateSpec;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
@@ -36,7 +35,6 @@ import java.util.function.Supplier;
  * Gives a colluding attack the model of a run. It computes only what the attack asks for, so other
  * attacks pay nothing for it. One thread.
  */
-@Internal
 public final class ColludersModel implements KnownModel, AutoCloseable {
   private record Placed(String name, List<Integer> shape, int from, int to) implements Tensor {}
 

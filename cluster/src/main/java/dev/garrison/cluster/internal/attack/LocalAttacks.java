@@ -18,7 +18,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.python.PythonExperiment;
@@ -77,7 +76,6 @@ public final class LocalAttacks {
   }
 
   /** Whether an attack follows the model or the updates of a single server. */
-  @Internal
   public static boolean needsOneServer(PluginDescription attack) {
     return AggregateWatcher.class.isAssignableFrom(attack.type())
         || attack.provided().contains(KnownModel.class);

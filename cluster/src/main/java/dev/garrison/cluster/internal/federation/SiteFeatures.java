@@ -1,7 +1,5 @@
 package dev.garrison.cluster.internal.federation;
 
-import dev.garrison.core.internal.Internal;
-
 /** The names that server and site negotiate; docs/protocol.md defines them. */
 public final class SiteFeatures {
   /** The site keeps the last model, so that a request can refer to it. */
@@ -11,37 +9,37 @@ public final class SiteFeatures {
   public static final String HELD_TENSORS = "held-tensors";
 
   /** The site compares the classes' names with its own. */
-  @Internal public static final String LABELS = "labels";
+  public static final String LABELS = "labels";
 
   /** The site hands the tensors to its own code in the order that the initial file states. */
-  @Internal public static final String ORDER = "order";
+  public static final String ORDER = "order";
 
   /** The site scores models, takes no seat, and is asked for no step. */
   public static final String EVALUATE_ONLY = "evaluate-only";
 
   /** The site shows the operator's settings to its member, and hands them to its own code. */
-  @Internal public static final String SETTINGS = "settings";
+  public static final String SETTINGS = "settings";
 
   /** A site whose privacy budget runs out can wait for the final model, and the run will end. */
-  @Internal public static final String AWAIT_RESULT = "await-result";
+  public static final String AWAIT_RESULT = "await-result";
 
   /** The site reports its loss on validation examples when it is asked to. */
-  @Internal public static final String VALIDATION = "validation";
+  public static final String VALIDATION = "validation";
 
   /** The site adds the AUC and the balanced accuracy to its test scores. */
-  @Internal public static final String METRICS = "metrics";
+  public static final String METRICS = "metrics";
 
   /** The site fits the output bias of the model that it keeps to its own examples. */
-  @Internal public static final String OWN_BIAS = "own-bias";
+  public static final String OWN_BIAS = "own-bias";
 
   /**
    * The site tells how many examples of each class it has, so that the server can undo balanced
    * batches. It scores the server's models as they are.
    */
-  @Internal public static final String CLASS_COUNTS = "class-counts";
+  public static final String CLASS_COUNTS = "class-counts";
 
   /** The site knows this argument of the stage momentum. */
-  @Internal public static final String LOOK_AHEAD = "look-ahead";
+  public static final String LOOK_AHEAD = "look-ahead";
 
   private SiteFeatures() {}
 }

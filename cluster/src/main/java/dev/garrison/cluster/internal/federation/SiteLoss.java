@@ -1,12 +1,9 @@
 package dev.garrison.cluster.internal.federation;
 
-import dev.garrison.core.internal.Internal;
-
 /**
  * What a site claims as a model's validation loss.
  *
  * @param member the site's number, which lasts across resumes
  * @param connection is another object whenever the site may have read its examples anew
  */
-@Internal
 public record SiteLoss(int member, Object connection, double loss) {}

@@ -1,7 +1,6 @@
 package dev.garrison.cluster.internal.federation;
 
 import com.google.gson.JsonObject;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import java.util.List;
 import java.util.Optional;
@@ -20,11 +19,10 @@ public record SiteStatus(
     boolean evaluatesOnly,
     String note,
     Optional<SiteScores> scores,
-    @Internal String privacyUnit) {
+    String privacyUnit) {
   static final String KEY = "statuses";
 
   /** Takes every component. */
-  @Internal
   public SiteStatus {}
 
   /** A status without a privacy unit. */
@@ -54,7 +52,6 @@ public record SiteStatus(
   }
 
   /** The same with another privacy unit. */
-  @Internal
   public SiteStatus protecting(String unit) {
     return new SiteStatus(name, member, evaluatesOnly, note, scores, unit);
   }

@@ -6,7 +6,6 @@ import com.google.protobuf.ByteString;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Durable;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ModelFile;
@@ -79,7 +78,6 @@ public final class HomeModels {
    *
    * @throws UserException if the home lacks that model
    */
-  @Internal
   public static Optional<Path> asDelivered(Path dir) {
     if (current(dir).isEmpty()) {
       return Optional.empty();
@@ -95,7 +93,6 @@ public final class HomeModels {
   }
 
   /** Says which model a result of {@link #current} is. */
-  @Internal
   public static String describe(Path export) {
     return switch (export.getFileName().toString()) {
       case FINE_TUNED -> "the joint model, fine-tuned at this site";
@@ -107,7 +104,6 @@ public final class HomeModels {
   }
 
   /** Whether a folder is a home's joint model, or was fine-tuned from it, in any of its runs. */
-  @Internal
   public static boolean isJoint(Path export) {
     if (ProbabilityNote.SITE_BIAS.isIn(export) || ProbabilityNote.JOINT.isIn(export)) {
       // Copies from two homes differ in their biases, so equal weights would not reveal them

@@ -1,7 +1,6 @@
 package dev.garrison.cluster.internal.site;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.internal.privacy.PrivacyAccount;
 import dev.garrison.experiments.internal.privacy.PrivacyLedger;
@@ -13,7 +12,6 @@ import java.util.Map;
 import java.util.Optional;
 
 /** What a home's log proves about its ledger. The Python package reads the same. One thread. */
-@Internal
 public final class LoggedCharges {
   /** The key of an update's line for the ledger's number of gradients. */
   static final String GRADIENTS = "gradients";

@@ -1,6 +1,5 @@
 package dev.garrison.cluster.internal.site;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.privacy.ClassWeights;
 import dev.garrison.experiments.internal.privacy.PrivacyBudget;
 import java.util.Optional;
@@ -40,7 +39,6 @@ public final class MemberOptions {
   }
 
   /** Scales the clipped gradients of some classes, under a privacy budget. */
-  @Internal
   public MemberOptions withClassWeights(ClassWeights weights) {
     return new MemberOptions(limits, budget, stay, weights);
   }

@@ -11,7 +11,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -196,7 +195,6 @@ public final class ModelComparison implements AutoCloseable {
   }
 
   /** Scores the server's model, if the home keeps it beside one with the site's own bias. */
-  @Internal
   public Optional<Outcome> withoutOwnBias() throws IOException {
     Optional<Path> export = models.unfitted();
     if (export.isEmpty()) {
@@ -231,7 +229,6 @@ public final class ModelComparison implements AutoCloseable {
    * @throws java.util.concurrent.CancellationException once {@code stopped} is true; the home is
    *     then unchanged
    */
-  @Internal
   public Outcome keepPersonal(BooleanSupplier stopped) throws IOException {
     PersonalModel chosen =
         new PersonalSearch(

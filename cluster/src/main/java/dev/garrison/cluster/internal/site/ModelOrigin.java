@@ -5,7 +5,6 @@ import dev.garrison.cluster.internal.site.LogSummary.Event;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.ProbabilityNote;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +20,6 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** Tells a member which run the model in a home is of, and whether the home joined a later one. */
-@Internal
 public final class ModelOrigin {
 
   static final String REMEDY = "ask the operator to send it with --deliver-to, and join again";

@@ -1,14 +1,12 @@
 package dev.garrison.cluster.internal.site;
 
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 
 /** The model that a site has chosen for itself. Immutable. */
-@Internal
 public final class PersonalModel {
   /** Where it comes from. */
   enum Kind {

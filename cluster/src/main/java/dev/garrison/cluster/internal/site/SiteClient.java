@@ -19,7 +19,6 @@ import dev.garrison.cluster.wire.GrpcLog;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.HttpProxy;
-import dev.garrison.core.internal.Internal;
 import io.grpc.CallOptions;
 import io.grpc.HttpConnectProxiedSocketAddress;
 import io.grpc.ManagedChannel;
@@ -109,13 +108,11 @@ public final class SiteClient {
    * Sets local work for each final model, which runs when the connection is closed. Call it before
    * a run.
    */
-  @Internal
   public void personalizeBy(Runnable work) {
     personalizing = Optional.of(work);
   }
 
   /** Lets the site report further scores if a task asks for them. Call it before a run. */
-  @Internal
   public void measureBy(SiteMetrics scorer) {
     metrics = Optional.of(scorer);
   }

@@ -8,7 +8,6 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.cluster.internal.federation.SiteFiles;
 import dev.garrison.cluster.tls.PrivateFolder;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import java.io.IOException;
@@ -39,14 +38,11 @@ public final class SiteLimits {
     /** The site sends no updates. */
     EVALUATE_ONLY,
     /** The most that one run spends of the privacy budget, in percent. */
-    @Internal
     BUDGET_PER_RUN,
     /** The milliseconds that each private gradient takes. The file has seconds. */
-    @Internal
     ANSWER_TIME;
 
     /** The largest value. */
-    @Internal
     public int most() {
       return switch (this) {
         case BUDGET_PER_RUN -> 100;

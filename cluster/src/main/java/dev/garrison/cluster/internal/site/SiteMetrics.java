@@ -1,13 +1,11 @@
 package dev.garrison.cluster.internal.site;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import java.util.Map;
 
 /** Computes the scores of the feature metrics, whose code is in a module above this one. */
-@Internal
 @FunctionalInterface
 public interface SiteMetrics {
   /** Those of {@code auc} and {@code balanced-accuracy} that the test examples allow. */

@@ -1,7 +1,6 @@
 package dev.garrison.cluster.internal.update;
 
 import dev.garrison.core.Plugin;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.Experiment;
@@ -11,7 +10,6 @@ import dev.garrison.experiments.Experiment;
  * that.
  */
 @Plugin(name = "balanced-sample", summary = "batches with each class equally often")
-@Internal
 public record BalancedSample() implements SampleStage {
   @Override
   public Stage.State state() {

@@ -1,12 +1,9 @@
 package dev.garrison.cluster.internal.update;
 
-import dev.garrison.core.internal.Internal;
-
 /**
  * The momentum of one round of local steps, in the form of PyTorch's SGD: v ← β · v + gradient, and
  * the step follows v. It begins at zero. Not thread-safe.
  */
-@Internal
 public final class LocalMomentum {
   private final float beta;
   private final float[] velocity;

@@ -1,7 +1,6 @@
 package dev.garrison.cluster.internal.update;
 
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.core.internal.Internal;
 
 /**
  * Nesterov's look-ahead: a worker keeps v ← βv + (1 − β)g, and sends βv + (1 − β)g with the new v.
@@ -13,7 +12,6 @@ import dev.garrison.core.internal.Internal;
  * @param beta in [0, 1)
  * @param floor values of a smaller magnitude become 0
  */
-@Internal
 public record LookAhead(float beta, float floor) {
   /** Replaces an update with the row to send, and advances the momentum. */
   void apply(float[] update, float[] momentum) {

@@ -2,7 +2,6 @@ package dev.garrison.cluster.internal.update;
 
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import java.util.function.Supplier;
 
 /** Computes the gradient of a batch's mean loss. */
@@ -19,7 +18,6 @@ public record MeanGradient() implements GradientStage {
   }
 
   @Override
-  @Internal
   public GradientStage.Computation open(Supplier<float[]> logShares) {
     return this::compute;
   }

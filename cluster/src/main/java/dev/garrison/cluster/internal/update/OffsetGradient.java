@@ -2,7 +2,6 @@ package dev.garrison.cluster.internal.update;
 
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import java.util.function.Supplier;
 
 /**
@@ -14,7 +13,6 @@ import java.util.function.Supplier;
 @Plugin(
     name = "offset-gradient",
     summary = "the gradient with log class shares added to the logits")
-@Internal
 public record OffsetGradient() implements GradientStage {
   @Override
   public Stage.State state() {

@@ -3,7 +3,6 @@ package dev.garrison.cluster.internal.update;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -47,7 +46,6 @@ public record PrivateGradient(
 
   /** Returns the sample's mean loss, which is not private; 0 for an empty sample. */
   @Override
-  @Internal
   public GradientStage.Computation open(Supplier<float[]> logShares) {
     return this::compute;
   }

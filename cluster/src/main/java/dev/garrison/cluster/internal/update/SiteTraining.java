@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
@@ -17,7 +16,6 @@ import java.util.OptionalInt;
  * @param batchSize in place of the run's; under privacy, the divisor of the noised sum
  * @param noiseFactor multiplies the privacy noise; at least 1, so that the run's ε still holds
  */
-@Internal
 public record SiteTraining(
     @Arg(name = "epochs", min = 0, max = 1000, help = "local epochs per step")
         OptionalDouble epochs,

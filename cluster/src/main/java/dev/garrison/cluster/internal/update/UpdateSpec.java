@@ -14,7 +14,6 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.ModelWithGradient;
 import java.util.ArrayList;
@@ -127,13 +126,11 @@ public final class UpdateSpec {
   /**
    * Returns this spec with a momentum that flushes negligible values to zero, if it has a momentum.
    */
-  @Internal
   public UpdateSpec withFlushedMomentum() {
     return withMomentumFlag("flush");
   }
 
   /** Returns this spec with a momentum that looks ahead, if it has a momentum. */
-  @Internal
   public UpdateSpec withLookAhead() {
     return withMomentumFlag(WorkerMomentum.LOOK_AHEAD);
   }
@@ -162,7 +159,6 @@ public final class UpdateSpec {
   }
 
   /** Whether the transforms keep only a momentum, which follows from their results. */
-  @Internal
   public boolean yieldsItsState() {
     return memories().size() == 1
         && Iterables.getLast(transforms().values()) instanceof WorkerMomentum;
@@ -178,7 +174,6 @@ public final class UpdateSpec {
   }
 
   /** Whether the sampling stage draws a worker's classes equally often. */
-  @Internal
   public boolean balancesClasses() {
     return sample() instanceof BalancedSample;
   }
@@ -187,7 +182,6 @@ public final class UpdateSpec {
    * Refuses stages that use classes, with a {@link UserException}, if the data or the model cannot
    * serve them.
    */
-  @Internal
   public void checkClasses(DataShape shape, Model model) {
     boolean offsets = gradient() instanceof OffsetGradient;
     if ((offsets || balancesClasses()) && !(shape.isClassification() && shape.targets() == 1)) {
@@ -219,7 +213,6 @@ public final class UpdateSpec {
   }
 
   /** The momentum's look-ahead; empty if workers have none. */
-  @Internal
   public Optional<LookAhead> lookAhead() {
     return transforms().get(WorkerMomentum.NAME) instanceof WorkerMomentum momentum
         ? momentum.lookAhead()

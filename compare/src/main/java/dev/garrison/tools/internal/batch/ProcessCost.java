@@ -1,9 +1,6 @@
 package dev.garrison.tools.internal.batch;
 
-import dev.garrison.core.internal.Internal;
-
 /** Whether a batch ends sooner in new processes than in this one, which is warm. */
-@Internal
 public final class ProcessCost {
   /** Seconds that a new process loses to loading its data and compiling. */
   private static final double WARM_UP = 10;

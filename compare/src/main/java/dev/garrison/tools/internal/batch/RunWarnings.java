@@ -2,7 +2,6 @@ package dev.garrison.tools.internal.batch;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.tools.sweep.store.StoredRun;
 import java.io.IOException;
@@ -22,7 +21,6 @@ import java.util.stream.Collectors;
  * The warnings of a command's runs, each once. Warnings that differ only in their numbers count as
  * one, since every run has its own scores and steps. Thread-safe.
  */
-@Internal
 public final class RunWarnings {
   /** The file that {@link #writeInto} writes, for a report that has no page. */
   public static final String FILE = "warnings.txt";

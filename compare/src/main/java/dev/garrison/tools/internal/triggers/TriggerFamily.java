@@ -2,12 +2,10 @@ package dev.garrison.tools.internal.triggers;
 
 import dev.garrison.attacks.Attack;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.internal.Internal;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A kind of trigger, of which the clean run chooses one. Reports list it like an attack. */
-@Internal
 public enum TriggerFamily {
   /** A square of adjacent pixels. */
   PATCH("chosen-patch"),

@@ -5,7 +5,6 @@ import com.google.gson.Gson;
 import dev.garrison.attacks.AttackTarget;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -28,7 +27,6 @@ import java.util.function.Supplier;
  * @param attacks targeted attacks whose baselines are wanted, or labels of a {@link TriggerFamily}
  * @param validation whether the baselines are those on held-out examples
  */
-@Internal
 public record TriggerProbe(List<String> attacks, boolean validation) {
   private static final String OPTION = "trigger-probe";
   private static final String FILE = "triggers.json";

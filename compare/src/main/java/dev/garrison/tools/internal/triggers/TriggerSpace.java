@@ -4,7 +4,6 @@ import dev.garrison.cluster.internal.attack.LocalAttacks;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.python.PythonArrays;
@@ -18,7 +17,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The triggers that fit a run's data, and the attack that plants them. Immutable. */
-@Internal
 public final class TriggerSpace {
   private final PluginSpec attack;
   private final List<String> classes;

@@ -5,7 +5,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndOfInput;
@@ -19,7 +18,6 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 
 /** The program of the leaderboard's worker processes. Each command of theirs is a whole cell. */
-@Internal
 public final class CellProcess {
   static {
     ConsoleLog.select();

@@ -5,7 +5,6 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Rules;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,7 +15,6 @@ import java.util.stream.IntStream;
  * it by changing one bit, so sound attacks must leave it no better than the clipped average. It is
  * no bundled rule, and only its class name finds it. Not thread-safe.
  */
-@Internal
 @Plugin(name = "no-twins", summary = "a sham: the clipped average of the rows without a copy")
 public final class NoTwins implements Aggregator {
   private final int f;

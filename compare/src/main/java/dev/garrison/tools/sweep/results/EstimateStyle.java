@@ -3,7 +3,6 @@ package dev.garrison.tools.sweep.results;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.OptionSet;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.tools.common.TextTable;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -20,7 +19,6 @@ import java.util.stream.Stream;
  * @param isChosen whether the user gave an option of style. Otherwise a LaTeX table gains no row,
  *     since programs may parse it
  */
-@Internal
 public record EstimateStyle(Spread spread, boolean percent, boolean isChosen) {
   /** Fractions with Student's intervals. */
   public static final EstimateStyle DEFAULT = new EstimateStyle(Spread.STUDENT, false, false);

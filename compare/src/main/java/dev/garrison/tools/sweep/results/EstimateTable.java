@@ -1,7 +1,6 @@
 package dev.garrison.tools.sweep.results;
 
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.tools.common.TextTable;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -12,7 +11,6 @@ import java.util.function.BiPredicate;
  * @param legend a sentence, or empty if the headings say it all
  * @param bold tells the best cells, by row and column
  */
-@Internal
 public record EstimateTable(
     TextTable cells, EstimateStyle style, String legend, BiPredicate<Integer, Integer> bold) {
   /**

@@ -7,7 +7,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.OptionSet;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.vote.VoteScores;
 import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.tools.common.Chart;
@@ -270,7 +269,6 @@ public final class Query {
   }
 
   /** Returns the table for a format, with its legend and its bold cells. */
-  @Internal
   public EstimateTable estimates(TextTable.Format format) {
     EstimateStyle style = answer.style();
     EstimateTable table;
@@ -290,7 +288,6 @@ public final class Query {
   }
 
   /** Returns whether the table has cells in bold. */
-  @Internal
   public boolean hasBoldCells() {
     return !bold.isEmpty();
   }

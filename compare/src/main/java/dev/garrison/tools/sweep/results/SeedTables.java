@@ -2,7 +2,6 @@ package dev.garrison.tools.sweep.results;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.tools.common.TextTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,7 +11,6 @@ import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** Intervals and paired tests over seeds, as sweeps and compared red teams show them. */
-@Internal
 public final class SeedTables {
   /** The columns of {@link #estimate}. */
   public static final ImmutableList<String> ESTIMATE =

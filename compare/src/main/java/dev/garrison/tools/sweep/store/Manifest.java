@@ -6,7 +6,6 @@ import com.google.common.collect.Sets;
 import com.google.common.hash.Hashing;
 import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.tools.internal.triggers.TriggerProbe;
 import java.util.List;
@@ -43,7 +42,6 @@ public record Manifest(
   }
 
   /** The same run, which is also asked about triggers. */
-  @Internal
   public Manifest with(TriggerProbe probe) {
     return new Manifest(
         probe.addTo(OptionValues.of(options)).toJson(), settings, ingredients, revision);

@@ -11,7 +11,6 @@ import dev.garrison.core.PluginBlame;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.AttackNotes;
 import dev.garrison.runner.internal.Degradation;
@@ -197,7 +196,6 @@ public final class SweepWorker {
   }
 
   /** Makes a prepared run, and returns the scores of a run without files. */
-  @Internal
   public static StoredRun.Result score(Training training) {
     long start = System.nanoTime();
     try {

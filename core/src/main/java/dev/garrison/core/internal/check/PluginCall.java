@@ -1,9 +1,6 @@
 package dev.garrison.core.internal.check;
 
-import dev.garrison.core.internal.Internal;
-
 /** One call of a plugin that reads rows and produces rows, in a form that can be repeated. */
-@Internal
 public abstract class PluginCall {
   final long step;
   final float[][] rows;

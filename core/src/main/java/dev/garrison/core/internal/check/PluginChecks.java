@@ -5,7 +5,6 @@ import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserCode;
 import java.util.Deque;
 import java.util.List;
@@ -23,7 +22,6 @@ import java.util.function.Supplier;
  * Gives each outside rule and attack of a run a {@link PluginGuard}, and closes them at its end.
  * Thread-safe.
  */
-@Internal
 public final class PluginChecks implements AutoCloseable {
   private final Predicate<Class<?>> isChecked;
   private final Consumer<String> listener;

@@ -1,7 +1,6 @@
 package dev.garrison.core.internal.check;
 
 import com.google.common.collect.Lists;
-import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
@@ -10,7 +9,6 @@ import java.util.function.Supplier;
  * Owns short-lived instances of plugins, with the plugins inside them, and closes them. Not
  * thread-safe.
  */
-@Internal
 public final class PluginCopies implements AutoCloseable {
   private static final ThreadLocal<PluginCopies> BUILDING = new ThreadLocal<>();
 

@@ -3,7 +3,6 @@ package dev.garrison.core.internal.check;
 import com.google.common.collect.MapMaker;
 import dev.garrison.core.Reason;
 import dev.garrison.core.Stateful;
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -15,7 +14,6 @@ import java.util.function.Supplier;
  * or change them. Only where a result depends on it are ever fewer of the calls searched for
  * undeclared state. Thread-safe.
  */
-@Internal
 public final class PluginGuard {
   /** A NaN that no computation produces by itself, but that arithmetic passes on. */
   private static final float PROBE = Float.intBitsToFloat(0x7FD3C5A7);

@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.cells;
 
-import dev.garrison.core.internal.Internal;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -17,7 +16,6 @@ import java.util.stream.Collectors;
  *
  * @param amount a finite Double, a Long or a BigDecimal
  */
-@Internal
 public record DurationCell(Number amount, DurationUnit unit, Source source) {
   /** As pandas, Python and databases print them. */
   private static final Pattern TEXT =

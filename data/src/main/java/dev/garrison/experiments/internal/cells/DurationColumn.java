@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.cells;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.TableNote;
 import java.util.Optional;
@@ -9,7 +8,6 @@ import java.util.Optional;
  * Brings a column's durations to one unit. That is the training file's own, which the schema
  * records. Under a schema without one, cells keep their bare amounts. One thread.
  */
-@Internal
 public final class DurationColumn {
   private static final double SECONDS_A_DAY = 86_400;
 

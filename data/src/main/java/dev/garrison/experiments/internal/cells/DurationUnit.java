@@ -1,12 +1,10 @@
 package dev.garrison.experiments.internal.cells;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** A unit in which a file stores durations. */
-@Internal
 public enum DurationUnit {
   DAYS("d", 86_400_000_000_000L),
   SECONDS("s", 1_000_000_000),

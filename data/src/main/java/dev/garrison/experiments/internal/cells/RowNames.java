@@ -1,12 +1,10 @@
 package dev.garrison.experiments.internal.cells;
 
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Tells R's row names from a separator that is part of a cell in every row. */
-@Internal
 public final class RowNames {
   private static final Pattern DIGITS = Pattern.compile("\\d+");
   private static final Pattern WHOLE = Pattern.compile("[-+]?\\d+");

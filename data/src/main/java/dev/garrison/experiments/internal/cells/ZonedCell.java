@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.cells;
 
-import dev.garrison.core.internal.Internal;
 import java.time.ZoneOffset;
 
 /**
@@ -8,7 +7,6 @@ import java.time.ZoneOffset;
  *
  * @param offset of that zone at this time
  */
-@Internal
 public record ZonedCell(String text, ZoneOffset offset) {
   @Override
   public String toString() {

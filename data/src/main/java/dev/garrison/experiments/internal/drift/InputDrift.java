@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.drift;
 
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.notes.Harm;
 import dev.garrison.experiments.internal.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
@@ -16,7 +15,6 @@ import java.util.function.Predicate;
  * Finds the columns in which rows are unlike a schema's training rows, whatever the cause. It
  * serves predictions, test files, sites and shards, in one pass and constant memory. One thread.
  */
-@Internal
 public final class InputDrift {
 
   private final List<Column> columns;

@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.drift;
 
 import com.google.common.math.StatsAccumulator;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
 import java.math.BigDecimal;
@@ -12,7 +11,6 @@ import java.util.Optional;
  * Compares a column's numbers with the mean and deviation of training, in constant memory. Those
  * two are all that a schema has, so the rules allow for any skew that fits them. One thread.
  */
-@Internal
 public final class NumberDrift {
   /** In deviations. At most 1% of any population lies so far from its mean (Chebyshev). */
   public static final int FAR = 10;

@@ -5,7 +5,6 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.MultimapBuilder;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,7 +18,6 @@ import java.util.function.Consumer;
  * Applies the logs that writers keep in a table's folder, also when only a partition below that
  * folder is read. A refusal does not name the folder, which the caller does.
  */
-@Internal
 public final class CommitLogs {
   private static final String EXPORT =
       "whose files include deleted rows; export it as plain Parquet";

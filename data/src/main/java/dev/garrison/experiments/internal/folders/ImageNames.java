@@ -1,10 +1,8 @@
 package dev.garrison.experiments.internal.folders;
 
-import dev.garrison.core.internal.Internal;
 import java.util.regex.Pattern;
 
 /** Recognizes images by their file names, which tells a folder of images from one of tables. */
-@Internal
 public final class ImageNames {
   /** Finds the ending of a JPEG or PNG file. */
   public static final Pattern ENDING = Pattern.compile("(?i)\\.(jpe?g|jpe|jfif|png)$");

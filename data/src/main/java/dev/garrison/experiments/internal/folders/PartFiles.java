@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.folders;
 
 import com.google.common.collect.Streams;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.parquet.PartNames;
 import java.io.IOException;
 import java.io.InputStream;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
 /** The files of a data set that Spark, pandas or Hive wrote as a folder. */
-@Internal
 public final class PartFiles {
   private PartFiles() {}
 

@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.items;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.garrison.core.Batch;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import java.util.HashMap;
 import java.util.List;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
  * Groups rows into items: those with one value of {@code split-by}, or else those with equal
  * inputs. Items are numbered in the order of their first rows. Immutable.
  */
-@Internal
 public final class Items {
   private final int[] byRow;
   private final int count;

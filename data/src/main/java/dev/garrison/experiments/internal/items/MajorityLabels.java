@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.items;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.RowSources;
@@ -24,7 +23,6 @@ import java.util.stream.IntStream;
  * whether an honest row has its own class or the one that most honest sources gave its item.
  * Immutable.
  */
-@Internal
 public final class MajorityLabels implements Dataset {
   /** The table's argument that gives f. */
   public static final String ARGUMENT = "majority";

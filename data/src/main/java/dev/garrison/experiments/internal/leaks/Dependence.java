@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.leaks;
 
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.Draws;
 import java.util.Arrays;
 import java.util.function.IntToDoubleFunction;
@@ -14,7 +13,6 @@ import java.util.stream.IntStream;
  * result is near 0 for an unrelated column, and near 1 for one that determines the label. Real
  * labels count by their ranks, so that no outlier decides. Immutable.
  */
-@Internal
 public final class Dependence {
   /** With less, agreement may be chance. For two classes, it takes about four rows of the rarer. */
   private static final double LEAST_EXPECTED = 7;

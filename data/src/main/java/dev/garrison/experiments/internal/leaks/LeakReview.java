@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.ReaderArgument;
 import dev.garrison.experiments.internal.notes.TableNote;
@@ -16,7 +15,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** Runs the checks on one table, and keeps what they find. It never changes a row. One thread. */
-@Internal
 public final class LeakReview {
   /**
    * A reason to test on the latest rows.
@@ -24,7 +22,6 @@ public final class LeakReview {
    * @param column for {@code split-by}; empty if {@code split:latest} finds the order by itself
    * @param doubt says so, and is among the {@link #doubts}
    */
-  @Internal
   public record TimeOrder(Optional<String> column, String doubt) {}
 
   private final List<String> doubts = new ArrayList<>();

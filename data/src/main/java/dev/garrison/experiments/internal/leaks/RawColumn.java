@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.leaks;
 
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.ReaderArgument;
 import dev.garrison.experiments.internal.notes.ListArgument;
 import dev.garrison.experiments.internal.sparse.SparseCell;
@@ -20,7 +19,6 @@ import java.util.Set;
  * @param placeholders the values that seem to mark a missing cell, like -9999 or the word "unknown"
  * @param texts each row's encoded cell; empty unless the column holds text
  */
-@Internal
 public record RawColumn(
     String name,
     int index,
@@ -31,7 +29,6 @@ public record RawColumn(
     Set<Double> placeholders,
     List<SparseCell> texts) {
   /** What a value is: a quantity, days since 1970, the number of a word, or a text's digest. */
-  @Internal
   public enum Type {
     NUMBER,
     DATE,
@@ -40,7 +37,6 @@ public record RawColumn(
   }
 
   /** Who has decided a column's type. */
-  @Internal
   public enum Origin {
     GUESS,
     ARGUMENT,

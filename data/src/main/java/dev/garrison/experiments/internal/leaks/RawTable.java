@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.leaks;
 
 import com.google.common.primitives.ImmutableLongArray;
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,7 +13,6 @@ import java.util.stream.Stream;
  * @param inputs without those that are computed from others
  * @param label its values are never missing
  */
-@Internal
 public record RawTable(
     List<double[]> rows, ImmutableLongArray lines, List<RawColumn> inputs, RawColumn label) {
   int size() {

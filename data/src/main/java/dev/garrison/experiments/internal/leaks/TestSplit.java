@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.leaks;
 
 import com.google.common.primitives.ImmutableLongArray;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.ReaderArgument;
 import dev.garrison.experiments.internal.splits.HeldOut;
 import java.util.Optional;
@@ -16,7 +15,6 @@ import java.util.stream.Stream;
  * @param column the argument {@code split-by}, if it is given
  * @param keys each row's group; empty if there are none
  */
-@Internal
 public record TestSplit(
     HeldOut division, Optional<String> method, Optional<String> column, ImmutableLongArray keys) {
   boolean isLatest() {

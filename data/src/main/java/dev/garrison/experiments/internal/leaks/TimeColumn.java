@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.leaks;
 
 import com.google.common.primitives.ImmutableDoubleArray;
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -13,7 +12,6 @@ import java.util.regex.Pattern;
  * @param dates whether it holds days since 1970, and not other numbers
  * @param values one for each row, NaN where it is missing
  */
-@Internal
 public record TimeColumn(String name, boolean dates, ImmutableDoubleArray values) {
   private static final Pattern TIME =
       Pattern.compile(

@@ -1,9 +1,6 @@
 package dev.garrison.experiments.internal.notes;
 
-import dev.garrison.core.internal.Internal;
-
 /** What a finding about a table can cost its user, from the most harmful to the least. */
-@Internal
 public enum Harm {
   /** A person's data may be less protected than the user expects. */
   PRIVACY,

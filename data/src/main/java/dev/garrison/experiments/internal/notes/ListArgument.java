@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.notes;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.ReaderArgument;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,7 +13,6 @@ import java.util.List;
  * @param delimiter what stands between the items
  * @param phrase the text around the argument, with {@code %s} in its place
  */
-@Internal
 public record ListArgument(String key, List<String> items, String delimiter, String phrase) {
   /** Returns an argument that names one column. */
   public static ListArgument of(String key, String column) {

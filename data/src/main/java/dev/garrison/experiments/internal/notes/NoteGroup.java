@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.notes;
 
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -14,7 +13,6 @@ import java.util.stream.IntStream;
  *
  * @param notes at least one, in the order in which they were found
  */
-@Internal
 public record NoteGroup(List<TableNote> notes) {
   private static final int MAX_LISTED_COLUMNS = 10;
   private static final int MAX_DETAILS = 1000;

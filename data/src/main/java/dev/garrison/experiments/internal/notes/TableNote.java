@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.notes;
 
 import com.google.common.collect.Lists;
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
  * @param template a format string with the finding, and any remedy after the first semicolon
  * @param values the template's arguments; the user's text belongs here, never in the template
  */
-@Internal
 public record TableNote(Harm harm, Optional<String> column, String template, List<Object> values) {
   /**
    * Formats objects such as fields at once, since a kept note must not keep their file in memory.

@@ -1,13 +1,11 @@
 package dev.garrison.experiments.internal.output;
 
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** Writes CSV. Kept cells stay as they are, and a spreadsheet takes no other text for a formula. */
-@Internal
 public final class CsvWriter implements TableWriter {
   private final Appendable out;
   private final StringBuilder line = new StringBuilder();

@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.output;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Optional;
 
 /**
@@ -10,7 +9,6 @@ import java.util.Optional;
  * @param plain its value in a Parquet input, in the plain encoding; empty for a null and for other
  *     inputs
  */
-@Internal
 public record KeptCell(Optional<String> text, Optional<byte[]> plain) {
   /** Returns a cell that is not missing. */
   public static KeptCell ofText(String text) {

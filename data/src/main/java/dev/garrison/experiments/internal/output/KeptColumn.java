@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.output;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.parquet.StoredType;
 import java.util.Optional;
 
@@ -10,7 +9,6 @@ import java.util.Optional;
  * @param type LONG or DOUBLE for a Parquet input's integers and floats, and otherwise TEXT
  * @param stored its type in a Parquet input, if all files agree on one
  */
-@Internal
 public record KeptColumn(String name, OutputColumn.Type type, Optional<StoredType> stored) {
   /** Describes a column of an input without types. */
   public static KeptColumn ofText(String name) {

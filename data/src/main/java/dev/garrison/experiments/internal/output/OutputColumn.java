@@ -1,9 +1,6 @@
 package dev.garrison.experiments.internal.output;
 
-import dev.garrison.core.internal.Internal;
-
 /** A column of a table that is written. */
-@Internal
 public record OutputColumn(String name, Type type) {
   /** What the text of its cells stands for. */
   public enum Type {

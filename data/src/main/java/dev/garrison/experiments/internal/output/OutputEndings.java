@@ -2,13 +2,11 @@ package dev.garrison.experiments.internal.output;
 
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import java.nio.file.Path;
 import java.util.Locale;
 import org.apache.logging.log4j.LogManager;
 
 /** What the ending of an output's name leads a reader to expect. */
-@Internal
 public final class OutputEndings {
   private static final String PARQUET = "parquet|parq|pq";
   private static final String OTHER =

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.CountingOutputStream;
 import com.google.common.io.LittleEndianDataOutputStream;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.parquet.ArrowType;
 import dev.garrison.experiments.internal.parquet.StoredType;
 import java.io.IOException;
@@ -28,7 +27,6 @@ import org.apache.parquet.format.Util;
  * Streams a flat table as Parquet. It holds one row group, which has a page per column: plain
  * values under Snappy. Apache's own writer of files needs Hadoop.
  */
-@Internal
 public final class ParquetWriter implements TableWriter {
   private static final int GROUP_BYTES = 16 << 20;
   private static final String MAGIC = "PAR1";

@@ -1,12 +1,10 @@
 package dev.garrison.experiments.internal.output;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.util.List;
 
 /** Takes a table's columns, and then its rows. One thread. */
-@Internal
 public interface TableWriter {
   /**
    * Comes before the first row.

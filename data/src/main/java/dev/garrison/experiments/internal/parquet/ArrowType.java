@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.parquet;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import dev.garrison.core.internal.Internal;
 
 /**
  * The type of a flat column in Arrow's Schema.fbs.
@@ -12,7 +11,6 @@ import dev.garrison.core.internal.Internal;
  *     defaults
  * @param zone of a timestamp, or empty
  */
-@Internal
 public record ArrowType(int kind, ImmutableMap<Integer, Integer> parameters, String zone) {
   private static final int INTEGER = 2;
   private static final int FLOATING_POINT = 3;

@@ -1,9 +1,6 @@
 package dev.garrison.experiments.internal.parquet;
 
-import dev.garrison.core.internal.Internal;
-
 /** What a Parquet file says that a column holds. */
-@Internal
 public enum ColumnType {
   NUMBER,
   DATE,

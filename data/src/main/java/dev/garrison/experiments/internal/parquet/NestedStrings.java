@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.parquet;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ListMultimap;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -28,7 +27,6 @@ import org.apache.parquet.schema.PrimitiveType.PrimitiveTypeName;
 import org.apache.parquet.schema.Types;
 
 /** Reads fields within the structs of a Parquet file as strings, such as a Delta checkpoint's. */
-@Internal
 public final class NestedStrings {
   private NestedStrings() {}
 

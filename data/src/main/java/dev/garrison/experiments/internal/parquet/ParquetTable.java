@@ -7,7 +7,6 @@ import com.google.common.collect.Sets;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
@@ -26,7 +25,6 @@ import java.util.TreeSet;
  * One pass over the rows of a Parquet file, or of the files in a folder. Every failure is a {@link
  * UserException}, to which the caller adds the table's name. One thread.
  */
-@Internal
 public final class ParquetTable implements AutoCloseable {
   private final Path root;
 

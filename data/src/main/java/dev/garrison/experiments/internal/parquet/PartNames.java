@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.parquet;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Strings;
-import dev.garrison.core.internal.Internal;
 import java.net.URLDecoder;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -13,7 +12,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Orders the names of the files in a table's folder, and parses those of its partitions. */
-@Internal
 public final class PartNames {
   private static final Pattern DIGITS = Pattern.compile("\\d+");
   private static final Pattern ESCAPES = Pattern.compile("(?:%\\p{XDigit}{2})++");

@@ -5,7 +5,6 @@ import static dev.garrison.experiments.internal.output.OutputColumn.Type.DOUBLE;
 import static dev.garrison.experiments.internal.output.OutputColumn.Type.FLOAT;
 
 import com.google.common.primitives.Bytes;
-import dev.garrison.core.internal.Internal;
 import java.util.Optional;
 import org.apache.parquet.bytes.BytesUtils;
 import org.apache.parquet.column.ColumnReader;
@@ -18,7 +17,6 @@ import org.apache.parquet.format.SchemaElement;
  * @param element its entry in the schema, made optional; must not be modified
  * @param arrow the type that one of Arrow's writers noted for it
  */
-@Internal
 public record StoredType(SchemaElement element, Optional<ArrowType> arrow) {
   static StoredType of(SchemaElement column, WriterNotes notes) {
     SchemaElement element = column.deepCopy().setRepetition_type(FieldRepetitionType.OPTIONAL);

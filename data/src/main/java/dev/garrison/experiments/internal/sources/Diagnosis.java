@@ -1,12 +1,10 @@
 package dev.garrison.experiments.internal.sources;
 
 import com.google.common.base.CaseFormat;
-import dev.garrison.core.internal.Internal;
 
 /**
  * Says what the evidence suggests about a source. Of several faults, the first explains the others.
  */
-@Internal
 public enum Diagnosis {
   OTHER_UNIT("another unit"),
   OTHER_LABELS("other labels"),

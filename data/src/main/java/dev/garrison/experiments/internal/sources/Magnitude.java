@@ -1,14 +1,12 @@
 package dev.garrison.experiments.internal.sources;
 
 import com.google.common.math.Stats;
-import dev.garrison.core.internal.Internal;
 import java.util.stream.DoubleStream;
 
 /**
  * Summarizes the logarithms of one source's absolute values in a column, without the zeros. Another
  * unit moves their mean and keeps their deviation, while a single mistyped cell hardly matters.
  */
-@Internal
 public record Magnitude(long count, double mean, double deviation) {
   /** Summarizes raw values, of which some may be NaN. */
   public static Magnitude of(DoubleStream values) {

@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.sources;
 import com.google.common.base.Preconditions;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import java.util.Comparator;
 import java.util.List;
@@ -20,11 +19,9 @@ import java.util.stream.IntStream;
  * @param findings in the order of the sources' names
  * @param shards the shard of each of those sources, or -1 if it has no rows
  */
-@Internal
 public record PackedSources(
     String column, SourceWorkers size, List<SourceFinding> findings, List<Integer> shards) {
   /** Training examples that may have been packed by source. */
-  @Internal
   public interface Holder {
     /** Returns their sources, which only the server knows. */
     Optional<PackedSources> packedSources();

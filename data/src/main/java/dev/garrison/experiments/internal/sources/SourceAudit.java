@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.sources;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import java.util.BitSet;
@@ -23,7 +22,6 @@ import java.util.stream.Stream;
  * labels from the trusted others, and choosing whom to trust, and then checks each suspicion.
  * Immutable.
  */
-@Internal
 public final class SourceAudit {
   /** In the first fit, every source with this many rows has the same weight. */
   private static final int EQUAL_WEIGHT = 30;

@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.sources;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Comparator;
 
 /**
@@ -13,7 +12,6 @@ import java.util.Comparator;
  * @param setApart whether the screening suspects it, whatever the checks say. Such sources share a
  *     worker, and stored runs depend on which they are.
  */
-@Internal
 public record SourceFinding(
     String name,
     long rows,

@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.sources;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
-import dev.garrison.core.internal.Internal;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -12,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Writes and reads a list of sources' names, as the argument {@code exclude-sources} takes it. */
-@Internal
 public final class SourceList {
   /** The reader's argument. */
   public static final String ARGUMENT = "exclude-sources";

@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.sources;
 
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Ints;
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.stream.IntStream;
  * Gives whole sources to workers, so that f bad sources spoil at most f workers. It needs no rows,
  * only each source's size or name. Stored runs depend on the results.
  */
-@Internal
 public final class SourcePacking {
   private SourcePacking() {}
 

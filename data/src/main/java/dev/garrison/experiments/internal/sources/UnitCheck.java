@@ -1,11 +1,9 @@
 package dev.garrison.experiments.internal.sources;
 
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
 /** Finds the sources that give one column in another unit. Immutable. */
-@Internal
 public final class UnitCheck {
   private static final int MIN_CELLS = 4;
 

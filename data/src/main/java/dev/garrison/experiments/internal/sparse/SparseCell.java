@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.sparse;
 
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import dev.garrison.core.internal.Internal;
 
 /**
  * The inputs of one cell that are not zero. Immutable; the arrays must not be modified.
@@ -10,7 +9,6 @@ import dev.garrison.core.internal.Internal;
  * @param indices ascending positions among the inputs of the cell's column
  * @param values the input at each of these positions
  */
-@Internal
 @SuppressWarnings("ArrayRecordComponent")
 public record SparseCell(int[] indices, float[] values) {
   /** The headers of this object and its arrays, and its share of a list. */

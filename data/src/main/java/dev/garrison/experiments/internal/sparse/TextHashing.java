@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.sparse;
 
 import com.google.common.hash.Hashing;
-import dev.garrison.core.internal.Internal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -10,7 +9,6 @@ import java.util.BitSet;
  * Encodes a text by feature hashing (Weinberger et al. 2009, arXiv 0902.2206). Nothing is learnt
  * from the data, so no row can change the inputs of another. Stored models depend on this encoding.
  */
-@Internal
 public final class TextHashing {
   /** The number of a text column's inputs, unless the user gives another. */
   public static final int DEFAULT_BUCKETS = 4096;

@@ -1,13 +1,11 @@
 package dev.garrison.experiments.internal.sparse;
 
-import dev.garrison.core.internal.Internal;
 import java.text.Normalizer;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Splits a text into words without a dictionary. Stored models depend on these tokens. */
-@Internal
 public final class Tokenizer {
   private static final int MIN_PROSE_WORDS = 3;
 

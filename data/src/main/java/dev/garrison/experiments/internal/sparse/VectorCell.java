@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.sparse;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 
 /**
@@ -8,7 +7,6 @@ import java.util.Arrays;
  *
  * @param indices the ascending positions of the elements that are not zero
  */
-@Internal
 @SuppressWarnings("ArrayRecordComponent")
 public record VectorCell(int size, int[] indices, double[] values) {
   /**

@@ -8,7 +8,6 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.garrison.core.Batch;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -23,7 +22,6 @@ import java.util.stream.LongStream;
  * <p>Equal units are numbered, or a table of a few categories would lose whole combinations to the
  * test set. Since they are interchangeable, one more of them only adds the next number.
  */
-@Internal
 public final class ContentKeys {
   private ContentKeys() {}
 

@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.splits;
 
 import com.google.common.primitives.Ints;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.Draws;
@@ -79,7 +78,6 @@ public final class HeldOut {
   }
 
   /** Draws a share of each source's rows, whatever the other sources hold. Each keeps a row. */
-  @Internal
   public static HeldOut perSource(RowSources sources, double share, Seed seed) {
     int[][] rows = sources.rows();
     IntStream.Builder held = IntStream.builder();

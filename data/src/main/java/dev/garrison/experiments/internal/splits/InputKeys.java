@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.splits;
 
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.ImmutableLongArray;
-import dev.garrison.core.internal.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,7 +11,6 @@ import java.util.Map;
  * order of rows or columns, and on no column that is left out. Stored runs depend on them. One
  * thread.
  */
-@Internal
 public final class InputKeys {
   private final List<double[]> rows;
   private final long[] keys;

@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.splits;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.primitives.Ints;
-import dev.garrison.core.internal.Internal;
 import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
@@ -11,7 +10,6 @@ import java.util.stream.IntStream;
  * What a private gradient samples: single examples, or groups of which one example each is used.
  * There may be none. Immutable, any thread.
  */
-@Internal
 public final class SamplingUnits {
   private final int[] examples;
 

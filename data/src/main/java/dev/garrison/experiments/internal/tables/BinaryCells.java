@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.base.Preconditions;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.internal.parquet.ColumnType;
 import dev.garrison.experiments.internal.sparse.VectorCell;
@@ -23,7 +22,6 @@ import java.util.stream.Stream;
  * doubles. A sparse one is its size, a count, and so many indices, each with its double. All is
  * big-endian.
  */
-@Internal
 public final class BinaryCells {
   private static final byte NULL = 0;
   private static final byte DOUBLE = 1;

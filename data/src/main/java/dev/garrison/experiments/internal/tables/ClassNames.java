@@ -1,13 +1,11 @@
 package dev.garrison.experiments.internal.tables;
 
 import com.google.common.base.CharMatcher;
-import dev.garrison.core.internal.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
 /** Looks up classes by name, comparing them as a table's categories are compared. Immutable. */
-@Internal
 public final class ClassNames {
   private final Map<String, Integer> byName = new HashMap<>();
   private final Map<String, Integer> byKey = new HashMap<>();

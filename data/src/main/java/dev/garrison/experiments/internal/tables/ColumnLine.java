@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.tables;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
@@ -19,7 +18,6 @@ import java.util.List;
  * @param inputs how many it gives; empty for none
  * @param details its scaling or its categories
  */
-@Internal
 public record ColumnLine(String name, String kind, String inputs, String details) {
   private static final MathContext DIGITS = new MathContext(4);
 

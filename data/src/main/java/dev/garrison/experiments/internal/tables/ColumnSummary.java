@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.math.Stats;
 import com.google.common.primitives.Ints;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.internal.cells.DurationUnit;
 import java.util.LinkedHashMap;
@@ -18,7 +17,6 @@ import java.util.Map;
  * @param deviation of the population; 0 for categories and constants
  * @param categories their counts, without the rare ones
  */
-@Internal
 public record ColumnSummary(
     String name,
     Kind kind,

@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.tables;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Locale;
 
 /** What becomes of a column. Each constant is named after the argument that sets it. */
@@ -9,7 +8,6 @@ public enum Kind {
   DATE,
   CATEGORY,
   DROP,
-  @Internal
   TEXT;
 
   /** Returns whether raw values of this kind have a size, and are not just equal or different. */

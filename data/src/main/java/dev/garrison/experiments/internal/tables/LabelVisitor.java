@@ -1,11 +1,9 @@
 package dev.garrison.experiments.internal.tables;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.output.KeptCell;
 import java.util.List;
 
 /** Receives the label of each example of a prediction's input. */
-@Internal
 @FunctionalInterface
 public interface LabelVisitor {
   /**

@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.Sets;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.splits.HeldOut;
 import dev.garrison.experiments.internal.splits.SamplingUnits;
 import dev.garrison.experiments.schema.Schema;
@@ -21,7 +20,6 @@ import org.apache.logging.log4j.LogManager;
  * is refused only for the header or for a whole column's form, never for a value of its choice. One
  * thread.
  */
-@Internal
 public final class PrivateTable {
   private final TableRequest request;
   private final TableOptions options;

@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.cells.DurationUnit;
 import dev.garrison.experiments.internal.drift.NumberDrift;
@@ -22,7 +21,6 @@ import java.util.Map;
  *
  * @param columns the names of the rescaled columns, which may include the label
  */
-@Internal
 public record Rescaling(Schema schema, SchemaAnnotations annotations, List<String> columns) {
   /**
    * Rescales the schema of a table's model.

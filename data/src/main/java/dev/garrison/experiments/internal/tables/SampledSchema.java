@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.sparse.SparseCell;
 import dev.garrison.experiments.internal.votes.Vote;
@@ -15,7 +14,6 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Makes the schema of a table that does not fit in memory. */
-@Internal
 public final class SampledSchema {
   private SampledSchema() {}
 

@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.math.Quantiles;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.TableLimits;
 import dev.garrison.experiments.internal.drift.NumberDrift;
 import dev.garrison.experiments.schema.Column;
@@ -17,7 +16,6 @@ import java.util.stream.DoubleStream;
  * The sites' merge of one column, adapted to shards, which may be sorted by that column. An honest
  * shard may then be constant, or be the only one with a category.
  */
-@Internal
 public final class ShardColumnMerge extends ColumnMerge {
   /** Any shard may bring this many values of its own. */
   static final int OWN_VALUES = 100;

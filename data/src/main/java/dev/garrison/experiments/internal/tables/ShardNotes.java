@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.notes.NoteGroup;
 import dev.garrison.experiments.internal.notes.TableNote;
 import java.nio.file.Path;
@@ -14,7 +13,6 @@ import java.util.concurrent.Executor;
 import org.apache.logging.log4j.LogManager;
 
 /** Collects the notes on many shards, and logs one line for each cause. Not thread-safe. */
-@Internal
 public final class ShardNotes implements Executor {
   private static final int MAX_LINES = 30;
 

@@ -1,9 +1,6 @@
 package dev.garrison.experiments.internal.tables;
 
-import dev.garrison.core.internal.Internal;
-
 /** A choice of the reader by which one source's cells can change another source's examples. */
-@Internal
 public enum SharedChoice {
   SCHEMA("the columns, their kinds, the categories or the classes", "a trusted schema:FILE"),
   NOTATION("the file's decimal mark or date order", "notation:by-source"),

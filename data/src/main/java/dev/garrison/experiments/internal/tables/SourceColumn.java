@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.sources.SourceList;
 import java.util.ArrayList;
@@ -18,7 +17,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /** Reads who supplied each row of one file, and leaves out the unwanted rows. Not thread-safe. */
-@Internal
 public final class SourceColumn {
   /** One bad source needs two others to outvote it. */
   public static final int MIN_SOURCES = 3;

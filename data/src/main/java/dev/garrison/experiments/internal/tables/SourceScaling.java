@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.common.math.Stats;
 import com.google.common.primitives.Ints;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.internal.sources.Magnitude;
 import dev.garrison.experiments.internal.sources.SourcePacking;
@@ -22,7 +21,6 @@ import java.util.stream.Stream;
  * left out, and the rest are packed into voters, whose summaries are merged like those of shards.
  * The result does not depend on the run's workers. Immutable.
  */
-@Internal
 public final class SourceScaling {
   /** Fewer than half of the voters may be bad. With more voters, each would have too few rows. */
   public static final int MAX_VOTERS = 31;

@@ -8,7 +8,6 @@ import com.google.common.collect.Maps;
 import com.google.common.math.Quantiles;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.votes.Vote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
@@ -92,7 +91,6 @@ public final class SummaryMerge {
   }
 
   /** Merges the summaries of hosts' shards, by their files, and tells the vote which disagree. */
-  @Internal
   public static SummaryMerge ofShards(Map<String, TableSummary> hosts, Vote vote) {
     SummaryMerge all = new SummaryMerge(hosts, 0, vote.f(hosts.size()), ShardColumnMerge::new);
     all.compare(all.schema.label().name(), TableSummary::label, vote);

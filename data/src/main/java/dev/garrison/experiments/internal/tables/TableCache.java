@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.tables;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.Optional;
 
@@ -10,7 +9,6 @@ import java.util.Optional;
  * Keeps the table that was read last, for one command that needs it twice. It does not notice
  * changes to the files. Any thread.
  */
-@Internal
 public final class TableCache {
   @GuardedBy("this")
   private Optional<Entry> last = Optional.empty();

@@ -4,7 +4,6 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.SetMultimap;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.items.MajorityLabels;
 import dev.garrison.experiments.internal.leaks.LeakReview;
@@ -21,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 
 /** What reading a table brought to light. It no longer changes once the table is read. */
-@Internal
 public final class TableFindings {
   /**
    * A column that seems to name persons or devices with several rows.
@@ -29,7 +27,6 @@ public final class TableFindings {
    * @param column its name
    * @param groups the number of its different values
    */
-  @Internal
   public record Key(String column, int groups) {
     /** Whether its name says so. By their cells alone, keys cannot be told from codes like E108. */
     public boolean isNamed() {

@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserText;
 import dev.garrison.experiments.schema.Notation;
 import java.nio.charset.Charset;
@@ -30,8 +29,8 @@ public record TableFormat(
     Optional<Charset> encoding,
     int skipLines,
     boolean literal,
-    @Internal Optional<String> sheet,
-    @Internal boolean fillsMerged) {
+    Optional<String> sheet,
+    boolean fillsMerged) {
   /** Nothing is said. */
   public static final TableFormat AUTO = parse("");
 

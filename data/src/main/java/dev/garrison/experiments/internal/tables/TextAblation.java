@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.tables;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
@@ -9,7 +8,6 @@ import dev.garrison.experiments.schema.Schema;
  * A table's rows without one text column. Their split stays the same, so that models with and
  * without the column can be compared row by row.
  */
-@Internal
 public record TextAblation(Schema schema, Dataset rows) {
   /** Takes the rows of one table in memory, which have further inputs. */
   public static TextAblation of(Dataset table, Column text) {

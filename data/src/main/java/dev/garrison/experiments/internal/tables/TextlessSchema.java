@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.tables;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.sparse.TextHashing;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
@@ -21,7 +20,6 @@ import java.util.stream.Stream;
  * @param takesEmptyRows whether it also answers a row that has no word in any of them, or an
  *     unknown source
  */
-@Internal
 public record TextlessSchema(
     Schema schema, SchemaAnnotations annotations, List<Column> omitted, boolean takesEmptyRows) {
   /**

@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.tables;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.parquet.ColumnType;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +11,6 @@ import java.util.function.Supplier;
  * @param name stands for the file in messages
  * @param cells gives each row's numbers, strings and nulls, with dates in ISO 8601, and then null
  */
-@Internal
 public record TypedRows(
     String name, List<String> columns, List<ColumnType> types, Supplier<Object[]> cells) {
   RowSource source() {

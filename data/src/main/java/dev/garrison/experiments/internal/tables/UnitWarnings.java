@@ -1,14 +1,12 @@
 package dev.garrison.experiments.internal.tables;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Checks a privacy budget's unit against a table. It needs no schema, and so no server. */
-@Internal
 public final class UnitWarnings {
   private UnitWarnings() {}
 

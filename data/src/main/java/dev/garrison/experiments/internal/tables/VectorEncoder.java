@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.tables;
 import com.google.common.base.Preconditions;
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.sparse.SparseCell;
 import dev.garrison.experiments.internal.sparse.VectorCell;
 import dev.garrison.experiments.schema.Column;
@@ -12,7 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /** Turns the sparse vectors of a column into a model's inputs. Immutable. */
-@Internal
 public final class VectorEncoder {
   /** Why another kind of cell is refused. It follows the column's name. */
   public static final String ONLY_ON_SPARK =

@@ -5,7 +5,6 @@ import com.google.common.collect.Maps;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.Medians;
 import dev.garrison.experiments.internal.sparse.TextHashing;
 import dev.garrison.experiments.internal.sparse.VectorCell;
@@ -29,7 +28,6 @@ import org.apache.logging.log4j.LogManager;
  * Learns from a sample which elements of sparse vectors become inputs, and scales them by medians,
  * which a minority of the rows cannot move far. Not thread-safe.
  */
-@Internal
 public final class VectorFit {
   /** Batches and proposals are dense, so each input costs time in every step. */
   static final int MAX_INPUTS = 16_384;

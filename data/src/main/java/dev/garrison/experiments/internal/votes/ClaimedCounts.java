@@ -1,10 +1,8 @@
 package dev.garrison.experiments.internal.votes;
 
-import dev.garrison.core.internal.Internal;
 import java.util.stream.LongStream;
 
 /** Limits what f false counts of rows can add to a total. */
-@Internal
 public final class ClaimedCounts {
   /** Honest suppliers differ in size too, so the counts stand if they add up to this much more. */
   private static final double TOLERANCE = 1.5;

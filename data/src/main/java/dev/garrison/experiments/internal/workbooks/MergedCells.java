@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.workbooks;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -12,7 +11,6 @@ import org.dhatim.fastexcel.reader.CellAddress;
  * Gives a merged cell's value to each of its rows. pandas merges the equal neighbours in an index,
  * so whether a row has its value would otherwise depend on the row above. One thread.
  */
-@Internal
 public final class MergedCells {
   private static final Pattern RANGE = Pattern.compile("[A-Z]{1,3}\\d{1,7}:[A-Z]{1,3}\\d{1,7}");
 

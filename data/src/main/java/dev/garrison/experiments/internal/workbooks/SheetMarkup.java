@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.workbooks;
 
 import com.google.common.base.Strings;
-import dev.garrison.core.internal.Internal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -30,7 +29,6 @@ import org.dhatim.fastexcel.reader.Sheet;
  * What a sheet's XML holds beyond what the library hands over. It takes a pass of its own, since a
  * sheet lists its merged ranges after its rows.
  */
-@Internal
 public final class SheetMarkup {
   /** The library searches all earlier array formulas for each cell. */
   private static final int MOST_ARRAY_FORMULAS = 100;

@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.workbooks;
 
 import com.google.common.collect.Maps;
-import dev.garrison.core.internal.Internal;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,6 @@ import org.dhatim.fastexcel.reader.Row;
  * Finds the columns whose formulas all store 0. Programs that cannot compute formulas, such as
  * XlsxWriter, write that in place of a result. One thread.
  */
-@Internal
 public final class UncomputedFormulas {
   private final Map<Integer, String> first = new TreeMap<>();
   private final BitSet computed = new BitSet();

@@ -2,7 +2,6 @@ package dev.garrison.experiments.inference.internal;
 
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Floats;
-import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -16,7 +15,6 @@ import org.tensorflow.proto.NodeDef;
  * Computes a graph of fully connected layers in the JVM. For a single row, that is far quicker than
  * a call of TensorFlow, and it needs no native library. Immutable.
  */
-@Internal
 public final class DenseNet {
   private final List<UnaryOperator<float[]>> layers;
 

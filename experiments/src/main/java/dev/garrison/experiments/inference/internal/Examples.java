@@ -1,7 +1,6 @@
 package dev.garrison.experiments.inference.internal;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.output.KeptCell;
 import dev.garrison.experiments.internal.output.KeptColumn;
 import java.util.List;
@@ -35,7 +34,6 @@ public interface Examples extends AutoCloseable {
   }
 
   /** Returns the latest batch's rows for a model without text, by their positions. Ask once. */
-  @Internal
   default Map<Integer, float[]> takeTextlessRows() {
     return Map.of();
   }

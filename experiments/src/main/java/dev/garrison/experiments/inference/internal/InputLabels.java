@@ -2,7 +2,6 @@ package dev.garrison.experiments.inference.internal;
 
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.DataFormat;
 import dev.garrison.experiments.internal.npz.NpzFile;
 import dev.garrison.experiments.internal.output.KeptCell;
@@ -22,7 +21,6 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 
 /** Lists the examples of a prediction's input with their labels, and needs no model for that. */
-@Internal
 public final class InputLabels {
   private InputLabels() {}
 

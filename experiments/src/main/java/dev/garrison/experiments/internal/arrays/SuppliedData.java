@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.arrays;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ArrayDataset;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
@@ -18,7 +17,6 @@ import java.util.stream.IntStream;
  *
  * @param test empty if a share of the examples is to be held out
  */
-@Internal
 public record SuppliedData(Dataset examples, Optional<Dataset> test) {
   /**
    * Splits the examples, and scales those of an {@link ArrayDataset}.

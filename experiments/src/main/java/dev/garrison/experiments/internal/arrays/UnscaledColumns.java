@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.arrays;
 
 import dev.garrison.core.Batch;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ArrayDataset;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
@@ -12,7 +11,6 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Looks for raw columns in an experiment object, whose examples Garrison does not scale. */
-@Internal
 public final class UnscaledColumns {
   private static final int MAX_ROWS = 100;
 

@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.calibration;
 
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
@@ -20,7 +19,6 @@ import java.util.stream.IntStream;
  * explain why the site's shares are unusual. {@link BiasSolver} spares the classes with few
  * examples. Thread-safe.
  */
-@Internal
 public final class BiasFit {
   /** The classes share this many examples equally, since every evaluation needs a fit. */
   private static final int MAX_ROWS = 8192;

@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.calibration;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import java.util.List;
 import java.util.Map;
@@ -10,7 +9,6 @@ import java.util.Map;
  *
  * @param byStart the amounts by the position of the first; an ensemble has an entry for each model
  */
-@Internal
 public record BiasShift(Map<Integer, List<Float>> byStart) {
   /** Changes nothing. */
   public static final BiasShift NONE = new BiasShift(Map.of());

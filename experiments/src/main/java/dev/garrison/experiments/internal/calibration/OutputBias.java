@@ -4,7 +4,6 @@ import com.google.common.collect.Lists;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -28,7 +27,6 @@ import java.util.stream.IntStream;
  *
  * @param size the number of classes, or 1 for a single logit that stands for two classes
  */
-@Internal
 public record OutputBias(int start, int size) {
   /** The number of weights of a fitting size that are tried, from the last one backwards. */
   private static final int MAX_CANDIDATES = 32;

@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.calibration;
 
 import com.google.common.primitives.Doubles;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.votes.ClaimedCounts;
 import java.util.Arrays;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Computes the amounts that undo class balancing when they are added to a model's logits. */
-@Internal
 public final class PriorShift {
   private PriorShift() {}
 

@@ -1,14 +1,12 @@
 package dev.garrison.experiments.internal.calibration;
 
 import com.google.common.primitives.Doubles;
-import dev.garrison.core.internal.Internal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** How many examples of one class a model finds before and after a shift of its bias. */
-@Internal
 public record RecallCost(int label, int examples, int foundBefore, int foundAfter) {
   /**
    * Returns the class whose recall the shift lowers most; empty if it lowers none.

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -34,7 +33,6 @@ import org.tensorflow.types.family.TNumber;
  * the loss, counting itself. TensorFlow differentiates within each stage, and the rules lead from
  * one to the next. Not thread-safe.
  */
-@Internal
 public final class Backpropagation {
   private final Ops tf;
 

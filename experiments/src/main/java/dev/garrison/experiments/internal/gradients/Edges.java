@@ -3,7 +3,6 @@ package dev.garrison.experiments.internal.gradients;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.graph.Traverser;
-import dev.garrison.core.internal.Internal;
 import java.lang.reflect.Field;
 import java.util.List;
 import org.tensorflow.Graph;
@@ -17,7 +16,6 @@ import org.tensorflow.internal.c_api.TF_Status;
 import org.tensorflow.internal.c_api.global.tensorflow;
 
 /** Follows and changes the edges of a graph that is being built. */
-@Internal
 public final class Edges {
   private Edges() {}
 

@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.gradients;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -14,7 +13,6 @@ import java.util.stream.IntStream;
  * differences, so they count against the gradient only if they agree among themselves on both sides
  * and at three step sizes. Not thread-safe.
  */
-@Internal
 public final class FiniteDifferences {
   /** The relative error of a slope that is accepted. */
   private static final double TOLERANCE = 0.03;

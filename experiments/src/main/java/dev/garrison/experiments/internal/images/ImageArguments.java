@@ -1,11 +1,9 @@
 package dev.garrison.experiments.internal.images;
 
 import dev.garrison.core.Arg;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.ImageInputs;
 
 /** The arguments of {@code imagenet} that say how images are resized and split. */
-@Internal
 public record ImageArguments(
     @Arg(
             name = "resize",
@@ -23,7 +21,6 @@ public record ImageArguments(
   public static final ImageArguments DEFAULTS = new ImageArguments(Fit.CENTER_CROP, SplitBy.NAMES);
 
   /** The values of {@code resize}. */
-  @Internal
   public enum Fit {
     CENTER_CROP,
     STRETCH;
@@ -43,7 +40,6 @@ public record ImageArguments(
   }
 
   /** The values of {@code split}. */
-  @Internal
   public enum SplitBy {
     NAMES,
     INPUTS

@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.images;
 
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.folders.ImageNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,7 +30,6 @@ public record ImageListing(List<String> images, List<String> skipped) {
   }
 
   /** Returns whether a name begins with a dot, or is the folder that macOS adds to ZIP archives. */
-  @Internal
   public static boolean isHidden(Path file) {
     String name = file.getFileName().toString();
     return name.startsWith(".") || name.equals("__MACOSX");

@@ -7,7 +7,6 @@ import com.google.common.io.Closer;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -79,7 +78,6 @@ public final class NpzFile implements AutoCloseable {
    * The labels of the {@link #inputs} as text, one at each call; empty unless there is one per
    * example.
    */
-  @Internal
   public Optional<Supplier<String>> labels() {
     return find(find("x").isPresent() ? "y" : "y_test")
         .filter(

@@ -6,7 +6,6 @@ import com.google.common.primitives.Doubles;
 import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Label;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.Map;
  * Public factors for the clipped gradients of some classes. Clipping would cancel a weight in the
  * loss, while a factor of at most 1 afterwards acts, and keeps the bound.
  */
-@Internal
 public record ClassWeights(ImmutableMap<String, Double> byName) {
   /** Every class has the weight 1. */
   public static final ClassWeights NONE = new ClassWeights(ImmutableMap.of());

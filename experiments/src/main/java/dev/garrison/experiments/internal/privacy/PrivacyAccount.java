@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.privacy;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -51,21 +50,18 @@ public record PrivacyAccount(
   }
 
   /** How many more answers of so many gradients each the budget admits. */
-  @Internal
   public long answersLeft(SampledGaussian mechanism, int each) {
     double alpha = orderFor(mechanism);
     return Math.max(0, (long) ((budget.allowance(alpha) - spent) / cost(mechanism, each, alpha)));
   }
 
   /** The share of the budget that one answer costs; infinite if the budget allows nothing. */
-  @Internal
   public double shareOf(SampledGaussian mechanism, int each) {
     double alpha = orderFor(mechanism);
     return cost(mechanism, each, alpha) / Math.max(0, budget.allowance(alpha));
   }
 
   /** The share of the budget that a part of {@link #spent} is. */
-  @Internal
   public double shareOf(double part) {
     return gradients == 0 ? 0 : part / budget.allowance(order);
   }

@@ -5,7 +5,6 @@ import static dev.garrison.experiments.internal.privacy.PrivacyBounds.text;
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +23,7 @@ import java.util.Set;
  * @param unit what the member has named: {@link #ROW}, or the column whose groups of rows are
  *     protected; without one, single rows are
  */
-public record PrivacyBudget(
-    double epsilon, double delta, OptionalInt rows, @Internal Optional<String> unit) {
+public record PrivacyBudget(double epsilon, double delta, OptionalInt rows, Optional<String> unit) {
   /** The unit by which a member chooses to protect single rows. */
   public static final String ROW = "row";
 
@@ -33,7 +31,6 @@ public record PrivacyBudget(
   private static final Set<String> KEYS = Set.of("epsilon", "delta", "rows", "unit");
 
   /** Checks the {@link PrivacyBounds}. */
-  @Internal
   public PrivacyBudget {
     PrivacyBounds.epsilon(epsilon);
     PrivacyBounds.delta(delta);

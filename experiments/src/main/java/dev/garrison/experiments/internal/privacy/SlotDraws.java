@@ -1,12 +1,10 @@
 package dev.garrison.experiments.internal.privacy;
 
 import dev.garrison.core.Batch;
-import dev.garrison.core.internal.Internal;
 import java.security.SecureRandom;
 import java.util.stream.IntStream;
 
 /** Gives each example its slot in a call. No example's slot may depend on the other examples. */
-@Internal
 public interface SlotDraws {
   /** From the system's generator. */
   SlotDraws INDEPENDENT =

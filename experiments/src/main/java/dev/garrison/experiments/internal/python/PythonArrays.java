@@ -6,7 +6,6 @@ import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.internal.python.PythonCaller;
 import dev.garrison.aggregators.internal.python.PythonConnection;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.InputRange;
 import java.io.IOException;
 import java.util.List;
@@ -22,7 +21,6 @@ import java.util.stream.IntStream;
  * @param dimensions of an example, with an image's channels last
  * @param ranges over the training examples: of each channel of an image, or else of each input
  */
-@Internal
 public record PythonArrays(List<Integer> dimensions, List<InputRange> ranges) {
   private static final Supplier<Optional<PythonArrays>> OF_PROCESS =
       Suppliers.memoize(() -> PythonCaller.current().call(PythonArrays::ask));

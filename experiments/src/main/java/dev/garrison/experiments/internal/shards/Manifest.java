@@ -15,7 +15,6 @@ import com.google.gson.GsonBuilder;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.schema.Schema;
@@ -40,7 +39,6 @@ import org.apache.logging.log4j.LogManager;
  * The shards of a data set, with their one schema. Its parts are the folders that it was merged
  * from, usually one for each host. Immutable.
  */
-@Internal
 public final class Manifest {
   /** The keys of its file. */
   public static final ImmutableList<String> KEYS =

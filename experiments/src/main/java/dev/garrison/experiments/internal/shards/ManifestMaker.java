@@ -7,7 +7,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.CsvOptions;
 import dev.garrison.experiments.datasets.CsvTable;
@@ -45,7 +44,6 @@ import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 
 /** Makes the manifest of a folder by streaming through its files. */
-@Internal
 public final class ManifestMaker {
 
   private static final int USUAL_SIDE = 224;

@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.shards;
 
 import com.google.gson.Gson;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.sources.PackedSources;
 import java.io.IOException;
 import java.io.Reader;
@@ -17,7 +16,6 @@ import java.util.Objects;
  *
  * @param sources null unless the shards are packed by source
  */
-@Internal
 public record ShardNotes(List<String> warnings, PackedSources sources) {
   /** The argument of the experiment {@code shards} that names the file. */
   public static final String ARGUMENT = "notes-file";

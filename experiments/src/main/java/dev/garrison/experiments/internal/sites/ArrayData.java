@@ -1,6 +1,5 @@
 package dev.garrison.experiments.internal.sites;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.npz.NpzData;
 import dev.garrison.experiments.internal.npz.NpzFile;
@@ -13,7 +12,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** NumPy's arrays. */
-@Internal
 public final class ArrayData implements SiteFormat {
   @Override
   public String experiment() {

@@ -1,13 +1,11 @@
 package dev.garrison.experiments.internal.sites;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ShardedDataset;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** How many examples of each class one worker has. Immutable. */
-@Internal
 public final class ClassCounts {
   /** Spread over the classes, so that an absent one has a finite logarithm. */
   private static final double SMOOTHING = 1e-3;

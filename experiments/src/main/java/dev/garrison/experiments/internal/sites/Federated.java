@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.sites;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.datasets.Split;
@@ -35,7 +34,6 @@ public interface Federated extends Experiment {
   }
 
   /** The share of its training examples that each site holds out for validation. */
-  @Internal
   default double validationShare() {
     return 0;
   }

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Batch;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.ImagenetFiles;
 import dev.garrison.experiments.datasets.Split;
@@ -23,7 +22,6 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Images in a folder for each class. */
-@Internal
 public final class ImageData implements SiteFormat {
   @Override
   public String experiment() {

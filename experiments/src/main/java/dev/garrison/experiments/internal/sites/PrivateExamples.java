@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.sites;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.splits.HeldOut;
@@ -29,7 +28,6 @@ import org.apache.logging.log4j.Logger;
  * @param repeatedKeys for each column that seems to name persons with several rows, the most rows
  *     of one
  */
-@Internal
 public record PrivateExamples(
     Split data,
     SamplingUnits units,

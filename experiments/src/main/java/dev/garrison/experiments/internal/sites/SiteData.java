@@ -9,7 +9,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.DataFormat;
@@ -179,7 +178,6 @@ public final class SiteData {
   }
 
   /** The same, but such a column only gives a warning, and {@code farOff} gets its name. */
-  @Internal
   public Split readAtSite(Path schemaFile, Path home, Consumer<String> farOff) {
     return load(schemaFile, Optional.of(home), Optional.of(farOff));
   }

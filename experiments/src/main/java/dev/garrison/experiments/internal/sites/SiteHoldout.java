@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.Draws;
@@ -20,7 +19,6 @@ import java.util.stream.IntStream;
  * @param kept each site with the rest of its examples
  * @param heldOut each site's share, at least one example; no sets for a share of 0
  */
-@Internal
 public record SiteHoldout(ImmutableList<Split> kept, ImmutableList<Dataset> heldOut) {
   static SiteHoldout of(ImmutableList<Split> sites, double share, Seed seed) {
     if (share == 0) {

@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.sites;
 
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.internal.tables.PrivateTable;
 import dev.garrison.experiments.internal.tables.SiteTable;
@@ -19,7 +18,6 @@ import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 
 /** Tables: text, workbooks, and Parquet files or folders. */
-@Internal
 public final class TableData implements SiteFormat {
   /** What a table's reader would otherwise infer from other rows. */
   private static final ImmutableMap<String, String> NOTATION =

@@ -12,7 +12,6 @@ import com.google.common.io.ByteSource;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.ModelFile;
@@ -86,25 +85,21 @@ public final class NamedTensors implements Model, Graphless {
   }
 
   /** Whether {@link #unfrozen} may be present, which takes reading all frozen values to know. */
-  @Internal
   public boolean hasFrozenMarks() {
     return hasFrozenMarks;
   }
 
-  @Internal
   @Override
   public Optional<Graphless> unfrozen() {
     return unfrozen.get();
   }
 
   /** The number of values in its state. */
-  @Internal
   public int stateSize() {
     return Math.toIntExact(state.stream().mapToLong(StoredTensor::size).sum());
   }
 
   /** This model's state: the values of a model with a part of it, and the file's for the rest. */
-  @Internal
   public float[] stateAfter(NamedTensors before, float[] values) {
     Set<String> known = Set.copyOf(Lists.transform(before.state, StoredTensor::name));
     FloatBuffer earlier = FloatBuffer.wrap(values);
@@ -172,19 +167,16 @@ public final class NamedTensors implements Model, Graphless {
     return all.build();
   }
 
-  @Internal
   @Override
   public ImmutableList<String> labels() {
     return export.labels().names();
   }
 
-  @Internal
   @Override
   public boolean requiresLabels() {
     return export.labels().required();
   }
 
-  @Internal
   @Override
   public ImmutableList<String> order() {
     return order;

@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.tuning;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.internal.Internal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -16,7 +15,6 @@ import org.tensorflow.Tensor;
  * The costly values of a {@link TunedGraph} that depend on the parameters alone: {@link Winograd}'s
  * transformed filters, and the long weights that TensorFlow copies in order to align them.
  */
-@Internal
 public final class WeightForms {
   /** Floats in all. Fewer do not repay a further call of the session. */
   private static final long MINIMUM_SIZE = 1 << 18;

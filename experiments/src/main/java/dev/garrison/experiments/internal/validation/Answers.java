@@ -2,7 +2,6 @@ package dev.garrison.experiments.internal.validation;
 
 import com.google.common.math.Stats;
 import com.google.common.primitives.Floats;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
@@ -18,7 +17,6 @@ import java.util.stream.IntStream;
  * <p>Their criterion is the squared error, which for classes is the Brier score. Cross-entropy
  * would rank a good but overconfident model below one that an attack has made constant.
  */
-@Internal
 public final class Answers {
   /**
    * One example.
@@ -27,7 +25,6 @@ public final class Answers {
    * @param predicted the likeliest class, or the value
    * @param error squared
    */
-  @Internal
   public record Answer(double actual, double predicted, double error) {}
 
   private final List<Answer> all = new ArrayList<>();

@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.validation;
 
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.Draws;
 import java.util.Comparator;
@@ -16,7 +15,6 @@ import java.util.stream.IntStream;
  * Training examples, divided for cross-validation as they were for the test. Those with one split
  * key stay together, and those with times form periods, the latest first. Immutable.
  */
-@Internal
 public final class Folds {
   private final Dataset data;
   private final int[] order;

@@ -1,12 +1,10 @@
 package dev.garrison.experiments.internal.validation;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import java.util.Optional;
 
 /** An experiment whose server holds no training examples out, but may have a validation file. */
-@Internal
 public interface ServerValidation {
   /** The examples of that file, if the user has named one. */
   Optional<Dataset> serverValidation();

@@ -5,7 +5,6 @@ import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.garrison.core.Batch;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
@@ -13,7 +12,6 @@ import java.util.HashSet;
 import java.util.Set;
 
 /** Keeps a model from being chosen on its test examples, whose scores would then be too good. */
-@Internal
 public final class TestOverlap {
   private static final int FEWEST_SHARED = 10;
 

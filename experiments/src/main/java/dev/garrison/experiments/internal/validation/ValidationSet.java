@@ -1,7 +1,6 @@
 package dev.garrison.experiments.internal.validation;
 
 import com.google.common.primitives.Ints;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
@@ -11,7 +10,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Validation examples, with their classes weighted as they are in training. Immutable. */
-@Internal
 public final class ValidationSet {
   /** Each counts equally: one per class, or a single one with all examples. */
   private final List<Dataset> groups;

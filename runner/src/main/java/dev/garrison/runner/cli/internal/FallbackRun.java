@@ -7,7 +7,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.tables.TextlessSchema;
@@ -50,7 +49,6 @@ import org.apache.logging.log4j.LogManager;
  * @param form empty for a full command, which gets such a model only if it repeats a run with one
  * @param words the command line as it was typed
  */
-@Internal
 public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSignal stop) {
   /** Trains it if the finished run needs it. A failure is a warning, since that run stands. */
   public void after(

@@ -11,7 +11,6 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.DataFile;
 import dev.garrison.experiments.internal.DataFormat;
@@ -89,7 +88,6 @@ public final class ShortForm {
    *
    * @param foreign the program's options that are not those of a run
    */
-  @Internal
   public static Optional<ShortForm> of(Arguments given, Set<String> foreign) {
     List<String> paths = given.operands();
     if (!given.has(LABEL) && (paths.isEmpty() || !DataFile.isMeant(paths.get(0)))) {
@@ -214,7 +212,6 @@ public final class ShortForm {
   }
 
   /** What {@link #expand} chose by looking at the data, and why; a line each. */
-  @Internal
   public List<String> choices() {
     return List.copyOf(choices);
   }
@@ -222,13 +219,11 @@ public final class ShortForm {
   /**
    * Returns the recommended defence that {@link #expand} has added, with its notes and warnings.
    */
-  @Internal
   public Optional<Recommendation> defence() {
     return defence;
   }
 
   /** For the run's registry, so that it need not read or try again what {@link #expand} has. */
-  @Internal
   public Bindings readings() {
     return readings;
   }

@@ -1,6 +1,5 @@
 package dev.garrison.runner.internal.scores;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
@@ -8,7 +7,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** Recognizes classes that may be a count or a rating. */
-@Internal
 public final class Counts {
   private static final int LEAST_VALUES = 6;
 

@@ -1,6 +1,5 @@
 package dev.garrison.runner.internal.scores;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Locale;
 
 /**
@@ -11,7 +10,6 @@ import java.util.Locale;
  * @param rows their number
  * @param harmless whether it is about as good as a trial's score under the split that ignores time
  */
-@Internal
 public record LatestScore(String metric, double value, int rows, boolean harmless) {
   /** A clause that follows the advice of {@code split:latest}. */
   public String clause() {

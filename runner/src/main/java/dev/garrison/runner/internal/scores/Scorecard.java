@@ -7,7 +7,6 @@ import com.google.common.collect.Streams;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.DurableFiles;
 import dev.garrison.runner.records.EvaluationLine;
 import java.io.IOException;
@@ -33,7 +32,7 @@ public final class Scorecard {
   public static final String POOLED_ACCURACY = "pooled-accuracy";
 
   /** Begins the keys of the scores without the test rows of suspects. */
-  @Internal public static final String UNSUSPECTED = "unsuspected-";
+  public static final String UNSUSPECTED = "unsuspected-";
 
   private static final int FORMAT = 1;
   private static final Gson GSON =
@@ -123,7 +122,6 @@ public final class Scorecard {
    * This card with the scores of the models that the sites' homes keep. The file keeps the joint
    * model's too.
    */
-  @Internal
   public Scorecard withPersonal(List<Scores> each) {
     return new Scorecard(
         new Stored(
@@ -146,7 +144,6 @@ public final class Scorecard {
   }
 
   /** The same, and says which of them are {@link #lasting}. */
-  @Internal
   public Scorecard withWarnings(List<String> warnings, List<String> lasting) {
     return new Scorecard(
         new Stored(
@@ -164,7 +161,6 @@ public final class Scorecard {
   }
 
   /** This card with findings about the run's table. */
-  @Internal
   public Scorecard withTable(TableCard table) {
     return new Scorecard(
         new Stored(
@@ -185,7 +181,6 @@ public final class Scorecard {
    * Returns this card with the scores on the test rows that no suspect supplied. They decide the
    * verdict.
    */
-  @Internal
   public Scorecard withUnsuspected(Scores scores) {
     return new Scorecard(
         new Stored(
@@ -203,19 +198,16 @@ public final class Scorecard {
   }
 
   /** Returns those scores; empty unless suspects supplied some of the test rows. */
-  @Internal
   public Optional<Scores> unsuspected() {
     return Optional.ofNullable(stored.unsuspected());
   }
 
   /** Empty for other data, for sites, and for a private run. */
-  @Internal
   public Optional<TableCard> table() {
     return Optional.ofNullable(stored.table());
   }
 
   /** The warnings about events during training, which still hold after a resume. */
-  @Internal
   public List<String> lasting() {
     return Objects.requireNonNullElse(stored.lasting(), List.of());
   }

@@ -1,7 +1,6 @@
 package dev.garrison.runner.internal.scores;
 
 import com.google.common.collect.ImmutableMap;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.runner.internal.ClassScores;
 import java.util.Comparator;
@@ -38,7 +37,7 @@ public record Scores(
   /**
    * Begins the key of a score's least value, since a run cannot know which way a user's is good.
    */
-  @Internal public static final String LEAST = "least-";
+  public static final String LEAST = "least-";
 
   /** The key, among the values, of the number of groups, if some examples share one. */
   private static final String GROUPS = "groups";
@@ -105,7 +104,6 @@ public record Scores(
   }
 
   /** Says so if they are too good for most real tables. */
-  @Internal
   public Optional<String> nearlyPerfect() {
     return new Verdict(this).nearlyPerfect();
   }
@@ -132,7 +130,6 @@ public record Scores(
    * Each class's recall and precision if the commonest is always answered, by the keys of {@link
    * #named}.
    */
-  @Internal
   public Map<String, Double> classBaselines() {
     Map<String, ClassScores.Score> byKey = classesByKey();
     String answer =

@@ -1,7 +1,6 @@
 package dev.garrison.runner.internal.scores;
 
 import com.google.common.math.Quantiles;
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
@@ -9,7 +8,6 @@ import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** Compares a site's score with the others', allowing for the number of its test examples. */
-@Internal
 public final class SiteComparison {
   private static final double TIMES_THE_LOSS = 10;
 

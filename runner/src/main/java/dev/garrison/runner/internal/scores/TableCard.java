@@ -1,7 +1,6 @@
 package dev.garrison.runner.internal.scores;
 
 import com.google.common.collect.ImmutableMap;
-import dev.garrison.core.internal.Internal;
 import java.util.List;
 import java.util.Map;
 
@@ -12,7 +11,6 @@ import java.util.Map;
  * @param leftOut what each column that the reader left out was taken for
  * @param importance by how much the test loss rises when a column is shuffled; empty if unknown
  */
-@Internal
 public record TableCard(
     List<String> warnings, Map<String, String> leftOut, Map<String, Double> importance) {
   /** Copies the collections. */

@@ -2,7 +2,6 @@ package dev.garrison.runner.internal.sources;
 
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
@@ -13,7 +12,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Suggests {@code --source} for a column whose name says that it holds who supplied each row. */
-@Internal
 public final class SourceHint {
   private static final Pattern NAMES =
       Pattern.compile(

@@ -1,7 +1,6 @@
 package dev.garrison.runner.internal.sources;
 
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.items.MajorityLabels;
 import dev.garrison.experiments.internal.tables.TableFindings;
@@ -18,7 +17,6 @@ import java.util.stream.IntStream;
  * Makes a table's source an input too, as it is in a run without {@code --source}. The reader
  * splits the rows and judges the sources as it does without that input.
  */
-@Internal
 public final class SourceInput {
   private static final String CATEGORY = "category";
 

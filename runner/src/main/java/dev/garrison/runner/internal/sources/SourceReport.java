@@ -3,7 +3,6 @@ package dev.garrison.runner.internal.sources;
 import com.google.common.collect.Streams;
 import com.google.gson.annotations.SerializedName;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.Medians;
 import dev.garrison.experiments.internal.sources.Diagnosis;
 import dev.garrison.experiments.internal.sources.SourceFinding;
@@ -32,7 +31,6 @@ import java.util.stream.Stream;
  * @param command trains without the suspects; null if there are none, or no command can
  * @param ranking all sources, the most suspicious first
  */
-@Internal
 public record SourceReport(
     int tolerated,
     String protection,
@@ -57,7 +55,6 @@ public record SourceReport(
    * @param error the RMSE, or the share of wrong classes
    * @param standardError of that error
    */
-  @Internal
   public record HeldOut(long rows, double error, double standardError) {
     /** Returns whether enough rows have at least twice the median source's error. */
     public boolean isFarAbove(double median) {
@@ -76,7 +73,6 @@ public record SourceReport(
    * @param on {@link #ALL} or {@link #UNSUSPECTED}
    * @param pooled that of plain training on the pooled rows
    */
-  @Internal
   public record Score(String on, long rows, Double model, Double pooled) {
     public static final String ALL = "all";
     public static final String UNSUSPECTED = "unsuspected";
@@ -86,7 +82,6 @@ public record SourceReport(
    * A {@link SourceFinding} as it is stored. The worker is null unless exactly one has its rows,
    * and the error is null without held-out rows. Their number is null in an outcome of format 2.
    */
-  @Internal
   public record Entry(
       String name,
       long rows,

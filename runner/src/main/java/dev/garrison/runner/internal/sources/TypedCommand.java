@@ -3,7 +3,6 @@ package dev.garrison.runner.internal.sources;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.ShellWords;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.sources.SourceList;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.options.internal.Flags;
@@ -17,7 +16,6 @@ import java.util.stream.Stream;
  *
  * @param operands the short form's file, or nothing
  */
-@Internal
 public record TypedCommand(List<String> operands, OptionValues options) {
   /** Returns the command for a new run without some sources, with no more workers than remain. */
   public String excluding(List<String> sources, int remaining) {

@@ -1,6 +1,5 @@
 package dev.garrison.runner.internal.validation;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.state.internal.BestModel;
 import dev.garrison.runner.trainers.DivergedException;
@@ -10,7 +9,6 @@ import java.util.function.ToDoubleFunction;
 import org.tensorflow.Result;
 
 /** Prefers the lower of two losses that this process measures. Of equal ones, the earlier wins. */
-@Internal
 public final class LowestLoss implements Validation {
   private final ToDoubleFunction<Parameters> loss;
   private final String description;

@@ -3,7 +3,6 @@ package dev.garrison.runner.internal.validation;
 import com.google.common.collect.Lists;
 import com.google.common.math.Quantiles;
 import dev.garrison.cluster.internal.federation.SiteLoss;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.internal.RunNotes;
 import dev.garrison.runner.state.Checkpoint;
@@ -32,7 +31,6 @@ import org.tensorflow.Result;
  * by siding with other honest sites each time, a liar could lead the run to a model that all of
  * them find worse.
  */
-@Internal
 public final class MedianChange implements Validation {
 
   /** Asks the sites. */

@@ -1,6 +1,5 @@
 package dev.garrison.runner.internal.validation;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.internal.BestModel;
@@ -9,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Compares models with the best one so far. One thread. */
-@Internal
 public interface Validation {
   /** How a model compares. */
   enum Result {

@@ -3,7 +3,6 @@ package dev.garrison.runner.internal.validation;
 import com.google.common.collect.Streams;
 import dev.garrison.cluster.internal.federation.SiteLoss;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.RowSources;
@@ -26,7 +25,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Finds where a run validates. */
-@Internal
 public final class Validations {
   private Validations() {}
 

@@ -1,7 +1,6 @@
 package dev.garrison.runner.internal.vote;
 
 import dev.garrison.core.Batch;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.schema.Label;
@@ -9,7 +8,6 @@ import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /** The votes of an ensemble's models on labelled examples. Immutable. */
-@Internal
 public final class Ballots {
   /** By example and model. */
   private final double[][] votes;

@@ -1,6 +1,5 @@
 package dev.garrison.runner.internal.vote;
 
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 
 /**
@@ -10,7 +9,6 @@ import java.util.Arrays;
  * @param low the least median that replacing any f values, and all that are not finite, can give
  * @param high the greatest such median
  */
-@Internal
 public record BoundedMedian(double median, double low, double high) {
   /** Takes the values f places from the middle. A missing one is −∞ for low, and +∞ for high. */
   public static BoundedMedian of(double[] votes, int f) {

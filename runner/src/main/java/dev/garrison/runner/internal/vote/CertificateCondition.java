@@ -1,6 +1,5 @@
 package dev.garrison.runner.internal.vote;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.internal.tables.SharedChoice;
 import dev.garrison.experiments.internal.tables.TableFindings;
@@ -14,7 +13,6 @@ import java.util.stream.Collectors;
  * Says what the certificates of an ensemble by source rest on, where the table's reader lets one
  * source change another's examples. A condition is a clause that can follow "only if".
  */
-@Internal
 public final class CertificateCondition {
   /** The key of the condition among an outcome's notes. */
   public static final String TOPIC = "certificates";

@@ -1,6 +1,5 @@
 package dev.garrison.runner.internal.vote;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.Parameters;
@@ -21,7 +20,6 @@ import java.util.stream.IntStream;
  * @param replica closed by its creator
  * @param condition the {@link CertificateCondition}, if it has one
  */
-@Internal
 public record Ensemble(
     List<WorkerExperiment> workers, Replica replica, int f, Optional<String> condition) {
   /** Lets every model answer some examples of the run's experiment. */

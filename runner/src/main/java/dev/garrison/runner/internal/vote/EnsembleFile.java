@@ -6,7 +6,6 @@ import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.StoredFormat;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.schema.Schema;
@@ -26,7 +25,6 @@ import java.util.Optional;
  * @param condition the {@link CertificateCondition}, if it has one
  * @param sourceColumn the column by whose sources its table was read, if any
  */
-@Internal
 public record EnsembleFile(
     int f, List<Schema> schemas, Optional<String> condition, Optional<String> sourceColumn) {
   /** The file's name. */

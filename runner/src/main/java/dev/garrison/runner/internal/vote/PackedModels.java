@@ -1,7 +1,6 @@
 package dev.garrison.runner.internal.vote;
 
 import dev.garrison.core.ArrayLength;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ParameterBuffers;
 import dev.garrison.experiments.Parameters;
 import java.util.Arrays;
@@ -13,7 +12,6 @@ import java.util.Optional;
  * has a 1, its parameters and its running averages. A failed model has only zeros, because a
  * checkpoint must be finite.
  */
-@Internal
 public final class PackedModels {
   private PackedModels() {}
 

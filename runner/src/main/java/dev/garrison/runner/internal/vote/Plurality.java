@@ -2,7 +2,6 @@ package dev.garrison.runner.internal.vote;
 
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
-import dev.garrison.core.internal.Internal;
 
 /**
  * The class that most of k models name for one example, with its certificate.
@@ -13,7 +12,6 @@ import dev.garrison.core.internal.Internal;
  *
  * <p>Paper: Cao et al. 2022, FLCert, arXiv 2210.00584.
  */
-@Internal
 public final class Plurality {
   /** A missing vote for a class that is not listed, but would win a tie with all that are. */
   public static final double UNLISTED_FIRST = -1;

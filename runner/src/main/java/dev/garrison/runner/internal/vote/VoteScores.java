@@ -2,7 +2,6 @@ package dev.garrison.runner.internal.vote;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.math.StatsAccumulator;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.schema.Label;
 import java.util.Collections;
@@ -13,7 +12,6 @@ import java.util.OptionalDouble;
 import java.util.TreeMap;
 
 /** Adds up a vote's scores, and the worst that any f models could make of them. One thread. */
-@Internal
 public final class VoteScores {
   /** The share of answers that are right, however any f models vote. */
   public static final String ACCURACY = "certified-accuracy";

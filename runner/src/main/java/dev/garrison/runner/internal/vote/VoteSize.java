@@ -1,12 +1,10 @@
 package dev.garrison.runner.internal.vote;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Label;
 import java.util.Optional;
 
 /** How many models a vote needs. */
-@Internal
 public final class VoteSize {
   private VoteSize() {}
 

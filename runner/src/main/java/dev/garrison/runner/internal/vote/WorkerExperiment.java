@@ -2,7 +2,6 @@ package dev.garrison.runner.internal.vote;
 
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
@@ -13,7 +12,6 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.Optional;
 
 /** A run's experiment as one worker of an ensemble sees it: in its own scaling. Immutable. */
-@Internal
 public record WorkerExperiment(Experiment shared, Schema schema) implements Experiment {
   /** Scales a table by a worker's own training rows. */
   public static WorkerExperiment fitted(Experiment shared, int[] shard) {

@@ -3,14 +3,12 @@ package dev.garrison.runner.options.internal;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.options.Feature;
 import java.util.List;
 import java.util.stream.Stream;
 
 /** A kind of run in which options declare themselves refused or required. */
-@Internal
 public enum Circumstance {
   PRIVACY("`--privacy`"),
   SCHEMA("`--schema`"),

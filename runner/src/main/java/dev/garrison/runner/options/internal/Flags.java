@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.options.Feature;
 import java.nio.file.Path;
@@ -71,7 +70,7 @@ public final class Flags {
           .refusedWith(Circumstance.SCHEMA, "each site has its own examples; leave it out");
 
   /** The value of {@link #CLASS_WEIGHTS} whose balancing is undone in the model's probabilities. */
-  @Internal public static final String BALANCED_TRAINING = "balanced-training";
+  public static final String BALANCED_TRAINING = "balanced-training";
 
   public static final RunOption<String> SOURCE =
       METHOD
@@ -98,7 +97,6 @@ public final class Flags {
                       : option.unusual(run.given).filter(BALANCED_TRAINING::equals))
           .refusedWith(Circumstance.PRIVACY, "draws rare examples more often");
 
-  @Internal
   public static final RunOption<Boolean> LOGIT_OFFSET =
       METHOD
           .flag(
@@ -140,7 +138,6 @@ public final class Flags {
               Circumstance.REAL_SITES,
               "rehearses without real sites; leave it out, or --sites and --listen");
 
-  @Internal
   public static final RunOption<Boolean> PERSONAL =
       METHOD
           .flag(
@@ -152,7 +149,6 @@ public final class Flags {
               Circumstance.ENSEMBLE,
               "starts from a joint model, and an ensemble has none; leave it out");
 
-  @Internal
   public static final RunOption<List<String>> SITE_TRAINING =
       METHOD
           .many(
@@ -258,7 +254,6 @@ public final class Flags {
           .many("plugins", "PATH", "jars or class folders with plugins of your own")
           .in(Scope.PROCESS);
 
-  @Internal
   public static final RunOption<Boolean> NO_PLUGIN_CHECKS =
       METHOD
           .flag("no-plugin-checks", "do not look for slips in your own rules and attacks")
@@ -299,7 +294,6 @@ public final class Flags {
           .orElse(0)
           .in(Scope.RESOLVED);
 
-  @Internal
   public static final RunOption<String> VALIDATION_DATA =
       COURSE
           .text(
@@ -440,7 +434,6 @@ public final class Flags {
               Circumstance.BYZANTINE_IDS,
               "--byzantine-ids says where they are; leave one of the two out");
 
-  @Internal
   public static final RunOption<String> ATTACKER_DATA =
       WORKERS
           .choice(
@@ -515,7 +508,6 @@ public final class Flags {
           .goesWith(LOCAL_STEPS)
           .recorded(Recorded.IF_GIVEN);
 
-  @Internal
   public static final RunOption<Double> LOCAL_MOMENTUM =
       WORKERS
           .one(
@@ -614,7 +606,6 @@ public final class Flags {
           .orElse(0)
           .recorded(Recorded.ALWAYS);
 
-  @Internal
   public static final RunOption<String> LOOK_AHEAD =
       WORKERS
           .choice(
@@ -623,7 +614,6 @@ public final class Flags {
               "workers send Nesterov's look-ahead of their momentum, which damps oscillations; auto also admits sites of earlier releases, which send the momentum itself, and is what the recommended defence chooses for SGD")
           .orElse("never");
 
-  @Internal
   public static final RunOption<Boolean> FLUSH_MOMENTUM =
       WORKERS
           .flag(
@@ -694,7 +684,6 @@ public final class Flags {
   private Flags() {}
 
   /** Returns whether a run balances its classes only for training. */
-  @Internal
   public static boolean undoesBalancing(OptionValues options) {
     return CLASS_WEIGHTS.get(options).equals(BALANCED_TRAINING);
   }

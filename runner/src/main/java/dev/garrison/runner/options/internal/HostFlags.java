@@ -2,7 +2,6 @@ package dev.garrison.runner.options.internal;
 
 import dev.garrison.core.ClusterSource;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.options.Feature;
 import java.nio.file.Path;
 import java.util.List;
@@ -173,7 +172,6 @@ public final class HostFlags {
               "with --sites: wait for so many, at the start and in a synchronous step; default: what the rule needs")
           .goesWith(SITES);
 
-  @Internal
   public static final RunOption<List<String>> DELIVER_TO =
       CLUSTER
           .many(
@@ -183,7 +181,6 @@ public final class HostFlags {
           .in(Scope.LAUNCH)
           .goesWith(SITES);
 
-  @Internal
   public static final RunOption<Map<String, String>> SITE_SETTINGS =
       CLUSTER
           .many(
@@ -197,7 +194,6 @@ public final class HostFlags {
               Circumstance.SCHEMA,
               "only the Python sites of --experiment tensors read them; leave it out");
 
-  @Internal
   public static final RunOption<Boolean> SITE_METRICS =
       CLUSTER
           .flag(
@@ -209,7 +205,6 @@ public final class HostFlags {
               Circumstance.TENSORS,
               "Python sites report what their evaluate returns; leave it out");
 
-  @Internal
   public static final RunOption<Boolean> FORGE_UPDATES =
       CLUSTER
           .flag(
@@ -269,7 +264,6 @@ public final class HostFlags {
           .flag("no-send-data", "with --server: do not send a table to the nodes that lack it")
           .needs(Feature.NODE_DATA);
 
-  @Internal
   public static final RunOption<Double> MAX_UNUSED_SHARE =
       CLUSTER
           .one(

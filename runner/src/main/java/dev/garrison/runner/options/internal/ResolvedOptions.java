@@ -1,13 +1,11 @@
 package dev.garrison.runner.options.internal;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.internal.Internal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
 /** A run's options, with what its configuration has made of some of them. One thread. */
-@Internal
 public final class ResolvedOptions {
   final OptionValues given;
   final Abilities trainer;

@@ -4,7 +4,6 @@ import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.options.Feature;
 import java.util.EnumMap;
 import java.util.List;
@@ -147,19 +146,16 @@ public final class RunOption<T> {
   }
 
   /** Its line in the run's outcome; mostly none. */
-  @Internal
   public Optional<String> line(OptionValues options) {
     return line.flatMap(text -> unusual(options).map(text));
   }
 
   /** Its name in a run's identity. */
-  @Internal
   public String key() {
     return key;
   }
 
   /** What it has declared for a run's identity. */
-  @Internal
   public Optional<?> recordedValue(ResolvedOptions run) {
     return recorded.flatMap(how -> how.value(this, run));
   }
@@ -286,7 +282,6 @@ public final class RunOption<T> {
   }
 
   /** The option without which it is refused. */
-  @Internal
   public Optional<RunOption<?>> companion() {
     return companion;
   }

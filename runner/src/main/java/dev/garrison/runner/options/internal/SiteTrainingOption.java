@@ -4,13 +4,11 @@ import dev.garrison.cluster.internal.update.SiteTraining;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.privacy.PrivacyBounds;
 import java.util.Collections;
 import java.util.List;
 
 /** Reads {@code --site-training}. */
-@Internal
 public final class SiteTrainingOption {
   private SiteTrainingOption() {}
 

@@ -1,14 +1,12 @@
 package dev.garrison.runner.options.internal;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.internal.sites.Federated;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What the options for choosing a model ask of a run. */
-@Internal
 public final class ValidationOptions {
   private ValidationOptions() {}
 

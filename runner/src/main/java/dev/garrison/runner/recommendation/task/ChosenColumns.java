@@ -3,7 +3,6 @@ package dev.garrison.runner.recommendation.task;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.runner.options.internal.Flags;
 import java.util.List;
@@ -11,7 +10,6 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** Edits the reader's lists of columns, to which the short form adds its own choices. */
-@Internal
 public final class ChosenColumns {
   static final String CATEGORY = "category";
   static final String DROP = "drop";

@@ -8,7 +8,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.ShellWords;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.sources.SourceWorkers;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
@@ -29,7 +28,6 @@ import org.apache.logging.log4j.LogManager;
  * beside {@code --from} ask for an attack, a rule or f. A pooled run does not store that defence,
  * so the short form's choices of workers, batch size, chain and class weights are made again.
  */
-@Internal
 public final class ReplacedDefence {
   /** The options that make no sense for one worker without a defence. */
   private static final Set<String> ASKING =

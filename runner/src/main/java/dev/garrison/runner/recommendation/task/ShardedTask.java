@@ -5,7 +5,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.runner.config.RunConfig;
@@ -27,7 +26,6 @@ import java.util.stream.IntStream;
  * models, since the server has no training rows. A linear model makes the steps in which it
  * converges, and a net stops when its validation loss no longer falls. Immutable.
  */
-@Internal
 public final class ShardedTask {
   private static final double VALIDATION_SHARE = 0.1;
   private static final int LARGE_BATCH = 512;

@@ -4,7 +4,6 @@ import dev.garrison.core.Bindings;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.tables.TableCache;
 import dev.garrison.experiments.internal.tables.TableFindings;
 import dev.garrison.runner.config.RunConfig;
@@ -33,7 +32,6 @@ import java.util.function.Supplier;
  * @param withSourceInput tries models anew, as a run without {@code --source} would; empty if the
  *     source cannot become an input. Its reasons are the further ones.
  */
-@Internal
 public record TaskChoice(
     OptionValues options,
     List<String> reasons,

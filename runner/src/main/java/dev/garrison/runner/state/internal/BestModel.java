@@ -1,7 +1,6 @@
 package dev.garrison.runner.state.internal;
 
 import com.google.common.collect.Maps;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.internal.StoredCounts;
 import dev.garrison.runner.state.Checkpoint;
@@ -84,7 +83,6 @@ public final class BestModel {
   }
 
   /** The same model, of which the sites could not say whether that of a later step is better. */
-  @Internal
   public BestModel undecidedAt(long later) {
     Map<String, float[]> changed = new HashMap<>(arrays);
     changed.put(UNDECIDED, StoredCounts.of(new long[] {later}));
@@ -92,13 +90,11 @@ public final class BestModel {
   }
 
   /** Whether this is the latest step of {@link #undecidedAt}. */
-  @Internal
   public boolean isUndecidedAt(long later) {
     return Arrays.equals(arrays.get(UNDECIDED), StoredCounts.of(new long[] {later}));
   }
 
   /** Whether a later model has as many running averages. Unfrozen tensors add to them. */
-  @Internal
   public boolean fits(Parameters later) {
     return arrays.getOrDefault(AVERAGES, new float[0]).length
         == later.state().map(Parameters::dimension).orElse(0);

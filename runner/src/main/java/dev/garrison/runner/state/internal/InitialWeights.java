@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.inference.internal.InferenceGraph;
@@ -53,7 +52,6 @@ public final class InitialWeights {
   }
 
   /** Returns whether their probabilities are known to be those of equally common classes. */
-  @Internal
   public boolean isBalanced() {
     return stored.isBalanced();
   }

@@ -5,7 +5,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.bundled.Csv;
 import dev.garrison.experiments.internal.tables.Rescaling;
@@ -30,7 +29,6 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** Has a run read a new table or new shards by the schema of the model that it continues. */
-@Internal
 public final class KeptSchema {
   private static final Logger LOG = LogManager.getLogger();
 

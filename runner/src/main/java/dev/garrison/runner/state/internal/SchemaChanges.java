@@ -6,7 +6,6 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.garrison.core.internal.Escape;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
@@ -22,7 +21,6 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The differences between a model's schema and that of new data, the most harmful first. */
-@Internal
 public final class SchemaChanges {
   /** A scaling that moves usual values by fewer deviations leaves the weights nearly right. */
   private static final double SLIGHT = 0.25;

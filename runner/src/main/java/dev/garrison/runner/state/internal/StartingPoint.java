@@ -2,7 +2,6 @@ package dev.garrison.runner.state.internal;
 
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
@@ -19,7 +18,6 @@ import org.apache.logging.log4j.LogManager;
  * --init-from}, these are the stored weights, and the data as their schema reads them. Not
  * thread-safe.
  */
-@Internal
 public final class StartingPoint {
   private final TrainerParts parts;
   private final float[] weights;

@@ -5,7 +5,6 @@ import com.google.common.hash.Hashing;
 import com.google.common.primitives.Floats;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
@@ -31,7 +30,6 @@ public final class StoredModel {
   public static final String GRAPH = "model.pb";
 
   /** Why an ensemble is refused in the place of a model. */
-  @Internal
   public static final String SEVERAL =
       "holds an ensemble, not one model; give it alone to garrison predict, or name one worker's folder in its export";
 
@@ -120,7 +118,6 @@ public final class StoredModel {
   }
 
   /** Reads each worker's model from the run of an ensemble; empty for one that has failed. */
-  @Internal
   public static List<Optional<StoredModel>> readEnsemble(Path dir, int workers) throws IOException {
     // Refuses a later format
     SavedRun run = SavedRun.read(dir);
@@ -188,7 +185,6 @@ public final class StoredModel {
   }
 
   /** Returns whether its probabilities are known to be those of equally common classes. */
-  @Internal
   public boolean isBalanced() {
     return balanced;
   }

@@ -4,7 +4,6 @@ import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
 import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.calibration.BiasShift;
 import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.options.internal.Flags;
@@ -18,7 +17,6 @@ import java.util.regex.Pattern;
  * Keeps the shift that undoes class balancing in a checkpoint. It lies beside the parameters, which
  * a resumed run needs as they were trained.
  */
-@Internal
 public final class StoredShift {
   private static final String PREFIX = "bias-shift";
 

@@ -2,7 +2,6 @@ package dev.garrison.runner.state.internal;
 
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.JvmModel;
 import dev.garrison.experiments.Model;
@@ -25,7 +24,6 @@ import org.tensorflow.proto.AttrValue;
 /**
  * Finds square kernels that two models store in opposite orders, which their shapes cannot show.
  */
-@Internal
 public final class TransposedWeights {
   private TransposedWeights() {}
 

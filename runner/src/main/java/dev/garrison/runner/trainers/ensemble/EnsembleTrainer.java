@@ -8,7 +8,6 @@ import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.StateNames;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ParameterBuffers;
 import dev.garrison.experiments.Parameters;
@@ -56,7 +55,6 @@ import org.apache.logging.log4j.Logger;
     summary = "each worker trains a model alone, and the models vote with a certificate",
     paper = "after Cao et al. 2022, FLCert, arXiv 2210.00584")
 @Supports({Feature.ENSEMBLE, Feature.WORKER_CLIP})
-@Internal
 public final class EnsembleTrainer implements Trainer {
   private static final Logger LOG = LogManager.getLogger();
   private static final String WORKERS = "training";

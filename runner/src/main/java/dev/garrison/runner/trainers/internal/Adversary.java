@@ -18,7 +18,6 @@ import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.internal.attack.ColludersModel;
 import dev.garrison.core.Stateful;
-import dev.garrison.core.internal.Internal;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,20 +58,17 @@ public final class Adversary implements Stateful {
   }
 
   /** Sends the numbers that the attack notes to a sink, and returns this. */
-  @Internal
   public Adversary notingTo(NoteSink sink) {
     notes = sink;
     return this;
   }
 
   /** Sets the model that the attack was built with. */
-  @Internal
   public void know(ColludersModel known) {
     model = Optional.of(known);
   }
 
   /** Forges the rows of a step, while the attack knows the model that the workers were sent. */
-  @Internal
   public ImmutableList<WorkerResult> forge(
       StepRequest request,
       Proposals honest,

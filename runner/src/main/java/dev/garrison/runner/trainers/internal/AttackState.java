@@ -1,14 +1,12 @@
 package dev.garrison.runner.trainers.internal;
 
 import dev.garrison.core.Stateful;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.state.Checkpoint;
 import java.util.Map;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** Restores a colluding attack's memory under the trainers whose earlier checkpoints lack it. */
-@Internal
 public final class AttackState {
   private static final Logger LOG = LogManager.getLogger();
 

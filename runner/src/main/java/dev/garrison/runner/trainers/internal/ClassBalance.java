@@ -1,7 +1,6 @@
 package dev.garrison.runner.trainers.internal;
 
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.experiments.internal.tensors.Tensors;
@@ -10,7 +9,6 @@ import dev.garrison.runner.trainers.TrainerParts;
 import java.util.List;
 
 /** How a run's workers treat classes of unequal size. */
-@Internal
 public final class ClassBalance {
   private ClassBalance() {}
 

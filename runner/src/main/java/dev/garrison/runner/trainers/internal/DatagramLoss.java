@@ -2,14 +2,12 @@ package dev.garrison.runner.trainers.internal;
 
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.HostFlags;
 import java.util.List;
 import java.util.Optional;
 
 /** Says what lost datagrams do to a run, before it and after it. */
-@Internal
 public final class DatagramLoss {
 
   private static final String REMEDY = "give --udp-fill zero, or leave --udp out";

@@ -14,7 +14,6 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.internal.tensors.NamedTensors;
@@ -99,7 +98,6 @@ public final class ModelState implements Stateful {
   }
 
   /** The same with given first values. */
-  @Internal
   public static ModelState of(TrainerParts parts, Cohort cohort, Weights weights, float[] first) {
     RunConfig config = parts.sending();
     PluginSpec spec = config.stateAggregator();

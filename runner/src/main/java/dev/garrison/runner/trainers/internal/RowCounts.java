@@ -1,13 +1,11 @@
 package dev.garrison.runner.trainers.internal;
 
 import dev.garrison.cluster.Assignments;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.votes.ClaimedCounts;
 
 /** The workers' numbers of examples. Those of shards are claims, of which f may be false. */
-@Internal
 public final class RowCounts {
   private final long[] claims;
   private final long cap;

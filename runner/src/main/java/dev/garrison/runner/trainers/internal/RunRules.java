@@ -14,7 +14,6 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
@@ -32,7 +31,6 @@ public final class RunRules {
   private RunRules() {}
 
   /** Returns whether workers send differences of models, and not gradients. */
-  @Internal
   public static boolean sendsDeltas(RunConfig config) {
     return config.rounds().localSteps() > 0
         || (config.experiment().name().equals(Tensors.NAME)
@@ -48,7 +46,6 @@ public final class RunRules {
   }
 
   /** The properties of a run's defence. */
-  @Internal
   public static DefenceProperties properties(PluginRegistry registry, RunConfig config) {
     return new DefenceProperties(
         registry, config.preAggregators(), config.aggregator(), config.population().declared());

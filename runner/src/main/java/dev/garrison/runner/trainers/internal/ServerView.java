@@ -3,7 +3,6 @@ package dev.garrison.runner.trainers.internal;
 import dev.garrison.aggregators.ServerParameters;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.optimizers.ServerGraph;
 import dev.garrison.runner.schedules.LearningRate;
@@ -13,7 +12,6 @@ import java.util.Optional;
  * What a defence sees of one server. A defence is built before the model, so that its mistakes show
  * early; the server is attached afterwards.
  */
-@Internal
 public final class ServerView implements ServerParameters, TrustedGradient {
   private Optional<ServerGraph> graph = Optional.empty();
   private Optional<ServerGradient> trusted = Optional.empty();

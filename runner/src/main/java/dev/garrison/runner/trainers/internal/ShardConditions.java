@@ -6,7 +6,6 @@ import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.internal.sources.PackedSources;
 import dev.garrison.runner.options.internal.Circumstance;
@@ -20,7 +19,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /** What a run on shards refuses, and what it warns of. */
-@Internal
 public final class ShardConditions {
   /** From this ratio of two workers' sizes on, equal weights distort the data noticeably. */
   private static final int UNEQUAL = 2;

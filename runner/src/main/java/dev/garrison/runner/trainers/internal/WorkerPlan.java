@@ -26,7 +26,6 @@ import dev.garrison.core.Bindings;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
@@ -236,7 +235,6 @@ public final class WorkerPlan implements StepsPerEpoch {
   }
 
   /** Refuses a {@code --local-attack} of a class that cannot run inside a worker. */
-  @Internal
   public static void requireLocal(PluginSpec attack, Class<?> type) {
     if (!LocalAttack.class.isAssignableFrom(type)) {
       throw Flags.LOCAL_ATTACK.refusal(
@@ -419,7 +417,6 @@ public final class WorkerPlan implements StepsPerEpoch {
   }
 
   /** The same for workers that each have their own view of the experiment, by id. */
-  @Internal
   public LocalTraining training(List<? extends Experiment> views) {
     return training(
         views.stream()

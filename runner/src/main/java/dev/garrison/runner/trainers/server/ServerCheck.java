@@ -1,12 +1,10 @@
 package dev.garrison.runner.trainers.server;
 
 import dev.garrison.aggregators.Weights;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 
 /** Finds the mistakes in the options of a bundled parameter server that need no data. */
-@Internal
 public final class ServerCheck {
   private ServerCheck() {}
 

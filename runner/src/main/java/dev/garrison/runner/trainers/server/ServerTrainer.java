@@ -10,7 +10,6 @@ import dev.garrison.cluster.WaitTimes;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
@@ -131,7 +130,6 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
         .notingTo(run.notes().ofPlugins());
   }
 
-  @Internal
   @Override
   public Optional<WaitTimes> waitTimes() {
     return parts.pool.waitTimes();

@@ -22,7 +22,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DenseRows;
 import dev.garrison.runner.options.internal.Flags;
@@ -70,7 +69,6 @@ public final class SparseRows {
   }
 
   /** Warns of the first stage that the coordinates which workers leave out would mislead. */
-  @Internal
   public static void warnOfZeros(SparseCodec codec, TrainerParts parts) {
     if (!codec.sharesMask()) {
       RunRules.properties(parts.registry(), parts.config())
@@ -122,7 +120,6 @@ public final class SparseRows {
   }
 
   /** Warns of the run's codec, in the log and in the outcome. */
-  @Internal
   public static void warn(TrainerParts parts, String problem) {
     String line = "%s %s: %s".formatted(Flags.CODEC, parts.config().codec(), problem);
     LogManager.getLogger().warn(line);

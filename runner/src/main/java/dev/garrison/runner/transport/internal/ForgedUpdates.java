@@ -3,13 +3,11 @@ package dev.garrison.runner.transport.internal;
 import dev.garrison.attacks.internal.python.RowAttacks;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.internal.Flags;
 import dev.garrison.runner.options.internal.HostFlags;
 
 /** The conditions under which a server may replace some sites' updates by those of an attack. */
-@Internal
 public final class ForgedUpdates {
   /** The remedy for an attack that needs more than the updates. */
   public static final String REMEDY =

@@ -2,7 +2,6 @@ package dev.garrison.runner.transport.internal;
 
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.internal.sites.Federated;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.internal.RunNotes;
@@ -44,7 +43,6 @@ public final class Rehearsal implements Transport {
     return workers.open(run);
   }
 
-  @Internal
   @Override
   public void reportTo(RunNotes notes) {
     this.notes = notes;

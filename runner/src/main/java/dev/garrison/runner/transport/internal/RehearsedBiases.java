@@ -1,6 +1,5 @@
 package dev.garrison.runner.transport.internal;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.internal.calibration.BiasFit;
@@ -14,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 
 /** Fits the output bias of each rehearsed site, as a real site does at home. Thread-safe. */
-@Internal
 public final class RehearsedBiases {
   private final Federated sites;
   private final Replica replica;

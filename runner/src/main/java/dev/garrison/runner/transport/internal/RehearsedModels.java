@@ -1,6 +1,5 @@
 package dev.garrison.runner.transport.internal;
 
-import dev.garrison.core.internal.Internal;
 import dev.garrison.experiments.Parameters;
 import java.util.List;
 
@@ -9,7 +8,6 @@ import java.util.List;
  *
  * @param bySite in the order of the sites
  */
-@Internal
 public record RehearsedModels(List<Parameters> bySite) implements AutoCloseable {
   @Override
   public void close() {

@@ -18,7 +18,6 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.core.internal.UserJson;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Model;
@@ -247,7 +246,6 @@ public final class SiteTransport implements Transport {
   }
 
   /** See {@link SitePool#requireClassCounts}. A late delivery needs none. */
-  @Internal
   public void requireClassCounts() {
     if (!HostFlags.DELIVER_TO.isGiven(config.options())) {
       pool.requireClassCounts();
@@ -255,13 +253,11 @@ public final class SiteTransport implements Transport {
   }
 
   /** See {@link SitePool#classCounts}. */
-  @Internal
   public List<Optional<int[]>> classCounts() {
     return pool.classCounts();
   }
 
   /** See {@link SitePool#validationLosses}. */
-  @Internal
   public List<SiteLoss> validationLosses(long step, Parameters model) {
     return pool.validationLosses(step, model);
   }
@@ -284,7 +280,6 @@ public final class SiteTransport implements Transport {
    *
    * @param made the run's steps, of which the model may be of an earlier one
    */
-  @Internal
   public void deliverLate(long made, long step, Parameters model) {
     Set<String> names = new TreeSet<>(HostFlags.DELIVER_TO.get(config.options()));
     try {
@@ -305,7 +300,6 @@ public final class SiteTransport implements Transport {
   }
 
   /** Says so if spent budgets have ended the run. Its stated ε depends on this note. */
-  @Internal
   public void noteEarlyEnd() {
     if (isSpent()) {
       LOG.warn(pool.whySpent());
@@ -314,12 +308,10 @@ public final class SiteTransport implements Transport {
   }
 
   /** Whether the run is complete because too few sites have privacy budget left. */
-  @Internal
   public boolean isSpent() {
     return pool != null && pool.isSpent();
   }
 
-  @Internal
   @Override
   public void reportTo(RunNotes notes) {
     this.notes = notes;

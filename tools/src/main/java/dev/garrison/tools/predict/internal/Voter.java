@@ -4,7 +4,6 @@ import com.google.gson.Gson;
 import dev.garrison.cluster.internal.site.HomeModels;
 import dev.garrison.core.Failure;
 import dev.garrison.core.cli.Program;
-import dev.garrison.core.internal.Internal;
 import dev.garrison.runner.internal.ConsoleLog;
 import dev.garrison.runner.internal.EndOfInput;
 import dev.garrison.runner.training.TrainedModel;
@@ -13,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The process in which one untrusted model is read and votes. {@link VoterProcess} starts it. */
-@Internal
 public final class Voter {
   static {
     ConsoleLog.select();
