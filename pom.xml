@@ -17,14 +17,16 @@
 
   <!-- The launcher, the checks and the tests read this list. A module comes after all that it depends on -->
   <modules>
-    <module>test-fixtures</module>
+    <module>dev/test-fixtures</module>
     <module>core</module>
     <module>aggregators</module>
     <module>attacks</module>
     <module>data</module>
     <module>experiments</module>
-    <module>netty</module>
+    <module>dev/netty</module>
     <module>cluster</module>
+    <module>sites</module>
+    <module>results</module>
     <module>runner</module>
     <module>compare</module>
     <module>tools</module>
@@ -226,6 +228,16 @@
       </dependency>
       <dependency>
         <groupId>dev.garrison</groupId>
+        <artifactId>garrison-sites</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.garrison</groupId>
+        <artifactId>garrison-results</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.garrison</groupId>
         <artifactId>garrison-runner</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -251,6 +263,20 @@
       <dependency>
         <groupId>dev.garrison</groupId>
         <artifactId>garrison-cluster</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.garrison</groupId>
+        <artifactId>garrison-sites</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.garrison</groupId>
+        <artifactId>garrison-results</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
         <scope>test</scope>

@@ -29,13 +29,14 @@ def git_files(command: str, *args: str) -> list[str]:
     return subprocess.check_output(["git", command, "-z", *args], text=True).split("\0")[:-1]
 
 
-def without_module(name: str) -> str:
-    return re.sub(r"^[^/]+/src/", "src/", name)
+def identity(name: str) -> str:
+    """A Java file is known by its name, in whichever module and package."""
+    return Path(name).name if name.endswith(".java") else name
 
 
 def added_sources(commit: str) -> list[Path]:
-    # Git takes a file for a new one if it has changed much and moved to another module.
-    earlier = {without_module(name) for name in git_files("ls-tree", "-r", "--name-only", commit)}
+    # Git takes a file for a new one if it has changed much and moved.
+    earlier = {identity(name) for name in git_files("ls-tree", "-r", "--name-only", commit)}
     added = git_files("diff", "--name-only", "--find-renames", "--diff-filter=A", commit)
     untracked = git_files("ls-files", "--others", "--exclude-standard")
     return [
@@ -43,7 +44,7 @@ def added_sources(commit: str) -> list[Path]:
         for name in added + untracked
         if name.endswith((".java", ".py", ".sh"))
         and not EXEMPT.search(name)
-        and without_module(name) not in earlier
+        and identity(name) not in earlier
     ]
 
 

@@ -226,7 +226,7 @@
             <artifactId>maven-javadoc-plugin</artifactId>
             <configuration>
               <skip>false</skip>
-              <sourcepath>../core/src/main/java:../aggregators/src/main/java:../attacks/src/main/java:../data/src/main/java:../experiments/src/main/java:../cluster/src/main/java:../runner/src/main/java</sourcepath>
+              <sourcepath>../core/src/main/java:../aggregators/src/main/java:../attacks/src/main/java:../data/src/main/java:../experiments/src/main/java:../cluster/src/main/java:../sites/src/main/java:../results/src/main/java:../runner/src/main/java</sourcepath>
               <outputDirectory>${project.build.directory}/site</outputDirectory>
               <overview>${project.build.directory}/overview.html</overview>
               <doctitle>Garrison</doctitle>

@@ -41,6 +41,14 @@
       <artifactId>garrison-cluster</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-sites</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-results</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
@@ -77,16 +85,8 @@
       <classifier>${tensorflow.native}</classifier>
     </dependency>
     <dependency>
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.jfree</groupId>
       <artifactId>jfreechart</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.xmlgraphics</groupId>
-      <artifactId>batik-svggen</artifactId>
     </dependency>
     <dependency>
       <groupId>com.tngtech.archunit</groupId>
@@ -110,6 +110,16 @@
     <dependency>
       <groupId>dev.garrison</groupId>
       <artifactId>garrison-cluster</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-sites</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-results</artifactId>
       <type>test-jar</type>
     </dependency>
   </dependencies>

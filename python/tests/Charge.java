@@ -1,5 +1,5 @@
-import dev.garrison.experiments.internal.privacy.PrivacyLedger;
-import dev.garrison.experiments.internal.privacy.SampledGaussian;
+import dev.garrison.experiments.privacy.PrivacyLedger;
+import dev.garrison.experiments.privacy.SampledGaussian;
 import java.io.IOException;
 import java.nio.file.Path;
 

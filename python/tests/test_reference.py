@@ -17,7 +17,7 @@ def test_the_reference_page_is_current():
 
 def test_the_format_numbers_are_those_of_java():
     """Before you raise one in _formats.py, teach its readers the new contents."""
-    source = (HOME / "core/src/main/java/dev/garrison/core/internal/StoredFormat.java").read_text()
+    source = (HOME / "core/src/main/java/dev/garrison/core/files/StoredFormat.java").read_text()
     java = dict(re.findall(r"^  ([A-Z_]+)\((\d+)\)", source, re.MULTILINE))
     python = {name: number for name, number in vars(_formats).items() if name.isupper()}
     assert python == {name: int(java[name]) for name in python}

@@ -9,7 +9,7 @@ import pytest
 from garrison import GarrisonError, vote
 
 SHARED = json.loads(
-    (Path(__file__).parents[2] / "runner/src/test/resources/votes.json").read_text()
+    (Path(__file__).parents[2] / "results/src/test/resources/votes.json").read_text()
 )
 SIZES = [(k, f) for k in range(1, 8) for f in range(4) if k > 2 * f]
 

@@ -13,7 +13,7 @@ from garrison import GarrisonError, vote
 pytestmark = pytest.mark.filterwarnings("ignore::UserWarning")
 
 SHARED = json.loads(
-    (Path(__file__).parents[2] / "runner/src/test/resources/votes.json").read_text()
+    (Path(__file__).parents[2] / "results/src/test/resources/votes.json").read_text()
 )
 ANSWERS = pd.Series([0, 1, 1], index=[30, 10, 20])
 

@@ -9,7 +9,7 @@ from pathlib import Path
 
 from garrison._errors import GarrisonError
 
-_MAIN = "dev.garrison.attacks.internal.python.RuleServer"
+_MAIN = "dev.garrison.attacks.python.RuleServer"
 _KERNELS = "dev.garrison.aggregators.kernels.VectorKernels"
 # bin/jvm/compiler.options explains the compiler's options
 _OPTIONS = [

@@ -114,7 +114,7 @@ def compare(
     (folder / "defences.txt").write_text("".join(f"{name}\n" for name in named), "utf-8")
     wanted = {"--percent": percent, f"--spread={spread}": spread, "--bold": bold}
     style = [word for word, is_given in wanted.items() if is_given]
-    Program.tool("dev.garrison.tools.redteam.CompareDefences", str(folder), *style)
+    Program.tool("dev.garrison.compare.redteam.CompareDefences", str(folder), *style)
     beside = "standard deviations" if spread == "sd" else "95% intervals"
     print(f"Means over the seeds, with their {beside}:")
     print((folder / "summary.txt").read_text("utf-8"))

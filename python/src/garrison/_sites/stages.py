@@ -1,4 +1,4 @@
-"""The stages of an update, as in dev.garrison.cluster.internal.update. A subclass adds one."""
+"""The stages of an update, as in dev.garrison.cluster.update. A subclass adds one."""
 
 import math
 import re

@@ -4,7 +4,7 @@ import dev.garrison.aggregators.algorithms.WeightedMedian;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 import java.util.OptionalDouble;
 
 /**

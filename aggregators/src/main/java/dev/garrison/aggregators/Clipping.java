@@ -2,7 +2,7 @@ package dev.garrison.aggregators;
 
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 
 /**
  * Scales rows of norm greater than a threshold down to it.

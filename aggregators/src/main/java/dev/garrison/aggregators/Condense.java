@@ -5,7 +5,7 @@ import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Caution;
+import dev.garrison.core.marks.Caution;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 

@@ -6,7 +6,7 @@ import dev.garrison.aggregators.kernels.RowMixtures;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Caution;
+import dev.garrison.core.marks.Caution;
 import java.util.OptionalInt;
 
 /**

@@ -2,7 +2,7 @@ package dev.garrison.aggregators;
 
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.check.PluginChecks;
+import dev.garrison.core.checks.PluginChecks;
 
 /** Receives the numbers that plugins give to {@link Proposals#note}. Thread-safe. */
 @FunctionalInterface

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.algorithms.Distances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;

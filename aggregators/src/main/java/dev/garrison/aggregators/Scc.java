@@ -11,7 +11,7 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
-import dev.garrison.core.internal.Caution;
+import dev.garrison.core.marks.Caution;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;

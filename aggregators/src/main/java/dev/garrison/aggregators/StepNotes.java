@@ -1,7 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Escape;
+import dev.garrison.core.text.Escape;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;

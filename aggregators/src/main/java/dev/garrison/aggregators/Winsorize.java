@@ -2,7 +2,7 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.ColumnClamp;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 import java.util.stream.IntStream;
 
 /**

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import dev.garrison.core.internal.check.PluginChecks;
+import dev.garrison.core.checks.PluginChecks;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import dev.garrison.core.Stateful;
-import dev.garrison.core.internal.check.PluginChecks;
+import dev.garrison.core.checks.PluginChecks;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.check.PluginChecks;
+import dev.garrison.core.checks.PluginChecks;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;

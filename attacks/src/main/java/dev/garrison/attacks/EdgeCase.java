@@ -5,7 +5,7 @@ import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.internal.Caution;
+import dev.garrison.core.marks.Caution;
 
 /**
  * Goes a little beyond the most unusual honest row. It is not the backdoor of the same name.

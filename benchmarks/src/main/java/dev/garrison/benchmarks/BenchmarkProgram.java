@@ -5,7 +5,7 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
-import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.process.Terminal;
 import java.io.IOException;
 import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;

@@ -32,7 +32,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
-import dev.garrison.runner.internal.ConsoleLog;
+import dev.garrison.runner.process.ConsoleLog;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;

@@ -15,7 +15,7 @@ import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.runner.internal.ConsoleLog;
+import dev.garrison.runner.process.ConsoleLog;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -16,7 +16,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.objectives.Objective;
-import dev.garrison.runner.internal.ConsoleLog;
+import dev.garrison.runner.process.ConsoleLog;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -13,7 +13,7 @@ import dev.garrison.cluster.peers.PeerNode;
 import dev.garrison.cluster.peers.PeerSetup;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.TaskId;
-import dev.garrison.runner.internal.ConsoleLog;
+import dev.garrison.runner.process.ConsoleLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

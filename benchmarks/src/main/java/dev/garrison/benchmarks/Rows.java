@@ -1,7 +1,7 @@
 package dev.garrison.benchmarks;
 
 import com.google.common.io.MoreFiles;
-import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.results.files.DurableFiles;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;

@@ -4,7 +4,7 @@ import static dev.garrison.benchmarks.BenchmarkProgram.flag;
 import static dev.garrison.benchmarks.BenchmarkProgram.one;
 
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.runner.internal.ConsoleLog;
+import dev.garrison.runner.process.ConsoleLog;
 import java.io.PrintStream;
 import org.apache.commons.cli.Options;
 

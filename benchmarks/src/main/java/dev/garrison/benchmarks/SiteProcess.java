@@ -1,13 +1,13 @@
 package dev.garrison.benchmarks;
 
-import dev.garrison.cluster.internal.federation.Invitation;
-import dev.garrison.cluster.internal.site.SiteClient;
-import dev.garrison.cluster.internal.site.SitePolicy;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.experiments.internal.sites.SiteData;
-import dev.garrison.runner.internal.ConsoleLog;
-import dev.garrison.runner.internal.EndOfInput;
+import dev.garrison.experiments.sites.SiteData;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.EndOfInput;
+import dev.garrison.sites.federation.Invitation;
+import dev.garrison.sites.member.SiteClient;
+import dev.garrison.sites.member.SitePolicy;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

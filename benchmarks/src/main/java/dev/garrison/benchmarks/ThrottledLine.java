@@ -1,7 +1,7 @@
 package dev.garrison.benchmarks;
 
 import com.google.common.net.HostAndPort;
-import dev.garrison.runner.internal.ConsoleLog;
+import dev.garrison.runner.process.ConsoleLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -1,6 +1,6 @@
 package dev.garrison.benchmarks;
 
-import dev.garrison.core.internal.Escape;
+import dev.garrison.core.text.Escape;
 
 /**
  * How long one rule took.

@@ -30,7 +30,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.objectives.Objective;
-import dev.garrison.runner.internal.ConsoleLog;
+import dev.garrison.runner.process.ConsoleLog;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;

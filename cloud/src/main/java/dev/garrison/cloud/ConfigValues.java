@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.NearestName;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
-import dev.garrison.core.internal.UserJson;
+import dev.garrison.core.text.UserJson;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;

@@ -2,7 +2,7 @@ package dev.garrison.cloud;
 
 import com.google.common.base.Joiner;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,7 +1,7 @@
 package dev.garrison.cloud;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.runner.internal.console.Table;
+import dev.garrison.results.console.Table;
 import java.util.List;
 
 /** Machines as lines of text. */

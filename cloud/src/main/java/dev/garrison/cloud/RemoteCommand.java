@@ -6,7 +6,7 @@ import com.google.common.base.Throwables;
 import dev.garrison.core.Failure;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Tether;
+import dev.garrison.core.process.Tether;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;

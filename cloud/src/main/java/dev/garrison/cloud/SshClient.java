@@ -2,7 +2,7 @@ package dev.garrison.cloud;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.internal.SshOptions;
+import dev.garrison.runner.process.SshOptions;
 import java.nio.file.Files;
 
 /**

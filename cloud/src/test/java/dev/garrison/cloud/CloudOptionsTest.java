@@ -1,7 +1,7 @@
 package dev.garrison.cloud;
 
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.runner.EveryOption;
+import dev.garrison.runner.options.EveryOption;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

@@ -3,7 +3,7 @@ package dev.garrison.cluster;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.Stateful;
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 import dev.garrison.experiments.Parameters;
 import java.time.Duration;
 import java.util.Optional;

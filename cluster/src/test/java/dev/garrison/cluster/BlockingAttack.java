@@ -14,17 +14,17 @@ public final class BlockingAttack implements LocalAttack {
   /** The registry's. */
   public BlockingAttack() {}
 
-  static void reset() {
+  public static void reset() {
     entered = new CountDownLatch(1);
     released = new CountDownLatch(1);
     left = new CountDownLatch(1);
   }
 
-  static void awaitEntered() throws InterruptedException {
+  public static void awaitEntered() throws InterruptedException {
     entered.await();
   }
 
-  static void release() {
+  public static void release() {
     released.countDown();
   }
 

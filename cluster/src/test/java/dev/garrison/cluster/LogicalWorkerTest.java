@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.cluster.codec.ChosenCodec;
-import dev.garrison.cluster.internal.update.Custody;
-import dev.garrison.cluster.internal.update.GradientSource;
-import dev.garrison.cluster.internal.update.Transforms;
-import dev.garrison.cluster.internal.update.UpdateSpec;
+import dev.garrison.cluster.update.Custody;
+import dev.garrison.cluster.update.GradientSource;
+import dev.garrison.cluster.update.Transforms;
+import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;

@@ -27,7 +27,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Speaks to a node frame by frame, as a parameter server does or does not. */
-final class RawClient implements AutoCloseable {
+public final class RawClient implements AutoCloseable {
   private final ManagedChannel channel;
   private final ClientCall<Frame<ToNode>, Frame<ToServer>> call;
   private final Outbox<ToNode> outbox = new Outbox<>(new Line());
@@ -72,11 +72,11 @@ final class RawClient implements AutoCloseable {
   }
 
   /** Calls a node on this machine in plain text. */
-  RawClient(int port) {
+  public RawClient(int port) {
     this(port, Optional.empty());
   }
 
-  RawClient(int port, Optional<SslContext> tls) {
+  public RawClient(int port, Optional<SslContext> tls) {
     this.channel =
         new LinkChannel(
             () -> List.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)), tls);
@@ -85,23 +85,23 @@ final class RawClient implements AutoCloseable {
     call.request(1);
   }
 
-  void open(Open.Builder open) {
+  public void open(Open.Builder open) {
     say(ToNode.newBuilder().setOpen(open).build());
   }
 
-  void say(ToNode message) {
+  public void say(ToNode message) {
     outbox.send(message);
   }
 
-  void bytes(byte... bytes) {
+  public void bytes(byte... bytes) {
     outbox.sendRaw(bytes);
   }
 
-  void vector(int onChannel, long step, float... values) {
+  public void vector(int onChannel, long step, float... values) {
     outbox.send(onChannel, step, PieceSource.of(values), values.length, () -> {});
   }
 
-  void ask(long step, Integer... workers) {
+  public void ask(long step, Integer... workers) {
     say(
         ToNode.newBuilder()
             .setStep(StepAsked.newBuilder().setStep(step).addAllWorkers(List.of(workers)))
@@ -110,7 +110,7 @@ final class RawClient implements AutoCloseable {
   }
 
   /** What comes next: waits for it. */
-  <T> T next(Class<T> type) throws InterruptedException {
+  public <T> T next(Class<T> type) throws InterruptedException {
     Object next = came.poll(TestRuns.LONG.toSeconds(), TimeUnit.SECONDS);
     assertNotNull(next, "nothing came");
     if (!type.isInstance(next)) {
@@ -120,15 +120,15 @@ final class RawClient implements AutoCloseable {
   }
 
   /** What the node sends next, which is not the end. */
-  ToServer message() throws InterruptedException {
+  public ToServer message() throws InterruptedException {
     return next(ToServer.class);
   }
 
-  float[] values() throws InterruptedException {
+  public float[] values() throws InterruptedException {
     return next(float[].class);
   }
 
-  Status end() throws InterruptedException {
+  public Status end() throws InterruptedException {
     Object next = next(Object.class);
     while (!(next instanceof Status)) {
       next = next(Object.class);

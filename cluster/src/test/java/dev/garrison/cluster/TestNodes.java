@@ -29,8 +29,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /** Nodes in this process, which real sockets lead to. */
-final class TestNodes implements AutoCloseable {
-  static final TaskId SERVER = new TaskId("ps", 0);
+public final class TestNodes implements AutoCloseable {
+  public static final TaskId SERVER = new TaskId("ps", 0);
 
   private final PluginRegistry registry;
   private final Optional<CertificateAuthority> authority;
@@ -40,14 +40,15 @@ final class TestNodes implements AutoCloseable {
   /**
    * @param authority empty for plain text
    */
-  TestNodes(int count, Optional<CertificateAuthority> authority) {
+  public TestNodes(int count, Optional<CertificateAuthority> authority) {
     this(count, authority, TestNodes::slot);
   }
 
   /**
    * @param identities whose certificates the nodes have
    */
-  TestNodes(int count, Optional<CertificateAuthority> authority, IntFunction<TaskId> identities) {
+  public TestNodes(
+      int count, Optional<CertificateAuthority> authority, IntFunction<TaskId> identities) {
     this.authority = authority;
     this.identities = identities;
     this.registry = TestRuns.registry();
@@ -71,15 +72,15 @@ final class TestNodes implements AutoCloseable {
     }
   }
 
-  Optional<Credentials> credentials(TaskId slot) {
+  public Optional<Credentials> credentials(TaskId slot) {
     return authority.map(all -> all.issue(slot));
   }
 
-  static TaskId slot(int index) {
+  public static TaskId slot(int index) {
     return new TaskId("workers", index);
   }
 
-  ImmutableList<NodeAddress> addresses() {
+  public ImmutableList<NodeAddress> addresses() {
     ImmutableList.Builder<NodeAddress> addresses = ImmutableList.builder();
     for (int i = 0; i < nodes.size(); i++) {
       addresses.add(
@@ -89,7 +90,7 @@ final class TestNodes implements AutoCloseable {
   }
 
   /** A pool of all nodes, all of them ready. */
-  RemotePool pool(
+  public RemotePool pool(
       Experiment experiment,
       WorkerSettings settings,
       StepTimeout timeout,
@@ -100,7 +101,7 @@ final class TestNodes implements AutoCloseable {
   }
 
   /** A pool of all nodes, all of them ready. */
-  RemotePool pool(
+  public RemotePool pool(
       Experiment experiment,
       WorkerSettings settings,
       ChosenCodec codec,
@@ -123,7 +124,7 @@ final class TestNodes implements AutoCloseable {
   }
 
   /** A pool of all nodes, ready or not. */
-  RemotePool unready(
+  public RemotePool unready(
       WorkerSettings settings, StepTimeout timeout, int minimum, BooleanSupplier stopAsked) {
     return new RemotePool(
         addresses(),
@@ -136,7 +137,7 @@ final class TestNodes implements AutoCloseable {
         stopAsked);
   }
 
-  RunSetup run(PluginSpec experiment, WorkerSettings settings, int dimension) {
+  public RunSetup run(PluginSpec experiment, WorkerSettings settings, int dimension) {
     return new RunSetup(
         experiment,
         ReplicaOptions.defaults(),
@@ -147,12 +148,12 @@ final class TestNodes implements AutoCloseable {
   }
 
   /** A node dies. */
-  void stop(int index) {
+  public void stop(int index) {
     nodes.get(index).close();
   }
 
   /** A node that died comes back at the same place, without memory. */
-  void restart(int index) {
+  public void restart(int index) {
     nodes.set(index, start(index, nodes.get(index).port()));
   }
 
@@ -162,7 +163,7 @@ final class TestNodes implements AutoCloseable {
     registry.close();
   }
 
-  ImmutableList<Route> routes() {
+  public ImmutableList<Route> routes() {
     return addresses().stream()
         .<Route>map(node -> new Dialler(node, credentials(SERVER)))
         .collect(ImmutableList.toImmutableList());

@@ -36,7 +36,7 @@ public final class TestRuns {
       new SharedSetup(new ToyExperiment().fingerprint(), ImmutableMap.of());
 
   /** Longer than anything takes on a busy machine. */
-  static final Duration LONG = Duration.ofMinutes(5);
+  public static final Duration LONG = Duration.ofMinutes(5);
 
   private TestRuns() {}
 

@@ -3,7 +3,7 @@ package dev.garrison.core;
 import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
-import dev.garrison.core.internal.WholeNumbers;
+import dev.garrison.core.text.WholeNumbers;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
 import java.nio.file.Path;

@@ -10,7 +10,7 @@ import com.google.common.hash.Hashing;
 import com.google.common.net.HostAndPort;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
-import dev.garrison.core.internal.UserJson;
+import dev.garrison.core.text.UserJson;
 import java.util.Optional;
 
 /**

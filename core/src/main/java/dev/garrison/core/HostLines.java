@@ -1,7 +1,7 @@
 package dev.garrison.core;
 
 import com.google.common.base.CharMatcher;
-import dev.garrison.core.internal.Escape;
+import dev.garrison.core.text.Escape;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IntSummaryStatistics;

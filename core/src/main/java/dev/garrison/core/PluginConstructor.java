@@ -2,7 +2,7 @@ package dev.garrison.core;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.internal.Shorthand;
+import dev.garrison.core.marks.Shorthand;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;

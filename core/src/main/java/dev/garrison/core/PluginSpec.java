@@ -2,7 +2,7 @@ package dev.garrison.core;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableMap;
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

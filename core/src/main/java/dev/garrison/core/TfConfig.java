@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.common.net.HostAndPort;
-import dev.garrison.core.internal.UserJson;
+import dev.garrison.core.text.UserJson;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

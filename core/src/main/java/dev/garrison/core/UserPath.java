@@ -1,6 +1,6 @@
 package dev.garrison.core;
 
-import dev.garrison.core.internal.Urls;
+import dev.garrison.core.files.Urls;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;

@@ -283,8 +283,7 @@ class PluginPlacesTest {
 
   @Test
   void aShorthandConstructorIsIgnored() throws IOException {
-    String constructors =
-        "@dev.garrison.core.internal.Shorthand public Hey(int i) {} public Hey() {}";
+    String constructors = "@dev.garrison.core.marks.Shorthand public Hey(int i) {} public Hey() {}";
     Path folder =
         compile(
             "Hey", Compiler.greeting("public final", "Hey", Compiler.plugin("hey"), constructors));

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.internal.KerasFiles;
+import dev.garrison.core.files.KerasFiles;
 import dev.garrison.core.samples.Bare;
 import dev.garrison.core.samples.Everything;
 import dev.garrison.core.samples.Farewell;

@@ -5,7 +5,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;

@@ -6,7 +6,7 @@ import com.google.common.primitives.Ints;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.Arrays;

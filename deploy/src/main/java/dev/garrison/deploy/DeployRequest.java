@@ -11,7 +11,7 @@ import dev.garrison.core.ClusterSource;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.HostFlags;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;

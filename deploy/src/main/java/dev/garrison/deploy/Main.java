@@ -4,8 +4,8 @@ import com.google.common.io.Closer;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
-import dev.garrison.runner.internal.ConsoleLog;
-import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.Terminal;
 import java.nio.file.Path;
 
 /**

@@ -1,6 +1,6 @@
 package dev.garrison.deploy;
 
-import dev.garrison.runner.internal.Degradation;
+import dev.garrison.runner.notes.Degradation;
 import java.util.DoubleSummaryStatistics;
 import java.util.Locale;
 import java.util.Map;

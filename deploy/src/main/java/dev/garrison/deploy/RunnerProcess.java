@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.deploy.launchers.ShieldedProcess;
-import dev.garrison.runner.internal.ChildJvm;
+import dev.garrison.runner.process.ChildJvm;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

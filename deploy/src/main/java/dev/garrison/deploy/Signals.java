@@ -1,6 +1,6 @@
 package dev.garrison.deploy;
 
-import dev.garrison.runner.internal.EndSignals;
+import dev.garrison.runner.process.EndSignals;
 import java.util.concurrent.CompletableFuture;
 
 /**

@@ -2,7 +2,7 @@ package dev.garrison.deploy;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.deploy.launchers.CommandWords;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.HostFlags;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.Closer;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.runner.EveryOption;
+import dev.garrison.runner.options.EveryOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

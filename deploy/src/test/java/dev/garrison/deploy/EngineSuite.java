@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Iterables;
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.garrison.runner.records.MetricsFile;
-import dev.garrison.runner.records.StepMetrics;
+import dev.garrison.results.records.MetricsFile;
+import dev.garrison.results.records.StepMetrics;
 import dev.garrison.testing.Engines;
 import dev.garrison.testing.OwnJvm;
 import dev.garrison.testing.RunningProgram;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
-import dev.garrison.runner.records.StepMetrics;
+import dev.garrison.results.records.StepMetrics;
 import dev.garrison.testing.RunningProgram;
 import java.io.IOException;
 import java.nio.file.Files;

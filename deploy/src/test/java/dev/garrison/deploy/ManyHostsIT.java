@@ -2,7 +2,7 @@ package dev.garrison.deploy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.garrison.runner.records.StepMetrics;
+import dev.garrison.results.records.StepMetrics;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

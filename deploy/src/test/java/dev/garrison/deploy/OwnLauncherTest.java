@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.io.Closer;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.runner.OwnAttack;
+import dev.garrison.runner.scenarios.OwnAttack;
 import dev.garrison.testing.RunningProgram;
 import java.io.File;
 import java.io.IOException;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
-import dev.garrison.runner.internal.PartitionLimit;
-import dev.garrison.runner.records.StepMetrics;
+import dev.garrison.results.records.StepMetrics;
+import dev.garrison.runner.process.PartitionLimit;
 import dev.garrison.testing.RunningProgram;
 import java.nio.file.Files;
 import java.time.Duration;

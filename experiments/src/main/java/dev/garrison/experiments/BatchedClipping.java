@@ -3,7 +3,7 @@ package dev.garrison.experiments;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
-import dev.garrison.experiments.internal.tuning.GraphSession;
+import dev.garrison.experiments.tuning.GraphSession;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 import org.tensorflow.types.TFloat32;

@@ -2,7 +2,7 @@ package dev.garrison.experiments;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.internal.TableLimits;
+import dev.garrison.experiments.schema.TableLimits;
 import java.io.PrintStream;
 import java.util.function.Supplier;
 import java.util.stream.Stream;

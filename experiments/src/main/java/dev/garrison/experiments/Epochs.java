@@ -1,7 +1,7 @@
 package dev.garrison.experiments;
 
 import dev.garrison.core.Seed;
-import dev.garrison.experiments.internal.Draws;
+import dev.garrison.data.statistics.Draws;
 
 /**
  * Goes through a shard again and again, each epoch in its own seeded order; a batch runs on into

@@ -1,7 +1,7 @@
 package dev.garrison.experiments;
 
 import dev.garrison.core.DataShape;
-import dev.garrison.experiments.imported.internal.StableBytes;
+import dev.garrison.experiments.imported.safety.StableBytes;
 import dev.garrison.experiments.schema.Schema;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,7 +3,7 @@ package dev.garrison.experiments;
 import com.google.common.base.Suppliers;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Reason;
-import dev.garrison.experiments.internal.tuning.Deviation;
+import dev.garrison.experiments.tuning.Deviation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package dev.garrison.experiments;
 
-import dev.garrison.experiments.internal.EmptyGraph;
+import dev.garrison.experiments.graphs.EmptyGraph;
 import org.tensorflow.Graph;
 
 /** Where every graph of TensorFlow begins. Any thread. */

@@ -1,7 +1,7 @@
 package dev.garrison.experiments;
 
-import dev.garrison.experiments.internal.WrappedModel;
-import dev.garrison.experiments.internal.tuning.Fallbacks;
+import dev.garrison.experiments.traits.WrappedModel;
+import dev.garrison.experiments.tuning.Fallbacks;
 import java.util.function.IntFunction;
 import org.tensorflow.proto.ConfigProto;
 

@@ -1,7 +1,7 @@
 package dev.garrison.experiments;
 
 import com.google.common.collect.Streams;
-import dev.garrison.experiments.internal.gradients.Edges;
+import dev.garrison.experiments.gradients.Edges;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package dev.garrison.experiments;
 
 import dev.garrison.core.DataShape;
-import dev.garrison.experiments.internal.ComputedInPython;
+import dev.garrison.experiments.traits.ComputedInPython;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.tensorflow.Operand;

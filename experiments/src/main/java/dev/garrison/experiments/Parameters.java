@@ -1,6 +1,6 @@
 package dev.garrison.experiments;
 
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.tensorflow.ndarray.Shape;

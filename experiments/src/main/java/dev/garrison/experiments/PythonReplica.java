@@ -1,13 +1,13 @@
 package dev.garrison.experiments;
 
-import dev.garrison.aggregators.internal.python.ExampleField;
-import dev.garrison.aggregators.internal.python.PythonCaller;
-import dev.garrison.aggregators.internal.python.PythonConnection;
+import dev.garrison.aggregators.python.ExampleField;
+import dev.garrison.aggregators.python.PythonCaller;
+import dev.garrison.aggregators.python.PythonConnection;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
-import dev.garrison.experiments.internal.ClientRound;
-import dev.garrison.experiments.internal.ComputedInPython;
+import dev.garrison.experiments.traits.ClientRound;
+import dev.garrison.experiments.traits.ComputedInPython;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

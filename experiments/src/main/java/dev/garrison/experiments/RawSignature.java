@@ -2,7 +2,7 @@ package dev.garrison.experiments;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Floats;
-import dev.garrison.experiments.internal.PixelOps;
+import dev.garrison.experiments.graphs.PixelOps;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;

@@ -2,8 +2,8 @@ package dev.garrison.experiments;
 
 import com.google.common.collect.ImmutableList;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import dev.garrison.experiments.internal.tuning.GraphSession;
-import dev.garrison.experiments.internal.tuning.WeightForms;
+import dev.garrison.experiments.tuning.GraphSession;
+import dev.garrison.experiments.tuning.WeightForms;
 import java.util.List;
 import java.util.Optional;
 import org.tensorflow.Operand;

@@ -1,7 +1,7 @@
 package dev.garrison.experiments;
 
 import com.google.common.primitives.Ints;
-import dev.garrison.experiments.internal.gradients.Backpropagation;
+import dev.garrison.experiments.gradients.Backpropagation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.garrison.experiments;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.garrison.experiments.internal.tuning.TunedGraph;
+import dev.garrison.experiments.tuning.TunedGraph;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.OwnJvm;
 import dev.garrison.testing.QuickCases;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
-import dev.garrison.experiments.internal.tuning.GraphSession;
 import dev.garrison.experiments.models.JvmLogistic;
+import dev.garrison.experiments.tuning.GraphSession;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.garrison.core.UserException;
 import dev.garrison.runner.cli.Request;
-import dev.garrison.runner.cli.internal.ShortForm;
+import dev.garrison.runner.shortform.ShortForm;
 import dev.garrison.testing.Release;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package dev.garrison.runner;
 
 import com.google.common.base.Splitter;
-import dev.garrison.runner.internal.ConsoleLog;
-import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.TrainedModel;
 import java.io.IOException;

@@ -7,7 +7,7 @@ import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.Locale;
 import java.util.stream.Collectors;
 

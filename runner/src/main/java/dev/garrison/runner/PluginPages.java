@@ -10,7 +10,7 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Provided;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Caution;
+import dev.garrison.core.marks.Caution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -5,7 +5,7 @@ import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
 import com.tngtech.archunit.core.domain.JavaClasses;
 import dev.garrison.cluster.tls.CertificateAuthority;
-import dev.garrison.experiments.internal.EmptyGraph;
+import dev.garrison.experiments.graphs.EmptyGraph;
 import dev.garrison.testing.Architecture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,9 +27,13 @@ class ArchitectureTest {
         .layer("attacks")
         .definedBy("dev.garrison.attacks..")
         .layer("experiments")
-        .definedBy("dev.garrison.experiments..")
+        .definedBy("dev.garrison.data..", "dev.garrison.experiments..")
         .layer("cluster")
         .definedBy("dev.garrison.cluster..")
+        .layer("sites")
+        .definedBy("dev.garrison.sites..")
+        .layer("results")
+        .definedBy("dev.garrison.results..")
         .layer("runner")
         .definedBy("dev.garrison.runner..")
         .whereLayer("core")
@@ -42,6 +46,10 @@ class ArchitectureTest {
         .mayOnlyAccessLayers("core", "aggregators")
         .whereLayer("cluster")
         .mayOnlyAccessLayers("core", "aggregators", "attacks", "experiments")
+        .whereLayer("sites")
+        .mayOnlyAccessLayers("core", "aggregators", "experiments", "cluster")
+        .whereLayer("results")
+        .mayOnlyAccessLayers("core", "aggregators", "experiments", "cluster", "sites")
         .check(CLASSES);
   }
 
@@ -75,6 +83,8 @@ class ArchitectureTest {
         .that()
         .resideInAnyPackage(
             "dev.garrison.cluster..",
+            "dev.garrison.sites..",
+            "dev.garrison.results..",
             "dev.garrison.runner.config..",
             "dev.garrison.runner.diagnostics..",
             "dev.garrison.runner.training..",
@@ -98,8 +108,11 @@ class ArchitectureTest {
             "dev.garrison.experiments..",
             "dev.garrison.runner.optimizers..",
             "dev.garrison.runner.state..",
-            "dev.garrison.runner.records..",
-            "dev.garrison.runner.internal..")
+            "dev.garrison.results.records..",
+            "dev.garrison.runner.process..",
+            "dev.garrison.runner.validation..",
+            "dev.garrison.runner.weights..",
+            "dev.garrison.sites.member..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("org.tensorflow..")
@@ -121,7 +134,7 @@ class ArchitectureTest {
   void onlyTheClusterKnowsTheNetwork() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("dev.garrison.cluster..")
+        .resideOutsideOfPackages("dev.garrison.cluster..", "dev.garrison.sites..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("io.grpc..")
@@ -134,9 +147,10 @@ class ArchitectureTest {
         .that()
         .resideOutsideOfPackages(
             "dev.garrison.cluster..",
+            "dev.garrison.sites..",
             "dev.garrison.experiments.datasets..",
             "dev.garrison.experiments.imported..",
-            "dev.garrison.experiments.internal.tuning..")
+            "dev.garrison.experiments.tuning..")
         .should()
         .dependOnClassesThat()
         .resideInAPackage("com.google.protobuf..")

@@ -3,6 +3,7 @@ package dev.garrison.runner;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.runner.scenarios.Runs;
 import dev.garrison.testing.Outcome;
 import org.junit.jupiter.api.Test;
 

@@ -5,25 +5,25 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClasses;
+import dev.garrison.compare.advise.Advise;
+import dev.garrison.compare.leaderboard.Leaderboard;
+import dev.garrison.compare.redteam.CompareDefences;
+import dev.garrison.compare.redteam.RedTeam;
+import dev.garrison.compare.sweep.Sweep;
 import dev.garrison.core.NormalGenerator;
 import dev.garrison.runner.Main;
 import dev.garrison.testing.Architecture;
-import dev.garrison.tools.advise.internal.Advise;
 import dev.garrison.tools.data.Data;
 import dev.garrison.tools.detox.Detox;
 import dev.garrison.tools.evaluate.Evaluate;
-import dev.garrison.tools.leaderboard.internal.Leaderboard;
 import dev.garrison.tools.peer.Peer;
 import dev.garrison.tools.plot.Plot;
-import dev.garrison.tools.predict.internal.Predict;
-import dev.garrison.tools.predict.internal.Voter;
-import dev.garrison.tools.privacy.internal.PrivacyCommand;
-import dev.garrison.tools.redteam.CompareDefences;
-import dev.garrison.tools.redteam.RedTeam;
+import dev.garrison.tools.predict.Predict;
+import dev.garrison.tools.predict.Voter;
+import dev.garrison.tools.privacy.PrivacyCommand;
 import dev.garrison.tools.replay.Replay;
 import dev.garrison.tools.signsgd.SignSgd;
-import dev.garrison.tools.site.internal.Site;
-import dev.garrison.tools.sweep.Sweep;
+import dev.garrison.tools.site.Site;
 import dev.garrison.tools.watch.Watch;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -88,7 +88,7 @@ class ArchitectureTest {
   void trainingCallsNoFunctionWhoseRoundingIsUnspecified() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("dev.garrison.runner.figures..")
+        .resideOutsideOfPackage("dev.garrison.results.figures..")
         .and()
         .haveNameNotMatching(
             ".*\\.(BudgetText|DrawnFaults|GroupEpsilon|Measures|Prediction|Rates|RunResult|Statistics|WorkersFigure)")

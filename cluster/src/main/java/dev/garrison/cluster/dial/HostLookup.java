@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
-import dev.garrison.cluster.internal.slurm.SlurmJob;
+import dev.garrison.cluster.slurm.SlurmJob;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.net.InetAddress;

@@ -3,7 +3,7 @@ package dev.garrison.cluster.dial;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.NodeAddresses;
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package dev.garrison.cluster.listen;
 
 import com.google.common.net.HostAndPort;
-import dev.garrison.cluster.internal.slurm.SlurmJob;
+import dev.garrison.cluster.slurm.SlurmJob;
 import dev.garrison.core.NodeAddresses;
 import java.net.InetSocketAddress;
 

@@ -5,7 +5,7 @@ import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.SharedSetup;
-import dev.garrison.cluster.internal.update.Custody;
+import dev.garrison.cluster.update.Custody;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.Outbox;
 import dev.garrison.cluster.wire.proto.ToNode;

@@ -10,7 +10,7 @@ import dev.garrison.cluster.LogicalWorker;
 import dev.garrison.cluster.LogicalWorkers;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
-import dev.garrison.cluster.internal.update.Custody;
+import dev.garrison.cluster.update.Custody;
 import dev.garrison.cluster.wire.Outbox;
 import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.PieceSource;

@@ -9,7 +9,7 @@ import com.google.common.io.MoreFiles;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import com.google.protobuf.ByteString;
 import dev.garrison.cluster.dial.Route;
-import dev.garrison.cluster.internal.FileLists;
+import dev.garrison.cluster.wire.FileLists;
 import dev.garrison.cluster.wire.proto.FileList;
 import dev.garrison.cluster.wire.proto.FilePart;
 import dev.garrison.cluster.wire.proto.ListedFile;

@@ -9,7 +9,7 @@ import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.dial.Backoff;
 import dev.garrison.cluster.dial.Route;
-import dev.garrison.cluster.internal.InboundRoute;
+import dev.garrison.cluster.pools.InboundRoute;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.proto.Evaluated;

@@ -2,11 +2,11 @@ package dev.garrison.cluster.remote;
 
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.cluster.WorkerTallies;
-import dev.garrison.cluster.internal.WithheldLoss;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.IncomingPiece;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.PieceHeader;
+import dev.garrison.cluster.wire.WithheldLoss;
 import dev.garrison.cluster.wire.proto.Answered;
 import dev.garrison.cluster.wire.proto.Averages;
 import dev.garrison.cluster.wire.proto.Evaluated;

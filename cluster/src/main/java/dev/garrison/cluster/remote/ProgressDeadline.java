@@ -1,7 +1,7 @@
 package dev.garrison.cluster.remote;
 
-import dev.garrison.cluster.internal.SlowLink;
 import dev.garrison.cluster.wire.FrameMarshaller;
+import dev.garrison.cluster.wire.SlowLink;
 import java.time.Duration;
 
 /** A deadline that moves on while bytes arrive at the rate of a {@link SlowLink}. One thread. */

@@ -2,7 +2,7 @@ package dev.garrison.cluster.remote;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.cluster.Waiting;
-import dev.garrison.cluster.internal.InboundRoute;
+import dev.garrison.cluster.pools.InboundRoute;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.UserException;
 import java.time.Duration;

@@ -8,7 +8,7 @@ import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.dial.Route;
-import dev.garrison.cluster.internal.RunUpdates;
+import dev.garrison.cluster.pools.RunUpdates;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.proto.Evaluated;

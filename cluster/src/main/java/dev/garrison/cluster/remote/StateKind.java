@@ -4,7 +4,7 @@ import dev.garrison.attacks.LocalAttack;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.codec.SparseCodec;
-import dev.garrison.cluster.internal.update.UpdateSpec;
+import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.core.Stateful;
 import java.util.Arrays;
 import java.util.List;

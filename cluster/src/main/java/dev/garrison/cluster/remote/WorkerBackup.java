@@ -2,7 +2,7 @@ package dev.garrison.cluster.remote;
 
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.codec.Payload;
-import dev.garrison.cluster.internal.update.LookAhead;
+import dev.garrison.cluster.update.LookAhead;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.RunSetup;
-import dev.garrison.cluster.internal.update.UpdateSpec;
+import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.core.StateNames;
 import java.time.Duration;
 import java.util.HashMap;

@@ -1,7 +1,7 @@
 package dev.garrison.cluster.tensorflow;
 
 import com.google.common.net.HostAndPort;
-import dev.garrison.cluster.internal.slurm.SlurmJob;
+import dev.garrison.cluster.slurm.SlurmJob;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.UserException;
 import java.net.Inet6Address;

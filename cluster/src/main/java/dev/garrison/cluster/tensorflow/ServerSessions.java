@@ -11,7 +11,7 @@ import dev.garrison.cluster.WorkerOutcome;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.dial.NodeAddress;
-import dev.garrison.cluster.internal.slurm.SlurmJob;
+import dev.garrison.cluster.slurm.SlurmJob;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;

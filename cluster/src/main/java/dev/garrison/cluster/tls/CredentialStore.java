@@ -7,7 +7,7 @@ import com.google.common.net.HostAndPort;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.StoredFormat;
+import dev.garrison.core.files.StoredFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;

@@ -52,7 +52,7 @@ class GarrisonCommandTest {
     Outcome outcome = run("garrison predict 'a b' '' '*'");
     assertEquals(7, outcome.status());
     assertTrue(
-        outcome.out().startsWith("tools|dev.garrison.tools.predict.internal.Predict|a b||*|\n"),
+        outcome.out().startsWith("tools|dev.garrison.tools.predict.Predict|a b||*|\n"),
         outcome.out());
   }
 

@@ -2,7 +2,7 @@ package dev.garrison.experiments.datasets;
 
 import dev.garrison.core.Arg;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.internal.tables.TableRequest;
+import dev.garrison.data.tables.TableRequest;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalDouble;

@@ -3,9 +3,8 @@ package dev.garrison.experiments.schema;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
-import dev.garrison.core.internal.Internal;
-import dev.garrison.experiments.internal.TableLimits;
-import dev.garrison.experiments.internal.sparse.TextHashing;
+import dev.garrison.core.marks.Internal;
+import dev.garrison.data.sparse.TextHashing;
 
 /** A column of a table that is an input. Immutable. */
 public sealed interface Column {

@@ -2,8 +2,8 @@ package dev.garrison.experiments.schema;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import dev.garrison.core.internal.Internal;
-import dev.garrison.core.internal.UserJson;
+import dev.garrison.core.marks.Internal;
+import dev.garrison.core.text.UserJson;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.garrison.experiments.schema;
 
 import com.google.common.collect.Streams;
 import com.google.gson.JsonPrimitive;
-import dev.garrison.core.internal.StoredFormat;
+import dev.garrison.core.files.StoredFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

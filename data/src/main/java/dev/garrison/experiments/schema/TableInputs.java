@@ -2,7 +2,7 @@ package dev.garrison.experiments.schema;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -3,7 +3,7 @@ package dev.garrison.deploy.launchers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
-import dev.garrison.cluster.internal.slurm.SlurmJob;
+import dev.garrison.cluster.slurm.SlurmJob;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;

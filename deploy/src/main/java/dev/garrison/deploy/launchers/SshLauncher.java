@@ -4,7 +4,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import dev.garrison.runner.internal.SshOptions;
+import dev.garrison.runner.process.SshOptions;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -10,7 +10,7 @@ import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Durable;
+import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;

@@ -1,11 +1,11 @@
 package dev.garrison.deploy.spark;
 
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.inference.internal.DenseNet;
-import dev.garrison.experiments.inference.internal.InferenceGraph;
-import dev.garrison.experiments.inference.internal.InferenceSession;
-import dev.garrison.experiments.internal.tables.BinaryCells;
-import dev.garrison.experiments.internal.tables.TableReader;
+import dev.garrison.data.tables.BinaryCells;
+import dev.garrison.data.tables.TableReader;
+import dev.garrison.experiments.inference.DenseNet;
+import dev.garrison.experiments.inference.InferenceGraph;
+import dev.garrison.experiments.inference.InferenceSession;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;

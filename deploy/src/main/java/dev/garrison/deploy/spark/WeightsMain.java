@@ -1,9 +1,9 @@
 package dev.garrison.deploy.spark;
 
 import dev.garrison.core.cli.Program;
-import dev.garrison.experiments.internal.ProbabilityNote;
-import dev.garrison.runner.internal.ConsoleLog;
-import dev.garrison.runner.state.internal.StoredModel;
+import dev.garrison.experiments.ProbabilityNote;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.weights.StoredModel;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.internal.FolderLock;
+import dev.garrison.runner.process.FolderLock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
-import dev.garrison.cluster.internal.slurm.SlurmJob;
+import dev.garrison.cluster.slurm.SlurmJob;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.UserException;
 import java.io.IOException;

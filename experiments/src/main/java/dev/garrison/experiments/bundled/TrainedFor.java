@@ -5,8 +5,8 @@ import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Pass;
 import dev.garrison.experiments.Weight;
-import dev.garrison.experiments.internal.WrappedModel;
 import dev.garrison.experiments.objectives.Objective;
+import dev.garrison.experiments.traits.WrappedModel;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 

@@ -2,7 +2,7 @@ package dev.garrison.experiments.datasets;
 
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Downloads;
+import dev.garrison.core.net.Downloads;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

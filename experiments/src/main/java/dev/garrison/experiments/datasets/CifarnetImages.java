@@ -1,6 +1,6 @@
 package dev.garrison.experiments.datasets;
 
-import dev.garrison.experiments.internal.Draws;
+import dev.garrison.data.statistics.Draws;
 import dev.garrison.experiments.schema.ImageInputs;
 import java.util.SplittableRandom;
 

@@ -2,8 +2,8 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.internal.images.FolderOptions;
-import dev.garrison.experiments.internal.splits.HeldOut;
+import dev.garrison.data.splits.HeldOut;
+import dev.garrison.experiments.images.FolderOptions;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.garrison.experiments.datasets;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.UserText;
+import dev.garrison.core.text.UserText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

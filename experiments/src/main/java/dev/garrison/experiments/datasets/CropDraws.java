@@ -1,7 +1,7 @@
 package dev.garrison.experiments.datasets;
 
 import dev.garrison.core.Seed;
-import dev.garrison.experiments.internal.Draws;
+import dev.garrison.data.statistics.Draws;
 import java.util.SplittableRandom;
 
 /**

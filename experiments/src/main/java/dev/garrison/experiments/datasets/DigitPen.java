@@ -1,7 +1,7 @@
 package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.experiments.internal.Draws;
+import dev.garrison.data.statistics.Draws;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 

@@ -1,8 +1,8 @@
 package dev.garrison.experiments.datasets;
 
 import dev.garrison.core.Reason;
-import dev.garrison.core.internal.Durable;
-import dev.garrison.core.internal.HttpProxy;
+import dev.garrison.core.files.Durable;
+import dev.garrison.core.net.HttpProxy;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;

@@ -7,7 +7,7 @@ import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
-import dev.garrison.experiments.internal.images.FolderOptions;
+import dev.garrison.experiments.images.FolderOptions;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;

@@ -3,7 +3,7 @@ package dev.garrison.experiments.datasets;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
-import dev.garrison.experiments.internal.Draws;
+import dev.garrison.data.statistics.Draws;
 import java.util.SplittableRandom;
 
 /**

@@ -1,6 +1,6 @@
 package dev.garrison.experiments.datasets;
 
-import dev.garrison.experiments.internal.images.ImageTags;
+import dev.garrison.experiments.images.ImageTags;
 
 /** Where encoded images are and what they show. */
 interface ImagePlaces {

@@ -7,7 +7,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
-import dev.garrison.experiments.internal.images.ImageTags;
+import dev.garrison.experiments.images.ImageTags;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

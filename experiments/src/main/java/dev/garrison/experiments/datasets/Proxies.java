@@ -1,7 +1,7 @@
 package dev.garrison.experiments.datasets;
 
 import com.google.common.net.HostAndPort;
-import dev.garrison.core.internal.HttpProxy;
+import dev.garrison.core.net.HttpProxy;
 import java.io.IOException;
 import java.net.Authenticator;
 import java.net.InetSocketAddress;

@@ -6,7 +6,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.internal.images.ImageArguments;
+import dev.garrison.experiments.images.ImageArguments;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;

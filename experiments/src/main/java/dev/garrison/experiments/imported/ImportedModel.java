@@ -6,7 +6,7 @@ import com.google.common.io.ByteSource;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.KerasFiles;
+import dev.garrison.core.files.KerasFiles;
 import dev.garrison.experiments.Initializer;
 import dev.garrison.experiments.Initializers;
 import dev.garrison.experiments.JointEvaluation;

@@ -5,7 +5,7 @@ import com.google.common.io.ByteSource;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.KerasFiles;
+import dev.garrison.core.files.KerasFiles;
 import dev.garrison.experiments.ModelFile;
 import java.io.IOException;
 import java.nio.file.Path;

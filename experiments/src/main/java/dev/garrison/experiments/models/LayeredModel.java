@@ -5,7 +5,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Pass;
 import dev.garrison.experiments.Weight;
-import dev.garrison.experiments.internal.Layered;
+import dev.garrison.experiments.traits.Layered;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 

@@ -5,12 +5,12 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
-import dev.garrison.core.internal.Escape;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.sources.SourceAudit;
+import dev.garrison.data.sources.SourcePacking;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.RowSources;
-import dev.garrison.experiments.internal.sources.SourceAudit;
-import dev.garrison.experiments.internal.sources.SourcePacking;
 import java.util.Optional;
 
 /**

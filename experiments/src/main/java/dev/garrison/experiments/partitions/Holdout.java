@@ -5,10 +5,10 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import dev.garrison.data.statistics.Draws;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
-import dev.garrison.experiments.internal.Draws;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 

@@ -1,7 +1,7 @@
 package dev.garrison.experiments.partitions;
 
+import dev.garrison.data.statistics.Draws;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.internal.Draws;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.SplittableRandom;

@@ -2,9 +2,9 @@ package dev.garrison.experiments.partitions;
 
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
+import dev.garrison.data.sources.SourceAudit;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
-import dev.garrison.experiments.internal.sources.SourceAudit;
 import java.util.Arrays;
 
 /**

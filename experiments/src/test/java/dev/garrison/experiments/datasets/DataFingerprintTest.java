@@ -10,7 +10,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.NumberedDataset;
-import dev.garrison.experiments.internal.images.FolderOptions;
+import dev.garrison.experiments.images.FolderOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -14,7 +14,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.internal.images.FolderOptions;
+import dev.garrison.experiments.images.FolderOptions;
 import dev.garrison.experiments.schema.ImageInputs;
 import java.awt.image.BufferedImage;
 import java.io.IOException;

@@ -8,7 +8,7 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.internal.images.FolderOptions;
+import dev.garrison.experiments.images.FolderOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.garrison.experiments.inference.internal.ExampleEncoder;
-import dev.garrison.experiments.internal.tables.TableReader;
+import dev.garrison.data.tables.TableReader;
+import dev.garrison.data.tables.Tables;
+import dev.garrison.experiments.inference.ExampleEncoder;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;

@@ -12,7 +12,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Downloads;
+import dev.garrison.core.net.Downloads;
 import dev.garrison.experiments.Dataset;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.Seed;
+import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.tables.Tables;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.internal.splits.HeldOut;
-import dev.garrison.experiments.internal.validation.Folds;
+import dev.garrison.experiments.validation.Folds;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Collections;

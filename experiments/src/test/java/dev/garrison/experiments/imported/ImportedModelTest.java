@@ -11,7 +11,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.KerasFiles;
+import dev.garrison.core.files.KerasFiles;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Model;

@@ -1,9 +1,9 @@
 package dev.garrison.runner.cli;
 
 import dev.garrison.core.cli.OptionSet;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.OptionGroup;
-import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.OptionGroup;
+import dev.garrison.runner.options.RunOption;
 import org.apache.commons.cli.Options;
 
 /** Every option of the runner: those of AggregaThor, and Garrison's own. */

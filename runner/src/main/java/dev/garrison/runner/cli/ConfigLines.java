@@ -3,7 +3,7 @@ package dev.garrison.runner.cli;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
-import dev.garrison.core.internal.UserJson;
+import dev.garrison.core.text.UserJson;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.FileSpellings;
 import java.nio.file.Files;

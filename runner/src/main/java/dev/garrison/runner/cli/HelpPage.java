@@ -1,9 +1,9 @@
 package dev.garrison.runner.cli;
 
 import dev.garrison.core.cli.HelpText;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.options.RunOption;
 import java.util.List;
 import java.util.Map;
 import org.apache.commons.cli.Options;

@@ -4,7 +4,7 @@ import dev.garrison.aggregators.Average;
 import dev.garrison.aggregators.AverageNan;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.OptionalInt;
 
 /**

@@ -3,7 +3,7 @@ package dev.garrison.runner.config;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.core.OptionValues;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.Optional;
 
 /**

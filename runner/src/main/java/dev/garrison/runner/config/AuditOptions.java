@@ -1,7 +1,7 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 
 /**
  * How often workers are checked by others.

@@ -6,7 +6,7 @@ import com.google.common.base.Splitter;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
-import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.stored.SavedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;

@@ -1,7 +1,7 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 
 /**
  * The settings that count epochs rather than steps. The number of steps per epoch is known once the

@@ -1,9 +1,9 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.runner.internal.FallbackFile;
-import dev.garrison.runner.internal.SavedRun;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.stored.FallbackFile;
+import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

@@ -3,11 +3,11 @@ package dev.garrison.runner.config;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.bundled.Csv;
-import dev.garrison.experiments.internal.tensors.Tensors;
 import dev.garrison.experiments.partitions.BySource;
 import dev.garrison.experiments.partitions.ClassBalanced;
 import dev.garrison.experiments.partitions.ValidationSplit;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.experiments.tensors.Tensors;
+import dev.garrison.runner.options.Flags;
 import java.util.List;
 import java.util.Optional;
 

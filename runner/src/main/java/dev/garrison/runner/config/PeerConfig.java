@@ -7,7 +7,7 @@ import dev.garrison.core.ClusterSource;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.HostFlags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;

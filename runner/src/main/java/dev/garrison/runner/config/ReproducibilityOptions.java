@@ -3,7 +3,7 @@ package dev.garrison.runner.config;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.Optional;
 
 /**

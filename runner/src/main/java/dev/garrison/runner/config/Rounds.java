@@ -5,7 +5,7 @@ import com.google.common.primitives.Ints;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.Optional;
 import java.util.OptionalLong;
 

@@ -3,7 +3,7 @@ package dev.garrison.runner.config;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.HostFlags;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

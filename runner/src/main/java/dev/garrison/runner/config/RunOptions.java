@@ -5,9 +5,9 @@ import dev.garrison.core.NearestName;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.options.internal.Scope;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.options.Scope;
 import java.util.Set;
 
 /** The names of the options that configure a run. */

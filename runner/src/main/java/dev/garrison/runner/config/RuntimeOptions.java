@@ -1,8 +1,8 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

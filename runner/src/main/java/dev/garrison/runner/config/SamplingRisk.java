@@ -1,7 +1,7 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Optional;

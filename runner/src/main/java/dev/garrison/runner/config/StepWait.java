@@ -5,7 +5,7 @@ import dev.garrison.cluster.AdaptiveTimeout;
 import dev.garrison.cluster.FixedTimeout;
 import dev.garrison.cluster.StepTimeout;
 import dev.garrison.core.OptionValues;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.time.Duration;
 
 /**

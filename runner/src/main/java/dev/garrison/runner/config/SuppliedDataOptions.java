@@ -4,10 +4,10 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Model;
+import dev.garrison.experiments.arrays.SuppliedData;
 import dev.garrison.experiments.bundled.JavaData;
-import dev.garrison.experiments.internal.arrays.SuppliedData;
 import dev.garrison.experiments.partitions.BySource;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.Optional;
 
 /** Completes the options of a run on a Java program's own examples. */

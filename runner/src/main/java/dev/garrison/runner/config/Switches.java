@@ -4,10 +4,10 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.options.internal.RunOption;
-import dev.garrison.runner.options.internal.Scope;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.options.RunOption;
+import dev.garrison.runner.options.Scope;
 import java.util.List;
 import java.util.Set;
 

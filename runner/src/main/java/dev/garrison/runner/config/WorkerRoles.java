@@ -6,8 +6,8 @@ import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.internal.RandomIds;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.stored.RandomIds;
 import java.util.Set;
 
 /**

@@ -2,7 +2,7 @@ package dev.garrison.runner.defence;
 
 import com.google.gson.JsonObject;
 import dev.garrison.aggregators.Traits;
-import dev.garrison.runner.internal.Degradation;
+import dev.garrison.runner.notes.Degradation;
 import java.util.Optional;
 
 /** Tells whether a defence skipped more steps than is usual for it. */

@@ -1,9 +1,9 @@
 package dev.garrison.runner.diagnostics;
 
 import com.google.common.math.PairedStatsAccumulator;
-import dev.garrison.runner.internal.ClassScores;
-import dev.garrison.runner.internal.scores.Metric;
-import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.results.scores.ClassScores;
+import dev.garrison.results.scores.Metric;
+import dev.garrison.results.scores.Scores;
 import java.util.Optional;
 
 /** The ways in which the rate or the weight decay can fail a model. */

@@ -7,14 +7,14 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.results.scores.RareClass;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.internal.OutlierRules;
-import dev.garrison.runner.internal.scores.RareClass;
+import dev.garrison.runner.defence.OutlierRules;
 import dev.garrison.runner.optimizers.Optimizer;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.trainers.internal.ClassBalance;
+import dev.garrison.runner.trainers.parts.ClassBalance;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package dev.garrison.runner.diagnostics;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.runner.internal.console.Table;
+import dev.garrison.results.console.Table;
 import dev.garrison.runner.records.WorkerTotals;
 import java.util.List;
 import java.util.Locale;

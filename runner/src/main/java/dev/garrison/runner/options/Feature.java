@@ -1,6 +1,6 @@
 package dev.garrison.runner.options;
 
-import dev.garrison.core.internal.Internal;
+import dev.garrison.core.marks.Internal;
 
 /**
  * Something that only some trainers or transports can do, see {@link Supports}. New features go at

@@ -5,10 +5,10 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.aggregators.Traits;
+import dev.garrison.results.suspects.Inequality;
 import dev.garrison.runner.defence.DefenceProperties;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.RunOption;
-import dev.garrison.runner.suspects.Inequality;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.RunOption;
 import java.util.stream.Stream;
 
 /** Derives from a run's identity how its honest participants can differ. */

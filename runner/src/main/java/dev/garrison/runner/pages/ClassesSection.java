@@ -1,6 +1,6 @@
 package dev.garrison.runner.pages;
 
-import dev.garrison.runner.internal.ClassScores;
+import dev.garrison.results.scores.ClassScores;
 import java.util.List;
 import java.util.Locale;
 

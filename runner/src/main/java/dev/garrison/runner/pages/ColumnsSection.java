@@ -2,10 +2,10 @@ package dev.garrison.runner.pages;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.internal.tables.ColumnLine;
+import dev.garrison.data.tables.ColumnLine;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
-import dev.garrison.runner.internal.scores.TableCard;
+import dev.garrison.results.scores.TableCard;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;

@@ -1,6 +1,6 @@
 package dev.garrison.runner.pages;
 
-import dev.garrison.runner.suspects.Concern;
+import dev.garrison.results.suspects.Concern;
 
 /** Tells a newcomer what a finding's label means, and what to do next. */
 final class ConcernAdvice {

@@ -1,8 +1,8 @@
 package dev.garrison.runner.pages;
 
-import dev.garrison.runner.internal.ClassScores;
-import dev.garrison.runner.internal.scores.Diagnostics;
-import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.results.scores.ClassScores;
+import dev.garrison.results.scores.Diagnostics;
+import dev.garrison.results.scores.Scores;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

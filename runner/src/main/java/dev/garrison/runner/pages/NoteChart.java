@@ -1,12 +1,12 @@
 package dev.garrison.runner.pages;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.runner.figures.Axes;
-import dev.garrison.runner.figures.Figure;
-import dev.garrison.runner.figures.Panel;
-import dev.garrison.runner.records.NoteSummary;
-import dev.garrison.runner.records.NoteSummary.Workers;
-import dev.garrison.runner.records.Point;
+import dev.garrison.results.figures.Axes;
+import dev.garrison.results.figures.Figure;
+import dev.garrison.results.figures.Panel;
+import dev.garrison.results.records.NoteSummary;
+import dev.garrison.results.records.NoteSummary.Workers;
+import dev.garrison.results.records.Point;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import org.jfree.data.Range;

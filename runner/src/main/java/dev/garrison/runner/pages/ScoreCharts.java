@@ -2,12 +2,12 @@ package dev.garrison.runner.pages;
 
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableList;
-import dev.garrison.runner.figures.Axes;
-import dev.garrison.runner.figures.Figure;
-import dev.garrison.runner.figures.Look;
-import dev.garrison.runner.figures.Panel;
-import dev.garrison.runner.internal.scores.Diagnostics;
-import dev.garrison.runner.internal.scores.Ranking;
+import dev.garrison.results.figures.Axes;
+import dev.garrison.results.figures.Figure;
+import dev.garrison.results.figures.Look;
+import dev.garrison.results.figures.Panel;
+import dev.garrison.results.scores.Diagnostics;
+import dev.garrison.results.scores.Ranking;
 import java.awt.BasicStroke;
 import java.awt.geom.Ellipse2D;
 import java.util.ArrayList;

@@ -2,10 +2,10 @@ package dev.garrison.runner.pages;
 
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.figures.FigureFile;
-import dev.garrison.runner.internal.scores.Diagnostics;
-import dev.garrison.runner.internal.scores.Ranking;
-import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.results.figures.FigureFile;
+import dev.garrison.results.scores.Diagnostics;
+import dev.garrison.results.scores.Ranking;
+import dev.garrison.results.scores.Scores;
 import java.util.List;
 
 /** The ROC and precision-recall curves, or the residuals, on a run's page. */

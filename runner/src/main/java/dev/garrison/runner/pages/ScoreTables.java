@@ -1,9 +1,9 @@
 package dev.garrison.runner.pages;
 
-import dev.garrison.runner.internal.scores.Metric;
-import dev.garrison.runner.internal.scores.Scorecard;
-import dev.garrison.runner.internal.scores.Scores;
-import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.results.scores.Metric;
+import dev.garrison.results.scores.Scorecard;
+import dev.garrison.results.scores.Scores;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,9 +2,9 @@ package dev.garrison.runner.pages;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
-import dev.garrison.cluster.internal.federation.Tenure;
-import dev.garrison.runner.suspects.Participant;
-import dev.garrison.runner.suspects.Roster;
+import dev.garrison.results.suspects.Participant;
+import dev.garrison.results.suspects.Roster;
+import dev.garrison.sites.federation.Tenure;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;

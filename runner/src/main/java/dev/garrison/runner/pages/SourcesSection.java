@@ -1,8 +1,8 @@
 package dev.garrison.runner.pages;
 
 import com.google.common.collect.Streams;
-import dev.garrison.runner.internal.sources.SourceReport;
-import dev.garrison.runner.suspects.Finding;
+import dev.garrison.results.suspects.Finding;
+import dev.garrison.runner.sources.SourceReport;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,6 +1,6 @@
 package dev.garrison.runner.pages;
 
-import dev.garrison.runner.records.internal.RunStatus;
+import dev.garrison.results.records.RunStatus;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -1,14 +1,14 @@
 package dev.garrison.runner.pages;
 
 import com.google.gson.JsonObject;
-import dev.garrison.runner.internal.scores.DataNames;
-import dev.garrison.runner.internal.scores.Metric;
-import dev.garrison.runner.internal.scores.ScoreLines;
-import dev.garrison.runner.internal.scores.Scorecard;
-import dev.garrison.runner.internal.scores.Scores;
-import dev.garrison.runner.internal.vote.VoteScores;
+import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.results.scores.DataNames;
+import dev.garrison.results.scores.Metric;
+import dev.garrison.results.scores.ScoreLines;
+import dev.garrison.results.scores.Scorecard;
+import dev.garrison.results.scores.Scores;
+import dev.garrison.results.votes.VoteScores;
 import dev.garrison.runner.outcome.RunOutcome;
-import dev.garrison.runner.records.EvaluationLine;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

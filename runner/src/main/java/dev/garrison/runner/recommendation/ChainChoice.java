@@ -3,9 +3,9 @@ package dev.garrison.runner.recommendation;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.runner.defence.DefenceSpec;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.options.internal.RunOption;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.options.RunOption;
 
 /** Chooses the pre-aggregators and the rule that suit the way in which proposals arrive. */
 final class ChainChoice {

@@ -1,6 +1,6 @@
 package dev.garrison.runner.recommendation;
 
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 
 /** Chooses the learning rate of local steps, by the trials that also set the server's rate. */
 final class LocalRateChoice {

@@ -2,7 +2,7 @@ package dev.garrison.runner.recommendation;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.runner.optimizers.Sgdw;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.Optional;
 
 /** Lets other rules be compared with the recommended defence, whose high rate needs clipping. */

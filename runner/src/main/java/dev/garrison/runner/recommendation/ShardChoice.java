@@ -1,9 +1,9 @@
 package dev.garrison.runner.recommendation;
 
 import dev.garrison.core.OptionValues;
+import dev.garrison.data.sources.PackedSources;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.internal.sources.PackedSources;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.stream.Stream;
 
 /** Makes the choices of the defence that follow from the task of a table in shards. */

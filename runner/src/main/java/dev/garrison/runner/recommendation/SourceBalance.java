@@ -2,11 +2,11 @@ package dev.garrison.runner.recommendation;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.internal.sources.SourceAudit;
+import dev.garrison.data.sources.SourceAudit;
 import dev.garrison.experiments.partitions.BySource;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trials.Comparison;
 import dev.garrison.runner.trials.SourceTrials;

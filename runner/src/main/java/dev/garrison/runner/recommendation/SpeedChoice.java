@@ -3,10 +3,10 @@ package dev.garrison.runner.recommendation;
 import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Weight;
-import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.sites.Federated;
 import dev.garrison.runner.defence.DefenceSpec;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
 import java.util.List;
 
 /**

@@ -2,7 +2,7 @@ package dev.garrison.runner.recommendation;
 
 import com.google.common.primitives.Doubles;
 import dev.garrison.experiments.schema.TableInputs;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.HostFlags;
 import java.util.function.DoubleFunction;
 
 /**

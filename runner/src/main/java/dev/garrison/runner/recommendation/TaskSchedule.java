@@ -2,7 +2,7 @@ package dev.garrison.runner.recommendation;
 
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.List;
 import java.util.Optional;
 

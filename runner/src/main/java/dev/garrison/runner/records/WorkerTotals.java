@@ -1,5 +1,7 @@
 package dev.garrison.runner.records;
 
+import dev.garrison.results.records.StepMetrics;
+
 /**
  * The totals of one worker's proposals in a run, in steps; see {@link StepMetrics} for the terms.
  *

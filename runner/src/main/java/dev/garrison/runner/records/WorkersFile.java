@@ -3,7 +3,7 @@ package dev.garrison.runner.records;
 import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
 import dev.garrison.aggregators.Ledger;
-import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

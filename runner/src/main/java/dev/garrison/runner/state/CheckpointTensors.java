@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.runner.internal.SessionConfig;
+import dev.garrison.runner.process.SessionConfig;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -4,8 +4,8 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Devices;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.internal.ExactComparisons;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.defence.ExactComparisons;
+import dev.garrison.runner.options.HostFlags;
 
 /** Keeps what compares gradients bit for bit off GPUs, whose kernels add in varying orders. */
 final class EqualBits {

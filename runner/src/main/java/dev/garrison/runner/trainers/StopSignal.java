@@ -1,7 +1,7 @@
 package dev.garrison.runner.trainers;
 
-import dev.garrison.core.internal.Internal;
-import dev.garrison.runner.internal.EndSignals;
+import dev.garrison.core.marks.Internal;
+import dev.garrison.runner.process.EndSignals;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;

@@ -1,10 +1,10 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.core.internal.UserCode;
+import dev.garrison.core.bytecode.UserCode;
 import dev.garrison.experiments.CodeIdentity;
-import dev.garrison.runner.internal.SavedRun;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.provenance.Provenance;
+import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.Comparator;
 import java.util.HashSet;

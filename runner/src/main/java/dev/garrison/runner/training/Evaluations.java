@@ -2,7 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.experiments.internal.calibration.BiasShift;
+import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.runner.config.Cadence;
 import dev.garrison.runner.transport.Evaluator;
 import java.time.Duration;

@@ -1,13 +1,13 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Escape;
-import dev.garrison.experiments.internal.tables.TextlessSchema;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.tables.TextlessSchema;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
-import dev.garrison.runner.internal.FallbackFile;
-import dev.garrison.runner.internal.Quietly;
+import dev.garrison.runner.process.Quietly;
+import dev.garrison.runner.stored.FallbackFile;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -2,7 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.HostFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.experiments.Parameters;
-import dev.garrison.experiments.internal.calibration.BiasShift;
-import dev.garrison.runner.state.internal.StoredShift;
+import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.Trainer;
+import dev.garrison.runner.weights.StoredShift;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;

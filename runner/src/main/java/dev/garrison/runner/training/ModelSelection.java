@@ -2,11 +2,11 @@ package dev.garrison.runner.training;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.runner.internal.validation.Validation;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.state.Checkpoint;
-import dev.garrison.runner.state.internal.BestModel;
 import dev.garrison.runner.trainers.DivergedException;
+import dev.garrison.runner.validation.Validation;
+import dev.garrison.runner.weights.BestModel;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;

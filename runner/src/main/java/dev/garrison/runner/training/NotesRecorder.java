@@ -2,10 +2,10 @@ package dev.garrison.runner.training;
 
 import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.StepNotes;
-import dev.garrison.runner.records.NotesFile;
+import dev.garrison.results.records.NotesFile;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.trainers.internal.Colluders;
+import dev.garrison.runner.trainers.parts.Colluders;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,12 +1,12 @@
 package dev.garrison.runner.training;
 
 import com.google.common.collect.Streams;
-import dev.garrison.cluster.internal.site.PersonalModel;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.experiments.internal.sites.Federated;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.experiments.sites.Federated;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.sites.member.PersonalModel;
 import java.util.List;
 import java.util.stream.Collectors;
 

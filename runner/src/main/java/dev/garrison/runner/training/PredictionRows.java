@@ -1,9 +1,9 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.experiments.inference.internal.Examples;
-import dev.garrison.experiments.internal.output.KeptColumn;
-import dev.garrison.experiments.internal.output.OutputColumn;
-import dev.garrison.experiments.internal.output.TableWriter;
+import dev.garrison.data.output.KeptColumn;
+import dev.garrison.data.output.OutputColumn;
+import dev.garrison.data.output.TableWriter;
+import dev.garrison.experiments.inference.Examples;
 import dev.garrison.experiments.schema.Label;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,15 +1,15 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.core.Batch;
-import dev.garrison.core.internal.Durable;
-import dev.garrison.core.internal.Escape;
+import dev.garrison.core.files.Durable;
+import dev.garrison.core.text.Escape;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.schema.Label;
-import dev.garrison.runner.internal.DurableFiles;
-import dev.garrison.runner.internal.scores.Softmax;
+import dev.garrison.results.files.DurableFiles;
+import dev.garrison.results.scores.Softmax;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;

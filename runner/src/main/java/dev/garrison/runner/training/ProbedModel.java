@@ -7,7 +7,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.experiments.internal.calibration.BiasShift;
+import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.HashMap;
 import java.util.List;

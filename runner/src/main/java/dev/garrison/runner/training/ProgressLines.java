@@ -1,6 +1,6 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.runner.internal.console.ProgressDisplay;
+import dev.garrison.results.console.ProgressDisplay;
 import java.io.PrintStream;
 import java.time.Duration;
 

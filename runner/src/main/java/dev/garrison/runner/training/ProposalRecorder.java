@@ -2,7 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.Recording;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.records.RecordedStep;
 import dev.garrison.runner.trainers.Trainer;
 import java.io.IOException;

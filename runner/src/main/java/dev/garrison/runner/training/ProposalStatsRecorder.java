@@ -1,15 +1,15 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.results.records.MeasuredSteps;
+import dev.garrison.results.records.ProposalStats;
+import dev.garrison.results.records.ProposalStatsFile;
+import dev.garrison.results.records.StepMetrics;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.records.StepMetrics;
-import dev.garrison.runner.records.internal.MeasuredSteps;
-import dev.garrison.runner.records.internal.ProposalStats;
-import dev.garrison.runner.records.internal.ProposalStatsFile;
+import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.Trainer;
-import dev.garrison.runner.trainers.internal.MeasuringTrainer;
+import dev.garrison.runner.trainers.parts.MeasuringTrainer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

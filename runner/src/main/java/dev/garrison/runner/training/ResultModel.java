@@ -1,8 +1,8 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.experiments.Parameters;
-import dev.garrison.experiments.internal.calibration.BiasShift;
-import dev.garrison.runner.state.internal.BestModel;
+import dev.garrison.experiments.calibration.BiasShift;
+import dev.garrison.runner.weights.BestModel;
 import java.util.Optional;
 
 /**

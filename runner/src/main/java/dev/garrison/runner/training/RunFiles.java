@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.runner.config.RunFileNames;
-import dev.garrison.runner.internal.FallbackFile;
+import dev.garrison.runner.stored.FallbackFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

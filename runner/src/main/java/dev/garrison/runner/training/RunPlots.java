@@ -1,15 +1,15 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.aggregators.internal.python.PythonNames;
+import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.results.records.PlotException;
+import dev.garrison.results.records.Plots;
+import dev.garrison.results.records.RunChange;
+import dev.garrison.results.records.RunCurves;
+import dev.garrison.results.scores.DataNames;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
-import dev.garrison.runner.internal.SavedRun;
-import dev.garrison.runner.internal.scores.DataNames;
-import dev.garrison.runner.records.PlotException;
-import dev.garrison.runner.records.Plots;
-import dev.garrison.runner.records.RunChange;
-import dev.garrison.runner.records.RunCurves;
+import dev.garrison.runner.stored.SavedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

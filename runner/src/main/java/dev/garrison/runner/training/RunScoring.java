@@ -1,9 +1,9 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.runner.diagnostics.SourceReview;
-import dev.garrison.runner.internal.validation.Validations;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.validation.Validations;
 import java.util.Optional;
 
 /** The parts of a run that score its model and its workers, and that choose its result. */

@@ -1,10 +1,10 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.transport.internal.SiteTransport;
+import dev.garrison.runner.transport.sites.SiteTransport;
 import java.util.Optional;
 
 /**

@@ -2,12 +2,12 @@ package dev.garrison.runner.training;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
-import dev.garrison.experiments.internal.calibration.BiasShift;
+import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.state.Checkpoint;
-import dev.garrison.runner.state.internal.InitialWeights;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.weights.InitialWeights;
 import java.util.Arrays;
 import java.util.Optional;
 import org.apache.logging.log4j.LogManager;

@@ -1,13 +1,13 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.experiments.internal.calibration.BiasShift;
-import dev.garrison.experiments.internal.calibration.OutputBias;
-import dev.garrison.experiments.internal.calibration.PriorShift;
-import dev.garrison.experiments.internal.sites.ClassCounts;
-import dev.garrison.experiments.internal.sites.Federated;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.experiments.calibration.BiasShift;
+import dev.garrison.experiments.calibration.OutputBias;
+import dev.garrison.experiments.calibration.PriorShift;
+import dev.garrison.experiments.sites.ClassCounts;
+import dev.garrison.experiments.sites.Federated;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.transport.internal.SiteTransport;
+import dev.garrison.runner.transport.sites.SiteTransport;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableMap;
-import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.runner.trainers.StepReport;
 import java.util.Map;
 

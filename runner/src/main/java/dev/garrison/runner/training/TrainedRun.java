@@ -4,8 +4,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.outcome.RunOutcome;
-import dev.garrison.runner.state.internal.StoredModel;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.weights.StoredModel;
 import java.util.Optional;
 
 /** A finished run with its model, see {@link Training#fit}. Any thread. */

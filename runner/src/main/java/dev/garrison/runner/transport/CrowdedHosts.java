@@ -2,7 +2,7 @@ package dev.garrison.runner.transport;
 
 import com.google.common.base.Ascii;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.internal.RunNotes;
+import dev.garrison.runner.notes.RunNotes;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

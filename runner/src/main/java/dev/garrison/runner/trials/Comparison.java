@@ -1,7 +1,7 @@
 package dev.garrison.runner.trials;
 
 import dev.garrison.experiments.RowSources;
-import dev.garrison.experiments.internal.validation.Answers.Answer;
+import dev.garrison.experiments.validation.Answers.Answer;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

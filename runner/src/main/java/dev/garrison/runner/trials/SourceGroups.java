@@ -1,8 +1,8 @@
 package dev.garrison.runner.trials;
 
+import dev.garrison.data.sources.SourcePacking;
+import dev.garrison.data.sources.SourceWorkers;
 import dev.garrison.experiments.RowSources;
-import dev.garrison.experiments.internal.sources.SourcePacking;
-import dev.garrison.experiments.internal.sources.SourceWorkers;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;

@@ -1,11 +1,11 @@
 package dev.garrison.runner.cli;
 
 import dev.garrison.core.UserException;
-import dev.garrison.runner.EveryOption;
-import dev.garrison.runner.internal.OneDnnSetting;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.state.internal.InitialWeights;
+import dev.garrison.runner.options.EveryOption;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.stored.OneDnnSetting;
+import dev.garrison.runner.weights.InitialWeights;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -22,7 +22,7 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.training.Kinds;
 import java.util.Arrays;
 import java.util.Collections;

@@ -2,10 +2,10 @@ package dev.garrison.runner.diagnostics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.garrison.runner.internal.ClassScores;
-import dev.garrison.runner.internal.scores.Diagnostics;
-import dev.garrison.runner.internal.scores.Metric;
-import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.results.scores.ClassScores;
+import dev.garrison.results.scores.Diagnostics;
+import dev.garrison.results.scores.Metric;
+import dev.garrison.results.scores.Scores;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -2,9 +2,9 @@ package dev.garrison.runner.pages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.garrison.runner.internal.scores.Diagnostics;
-import dev.garrison.runner.internal.scores.Ranking;
-import dev.garrison.runner.internal.scores.Scores;
+import dev.garrison.results.scores.Diagnostics;
+import dev.garrison.results.scores.Ranking;
+import dev.garrison.results.scores.Scores;
 import dev.garrison.testing.NeedsFonts;
 import java.util.List;
 import java.util.Map;

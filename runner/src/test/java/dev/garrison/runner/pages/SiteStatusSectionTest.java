@@ -3,11 +3,11 @@ package dev.garrison.runner.pages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.garrison.cluster.internal.federation.SiteFiles;
-import dev.garrison.cluster.internal.federation.SiteScores;
-import dev.garrison.cluster.internal.federation.SiteStatus;
-import dev.garrison.cluster.internal.federation.Tenure;
 import dev.garrison.cluster.wire.proto.Evaluated;
+import dev.garrison.sites.federation.SiteFiles;
+import dev.garrison.sites.federation.SiteScores;
+import dev.garrison.sites.federation.SiteStatus;
+import dev.garrison.sites.federation.Tenure;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

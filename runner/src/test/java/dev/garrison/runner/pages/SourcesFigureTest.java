@@ -3,8 +3,8 @@ package dev.garrison.runner.pages;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.garrison.experiments.internal.sources.Diagnosis;
-import dev.garrison.runner.internal.sources.SourceReport;
+import dev.garrison.data.sources.Diagnosis;
+import dev.garrison.runner.sources.SourceReport;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;

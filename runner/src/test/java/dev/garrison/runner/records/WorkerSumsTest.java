@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.cluster.WorkerCounts;
+import dev.garrison.results.records.StepMetrics;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

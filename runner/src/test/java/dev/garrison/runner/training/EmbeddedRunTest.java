@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.runner.config.RunConfigBuilder;
-import dev.garrison.runner.state.internal.StoredModel;
+import dev.garrison.runner.weights.StoredModel;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.experiments.internal.calibration.BiasShift;
+import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.runner.config.Cadence;
 import dev.garrison.runner.transport.Evaluator;
 import java.util.ArrayList;

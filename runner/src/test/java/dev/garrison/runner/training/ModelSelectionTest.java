@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.runner.internal.validation.LowestLoss;
 import dev.garrison.runner.state.Checkpoint;
-import dev.garrison.runner.state.internal.BestModel;
-import dev.garrison.runner.state.internal.StoredModel;
 import dev.garrison.runner.trainers.DivergedException;
+import dev.garrison.runner.validation.LowestLoss;
+import dev.garrison.runner.weights.BestModel;
+import dev.garrison.runner.weights.StoredModel;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -14,7 +14,7 @@ import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
-import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Set;

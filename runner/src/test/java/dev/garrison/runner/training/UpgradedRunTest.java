@@ -9,7 +9,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.stored.SavedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.experiments.RowSources;
-import dev.garrison.experiments.internal.validation.Answers.Answer;
+import dev.garrison.experiments.validation.Answers.Answer;
 import java.util.List;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.IntToLongFunction;

@@ -1,8 +1,8 @@
 package dev.garrison.tools.data;
 
 import com.google.common.base.Strings;
-import dev.garrison.core.internal.Escape;
-import dev.garrison.experiments.internal.tables.ColumnLine;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.tables.ColumnLine;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;

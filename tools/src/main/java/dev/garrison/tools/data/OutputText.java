@@ -3,9 +3,9 @@ package dev.garrison.tools.data;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.Durable;
-import dev.garrison.core.internal.StoredFormat;
-import dev.garrison.runner.internal.DurableFiles;
+import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.StoredFormat;
+import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

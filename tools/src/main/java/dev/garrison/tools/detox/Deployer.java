@@ -1,8 +1,8 @@
 package dev.garrison.tools.detox;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.internal.Tether;
-import dev.garrison.runner.internal.Terminal;
+import dev.garrison.core.process.Tether;
+import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.nio.file.Path;

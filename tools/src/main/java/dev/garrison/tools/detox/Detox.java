@@ -2,8 +2,8 @@ package dev.garrison.tools.detox;
 
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.cli.Program;
-import dev.garrison.runner.internal.ConsoleLog;
-import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.translated.RunHere;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.cli.Program;
-import dev.garrison.runner.internal.ConsoleLog;
-import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,8 +1,8 @@
 package dev.garrison.tools.evaluate;
 
-import dev.garrison.runner.internal.SavedRun;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.util.Optional;

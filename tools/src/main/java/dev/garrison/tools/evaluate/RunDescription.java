@@ -2,7 +2,7 @@ package dev.garrison.tools.evaluate;
 
 import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
 import java.util.Optional;
 

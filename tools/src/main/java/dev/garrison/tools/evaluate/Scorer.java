@@ -10,15 +10,15 @@ import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.results.scores.Scoring;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.internal.scores.Scoring;
-import dev.garrison.runner.options.internal.HostFlags;
+import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.state.Checkpoint;
-import dev.garrison.runner.state.internal.KeptSchema;
-import dev.garrison.runner.state.internal.StoredShift;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
+import dev.garrison.runner.weights.KeptSchema;
+import dev.garrison.runner.weights.StoredShift;
 import java.util.concurrent.CancellationException;
 
 /** Evaluates the checkpoints of one run's model. One thread. */

@@ -1,6 +1,6 @@
 package dev.garrison.tools.evaluate;
 
-import dev.garrison.runner.internal.scores.ScoreLines;
+import dev.garrison.results.scores.ScoreLines;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;

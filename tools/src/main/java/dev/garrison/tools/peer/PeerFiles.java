@@ -6,7 +6,7 @@ import com.google.common.net.HostAndPort;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.NodeAddresses;
 import dev.garrison.core.UserException;
-import dev.garrison.core.internal.UserJson;
+import dev.garrison.core.text.UserJson;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -2,7 +2,7 @@ package dev.garrison.tools.peer;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.internal.SavedRun;
+import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

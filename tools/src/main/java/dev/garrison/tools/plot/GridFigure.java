@@ -1,12 +1,12 @@
 package dev.garrison.tools.plot;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.figures.Axes;
-import dev.garrison.runner.figures.Figure;
-import dev.garrison.runner.figures.Means;
-import dev.garrison.runner.figures.Panel;
-import dev.garrison.tools.internal.EarlierResults;
+import dev.garrison.results.figures.Axes;
+import dev.garrison.results.figures.Figure;
+import dev.garrison.results.figures.Means;
+import dev.garrison.results.figures.Panel;
 import dev.garrison.tools.signsgd.DataName;
 import dev.garrison.tools.signsgd.Method;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package dev.garrison.tools.plot;
 
 import com.google.common.collect.Maps;
-import dev.garrison.runner.figures.Means;
-import dev.garrison.runner.records.NoteSummary;
-import dev.garrison.runner.records.NoteSummary.Workers;
-import dev.garrison.runner.records.Point;
+import dev.garrison.results.figures.Means;
+import dev.garrison.results.records.NoteSummary;
+import dev.garrison.results.records.NoteSummary.Workers;
+import dev.garrison.results.records.Point;
 import java.nio.file.Path;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

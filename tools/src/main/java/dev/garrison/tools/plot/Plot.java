@@ -1,10 +1,10 @@
 package dev.garrison.tools.plot;
 
+import dev.garrison.compare.redteam.Comparison;
 import dev.garrison.core.cli.Program;
-import dev.garrison.runner.figures.Figure;
-import dev.garrison.runner.internal.ConsoleLog;
-import dev.garrison.runner.internal.Terminal;
-import dev.garrison.tools.redteam.Comparison;
+import dev.garrison.results.figures.Figure;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.Terminal;
 import dev.garrison.tools.signsgd.Method;
 import java.io.IOException;
 import java.io.UncheckedIOException;

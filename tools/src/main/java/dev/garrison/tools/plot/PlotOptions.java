@@ -1,8 +1,8 @@
 package dev.garrison.tools.plot;
 
+import dev.garrison.compare.output.PrintWidth;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
-import dev.garrison.tools.common.PrintWidth;
 import org.apache.commons.cli.Options;
 
 /** The options of {@code bin/plot}. */

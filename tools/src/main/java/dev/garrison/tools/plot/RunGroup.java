@@ -4,11 +4,11 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.runner.figures.Means;
-import dev.garrison.runner.records.Curves;
-import dev.garrison.runner.records.Point;
-import dev.garrison.runner.records.RunChange;
-import dev.garrison.runner.records.RunCurves;
+import dev.garrison.results.figures.Means;
+import dev.garrison.results.records.Curves;
+import dev.garrison.results.records.Point;
+import dev.garrison.results.records.RunChange;
+import dev.garrison.results.records.RunCurves;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.LongSummaryStatistics;

@@ -2,9 +2,9 @@ package dev.garrison.tools.plot;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.records.Curves;
-import dev.garrison.runner.records.Point;
-import dev.garrison.runner.records.RunCurves;
+import dev.garrison.results.records.Curves;
+import dev.garrison.results.records.Point;
+import dev.garrison.results.records.RunCurves;
 import java.util.Arrays;
 
 /** The metrics of runs that can be plotted over steps. */

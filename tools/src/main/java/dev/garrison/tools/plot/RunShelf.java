@@ -1,12 +1,12 @@
 package dev.garrison.tools.plot;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.compare.folders.EarlierResults;
+import dev.garrison.compare.folders.RunRecords;
+import dev.garrison.compare.redteam.KeptRuns;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.records.RunChange;
-import dev.garrison.runner.records.RunCurves;
-import dev.garrison.tools.internal.EarlierResults;
-import dev.garrison.tools.internal.RunRecords;
-import dev.garrison.tools.redteam.KeptRuns;
+import dev.garrison.results.records.RunChange;
+import dev.garrison.results.records.RunCurves;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

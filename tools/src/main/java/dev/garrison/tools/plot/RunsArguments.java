@@ -5,7 +5,7 @@ import com.google.common.collect.Iterables;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.runner.records.NoteSummary;
+import dev.garrison.results.records.NoteSummary;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;

@@ -1,10 +1,10 @@
 package dev.garrison.tools.plot;
 
+import dev.garrison.compare.output.PrintWidth;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.runner.figures.Figure;
-import dev.garrison.runner.figures.FigureFile;
-import dev.garrison.tools.common.PrintWidth;
+import dev.garrison.results.figures.Figure;
+import dev.garrison.results.figures.FigureFile;
 import java.awt.Dimension;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.garrison.tools.signsgd;
 
+import dev.garrison.compare.sweep.BatchProgram;
 import dev.garrison.runner.trainers.StopSignal;
-import dev.garrison.tools.sweep.BatchProgram;
 
 /** Offers {@link SignSgd} to {@code sweep batch}. */
 public final class BatchedSignSgd implements BatchProgram {

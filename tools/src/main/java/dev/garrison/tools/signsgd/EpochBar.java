@@ -1,6 +1,6 @@
 package dev.garrison.tools.signsgd;
 
-import dev.garrison.runner.internal.console.ProgressDisplay;
+import dev.garrison.results.console.ProgressDisplay;
 import dev.garrison.runner.training.BarLine;
 import dev.garrison.runner.training.Pace;
 import dev.garrison.runner.training.ProgressView;

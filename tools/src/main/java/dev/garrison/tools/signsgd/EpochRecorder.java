@@ -2,7 +2,7 @@ package dev.garrison.tools.signsgd;
 
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.runner.records.EvaluationFile;
+import dev.garrison.results.records.EvaluationFile;
 import dev.garrison.runner.training.ObservedRun;
 import dev.garrison.runner.training.ProgressView;
 import dev.garrison.runner.training.RunObserver;

@@ -3,8 +3,8 @@ package dev.garrison.tools.signsgd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.garrison.core.UserException;
-import dev.garrison.runner.internal.DurableFiles;
-import dev.garrison.runner.internal.NamedFileStream;
+import dev.garrison.results.files.DurableFiles;
+import dev.garrison.results.files.NamedFileStream;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;

@@ -2,8 +2,8 @@ package dev.garrison.tools.signsgd;
 
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Program;
-import dev.garrison.runner.internal.ConsoleLog;
-import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import java.util.List;

@@ -3,7 +3,7 @@ package dev.garrison.tools.translated;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.internal.Terminal;
+import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.training.RunResult;

@@ -6,7 +6,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.internal.HttpPort;
+import dev.garrison.runner.process.HttpPort;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketException;

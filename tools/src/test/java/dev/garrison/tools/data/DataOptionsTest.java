@@ -1,6 +1,6 @@
 package dev.garrison.tools.data;
 
-import dev.garrison.runner.EveryOption;
+import dev.garrison.runner.options.EveryOption;
 import org.junit.jupiter.api.Test;
 
 class DataOptionsTest {

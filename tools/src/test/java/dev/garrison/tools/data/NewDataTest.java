@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
-import dev.garrison.experiments.internal.shards.Manifest;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.shards.Manifest;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;

@@ -2,7 +2,7 @@ package dev.garrison.tools.detox;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.garrison.runner.EveryOption;
+import dev.garrison.runner.options.EveryOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

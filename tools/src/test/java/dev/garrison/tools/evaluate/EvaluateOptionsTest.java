@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.UserException;
-import dev.garrison.runner.EveryOption;
+import dev.garrison.runner.options.EveryOption;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalInt;

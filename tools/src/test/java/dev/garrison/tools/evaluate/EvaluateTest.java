@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.io.MoreFiles;
+import dev.garrison.results.records.EvaluationFile;
+import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.results.scores.Metric;
+import dev.garrison.results.scores.Scorecard;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
-import dev.garrison.runner.internal.scores.Metric;
-import dev.garrison.runner.internal.scores.Scorecard;
-import dev.garrison.runner.records.EvaluationFile;
-import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.Outcome;

@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.OptionValues;
+import dev.garrison.results.records.EvaluationFile;
+import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.results.records.MetricsFile;
+import dev.garrison.results.records.StepMetrics;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.records.EvaluationFile;
-import dev.garrison.runner.records.EvaluationLine;
-import dev.garrison.runner.records.MetricsFile;
-import dev.garrison.runner.records.StepMetrics;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.FreePorts;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.EveryOption;
+import dev.garrison.runner.options.EveryOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package dev.garrison.tools.plot;
 
-import dev.garrison.runner.EveryOption;
+import dev.garrison.runner.options.EveryOption;
 import org.junit.jupiter.api.Test;
 
 class PlotOptionsTest {

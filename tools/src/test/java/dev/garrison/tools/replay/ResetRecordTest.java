@@ -12,7 +12,7 @@ import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.internal.ResetWarning;
+import dev.garrison.runner.notes.ResetWarning;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.UserException;
-import dev.garrison.runner.internal.FolderLock;
+import dev.garrison.runner.process.FolderLock;
 import dev.garrison.testing.OwnJvm;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package dev.garrison.tools.signsgd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.garrison.runner.EveryOption;
+import dev.garrison.runner.options.EveryOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

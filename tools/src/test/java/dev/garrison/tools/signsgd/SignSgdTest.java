@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.garrison.runner.internal.FolderLock;
-import dev.garrison.runner.records.EvaluationFile;
-import dev.garrison.runner.records.EvaluationLine;
+import dev.garrison.results.records.EvaluationFile;
+import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.runner.process.FolderLock;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;

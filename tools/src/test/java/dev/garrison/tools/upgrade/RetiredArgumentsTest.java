@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.gson.JsonObject;
+import dev.garrison.results.records.RunChange;
 import dev.garrison.runner.Main;
-import dev.garrison.runner.internal.SavedRun;
-import dev.garrison.runner.records.RunChange;
+import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.testing.Outcome;
 import dev.garrison.tools.replay.Replay;
 import java.io.IOException;

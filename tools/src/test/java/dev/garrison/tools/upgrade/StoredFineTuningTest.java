@@ -5,9 +5,9 @@ import static dev.garrison.tools.upgrade.StoredFolder.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.Iterables;
+import dev.garrison.results.records.EvaluationFile;
+import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.runner.Main;
-import dev.garrison.runner.records.EvaluationFile;
-import dev.garrison.runner.records.EvaluationLine;
 import dev.garrison.tools.replay.Replay;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package dev.garrison.runner.recommendation.task;
 
 import dev.garrison.core.PluginSpec;
-import dev.garrison.experiments.internal.leaks.LeakReview;
+import dev.garrison.data.leaks.LeakReview;
 import java.util.List;
 
 /** The columns of numbers that the short form may read as categories, such as {@code store_id}. */

@@ -3,7 +3,7 @@ package dev.garrison.runner.recommendation.task;
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.Optional;
 import java.util.function.Consumer;
 

@@ -1,10 +1,10 @@
 package dev.garrison.runner.recommendation.task;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.experiments.internal.sources.SourceAudit;
+import dev.garrison.data.sources.SourceAudit;
 import dev.garrison.experiments.partitions.BySource;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trials.PooledTraining;
 import java.util.Optional;
 

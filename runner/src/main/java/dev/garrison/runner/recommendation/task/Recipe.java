@@ -3,7 +3,7 @@ package dev.garrison.runner.recommendation.task;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import dev.garrison.core.OptionValues;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.stream.Stream;
 
 /**

@@ -2,8 +2,8 @@ package dev.garrison.runner.recommendation.task;
 
 import com.google.common.math.Stats;
 import dev.garrison.experiments.RowSources;
-import dev.garrison.experiments.internal.validation.Answers;
-import dev.garrison.experiments.internal.validation.Answers.Answer;
+import dev.garrison.experiments.validation.Answers;
+import dev.garrison.experiments.validation.Answers.Answer;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;

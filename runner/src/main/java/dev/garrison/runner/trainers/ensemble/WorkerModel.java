@@ -3,7 +3,7 @@ package dev.garrison.runner.trainers.ensemble;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.experiments.ParameterBuffers;
 import dev.garrison.experiments.Replica;
-import dev.garrison.runner.internal.vote.PackedModels;
+import dev.garrison.results.votes.PackedModels;
 import java.util.Arrays;
 
 /** One worker's model. Once it has failed, it is a missing vote for good. One thread at a time. */

@@ -3,7 +3,7 @@ package dev.garrison.runner.trainers.peers;
 import dev.garrison.aggregators.gossip.DualMethod;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.garrison.runner.trainers.peers;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.garrison.runner.internal.Degradation;
+import dev.garrison.runner.notes.Degradation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package dev.garrison.runner.trainers.peers;
 
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.core.Seed;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import java.util.SplittableRandom;
 import java.util.function.IntConsumer;
 

@@ -4,7 +4,7 @@ import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Stateful;
-import dev.garrison.core.internal.check.PluginGuard;
+import dev.garrison.core.checks.PluginGuard;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

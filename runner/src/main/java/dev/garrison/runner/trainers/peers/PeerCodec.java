@@ -14,7 +14,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.defence.DenseRows;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.server.SparseRows;
 

@@ -4,11 +4,11 @@ import dev.garrison.aggregators.Weights;
 import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
-import dev.garrison.experiments.internal.sites.Federated;
+import dev.garrison.experiments.sites.Federated;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.trainers.internal.ModelState;
-import dev.garrison.runner.trainers.internal.ServerGradient;
-import dev.garrison.runner.trainers.internal.WorkerPlan;
+import dev.garrison.runner.trainers.parts.ModelState;
+import dev.garrison.runner.trainers.parts.ServerGradient;
+import dev.garrison.runner.trainers.parts.WorkerPlan;
 import java.util.Optional;
 
 /**

@@ -3,7 +3,7 @@ package dev.garrison.runner.trainers.server;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 
 /** Where audits work. */
 final class AuditConditions {

@@ -6,7 +6,7 @@ import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.core.Stateful;
-import dev.garrison.runner.internal.StoredCounts;
+import dev.garrison.runner.stored.StoredCounts;
 import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.StepReport;
 import java.util.List;

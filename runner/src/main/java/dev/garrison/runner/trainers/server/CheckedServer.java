@@ -7,10 +7,10 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.internal.Flags;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.trainers.internal.RunRules;
-import dev.garrison.runner.trainers.internal.ServerView;
+import dev.garrison.runner.trainers.parts.RunRules;
+import dev.garrison.runner.trainers.parts.ServerView;
 import java.util.Optional;
 
 /**

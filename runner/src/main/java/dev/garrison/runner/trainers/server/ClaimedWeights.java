@@ -2,7 +2,7 @@ package dev.garrison.runner.trainers.server;
 
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Weights;
-import dev.garrison.cluster.internal.SeatedPool;
+import dev.garrison.cluster.pools.SeatedPool;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;

@@ -4,7 +4,7 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.algorithms.ClampingLoss;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.trainers.internal.RunRules;
+import dev.garrison.runner.trainers.parts.RunRules;
 import org.apache.logging.log4j.LogManager;
 
 /**

@@ -7,7 +7,7 @@ import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.runner.records.internal.ProposalStats;
+import dev.garrison.results.records.ProposalStats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -5,7 +5,7 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.WorkerResult;
-import dev.garrison.runner.records.internal.ProposalStats;
+import dev.garrison.results.records.ProposalStats;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Set;

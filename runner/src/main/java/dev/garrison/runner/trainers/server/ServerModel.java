@@ -7,7 +7,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.optimizers.ServerGraph;
 import dev.garrison.runner.schedules.LearningRate;
-import dev.garrison.runner.trainers.internal.ModelState;
+import dev.garrison.runner.trainers.parts.ModelState;
 import java.util.List;
 import java.util.Optional;
 

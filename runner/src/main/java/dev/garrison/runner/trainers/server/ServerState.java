@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.runner.internal.ResetWarning;
+import dev.garrison.runner.notes.ResetWarning;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.state.Checkpoint;
 import java.util.LinkedHashMap;

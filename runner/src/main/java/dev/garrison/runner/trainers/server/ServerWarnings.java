@@ -6,9 +6,9 @@ import com.google.common.collect.Sets;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
-import dev.garrison.cluster.internal.SeatedPool;
+import dev.garrison.cluster.pools.SeatedPool;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.experiments.internal.ComputedInPython;
+import dev.garrison.experiments.traits.ComputedInPython;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.SamplingRisk;
 import dev.garrison.runner.config.WorkerRoles;
@@ -16,8 +16,8 @@ import dev.garrison.runner.optimizers.Distsgd;
 import dev.garrison.runner.optimizers.Momentum;
 import dev.garrison.runner.optimizers.Sgd;
 import dev.garrison.runner.optimizers.Sgdw;
-import dev.garrison.runner.trainers.internal.DatagramLoss;
-import dev.garrison.runner.trainers.internal.RunRules;
+import dev.garrison.runner.trainers.parts.DatagramLoss;
+import dev.garrison.runner.trainers.parts.RunRules;
 import java.util.stream.Stream;
 
 /** Warns of a parameter server's configuration that works but may not be intended. */

@@ -6,7 +6,7 @@ import dev.garrison.aggregators.SignRow;
 import dev.garrison.cluster.StepResults;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.codec.Payload;
-import dev.garrison.runner.trainers.internal.StepBuffers;
+import dev.garrison.runner.trainers.parts.StepBuffers;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;

@@ -6,9 +6,9 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceProperties;
-import dev.garrison.runner.options.internal.Flags;
-import dev.garrison.runner.options.internal.HostFlags;
-import dev.garrison.runner.trainers.internal.RunRules;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.trainers.parts.RunRules;
 import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 

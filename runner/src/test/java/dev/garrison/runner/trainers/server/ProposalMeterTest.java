@@ -11,7 +11,7 @@ import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.SignRow;
 import dev.garrison.aggregators.Weights;
-import dev.garrison.runner.records.internal.ProposalStats;
+import dev.garrison.results.records.ProposalStats;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

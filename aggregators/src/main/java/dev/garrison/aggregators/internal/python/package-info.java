@@ -1,2 +1,0 @@
-/** The connection to the Python package, and rules that are written in Python. */
-package dev.garrison.aggregators.internal.python;

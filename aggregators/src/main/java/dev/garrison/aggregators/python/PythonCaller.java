@@ -1,0 +1,89 @@
+package dev.garrison.aggregators.python;
+
+import com.google.common.base.Suppliers;
+import dev.garrison.core.UserException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.function.Supplier;
+
+/**
+ * The Python program that this JVM works for, and whose functions it calls back. Any thread; calls
+ * take turns.
+ */
+public final class PythonCaller {
+  /** Names the folder of the connection, in a program that Python has started. */
+  private static final String VARIABLE = "GARRISON_PYTHON_CALLER";
+
+  private static final Supplier<PythonCaller> OF_PROCESS = Suppliers.memoize(PythonCaller::connect);
+  private static final ThreadLocal<PythonCaller> OF_THREAD = ThreadLocal.withInitial(OF_PROCESS);
+
+  /** Writes requests, and reads their answers whole. */
+  @FunctionalInterface
+  public interface Call<T> {
+    /** Has the connection to itself. */
+    T through(PythonConnection python) throws IOException;
+  }
+
+  private final PythonConnection connection;
+  private Object loaded;
+
+  private PythonCaller(PythonConnection connection) {
+    this.connection = connection;
+  }
+
+  /**
+   * The caller that this thread serves, or else the one that started this process.
+   *
+   * @throws UserException if there is none
+   */
+  public static PythonCaller current() {
+    return OF_THREAD.get();
+  }
+
+  /** Whether a Python program has started this process. */
+  public static boolean exists() {
+    return System.getenv(VARIABLE) != null;
+  }
+
+  /** Sends this thread's calls to the connection whose requests it answers. */
+  public static void serve(PythonConnection connection) {
+    OF_THREAD.set(new PythonCaller(connection));
+  }
+
+  private static PythonCaller connect() {
+    String folder = System.getenv(VARIABLE);
+    if (folder == null) {
+      throw new UserException(
+          "python: only a Python program has this code; call garrison.simulate, garrison.redteam or garrison.advise there");
+    }
+    try {
+      return new PythonCaller(new PythonConnection(Path.of(folder)));
+    } catch (IOException e) {
+      throw gone(e);
+    }
+  }
+
+  /**
+   * Makes a call. Python answers an exception of its own by closing the connection.
+   *
+   * @throws UserException if it has done so, or has ended
+   */
+  public synchronized <T> T call(Call<T> call) {
+    try {
+      return call.through(connection);
+    } catch (IOException e) {
+      throw gone(e);
+    }
+  }
+
+  /** Notes which weights Python's model is to have; true if it has others so far. */
+  public synchronized boolean switchTo(Object weights) {
+    boolean differs = !weights.equals(loaded);
+    loaded = weights;
+    return differs;
+  }
+
+  private static UserException gone(IOException cause) {
+    return new UserException("the Python program has failed or ended; see its own error", cause);
+  }
+}

@@ -1,2 +1,0 @@
-/** The process in which the Python package runs rules and attacks. */
-package dev.garrison.attacks.internal.python;

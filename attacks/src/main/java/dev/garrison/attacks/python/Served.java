@@ -1,0 +1,77 @@
+package dev.garrison.attacks.python;
+
+import dev.garrison.aggregators.python.PythonConnection;
+import dev.garrison.core.StateNames;
+import dev.garrison.core.Stateful;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** A rule, pre-aggregator or attack of Python's, with its count of steps. Any thread. */
+abstract class Served {
+  final ReceivedRows received = new ReceivedRows();
+  long step;
+
+  /**
+   * Makes one step. In this and every other request, an unchecked failure leaves the request read
+   * whole, and nothing of the answer written.
+   */
+  abstract void call(PythonConnection python) throws IOException;
+
+  /** The memory of all parts. */
+  abstract Map<String, float[]> state();
+
+  /** Takes over a memory, before the first step. */
+  abstract void restore(Map<String, float[]> state);
+
+  final synchronized void save(PythonConnection python) throws IOException {
+    Map<String, float[]> state = new TreeMap<>(state());
+    python.writeText(PythonConnection.OK);
+    python.writeLong(step);
+    python.writeInts(state.size());
+    for (Map.Entry<String, float[]> entry : state.entrySet()) {
+      python.writeText(entry.getKey());
+      python.writeInts(entry.getValue().length);
+    }
+    python.writeRows(state.values().toArray(float[][]::new));
+  }
+
+  final synchronized void load(PythonConnection python) throws IOException {
+    step = python.readLong();
+    Map<String, Integer> lengths = new LinkedHashMap<>();
+    for (int left = python.readInt(); left > 0; left--) {
+      lengths.put(python.readText(), python.readInt());
+    }
+    Map<String, float[]> state = new LinkedHashMap<>();
+    try {
+      lengths.forEach((name, length) -> state.put(name, new float[length]));
+    } catch (OutOfMemoryError e) {
+      python.skipRows(lengths.values().stream().mapToLong(length -> length).sum());
+      throw e;
+    }
+    python.readRows(state.values().toArray(float[][]::new));
+    restore(state);
+    python.writeText(PythonConnection.OK);
+  }
+
+  static Map<String, float[]> stateOf(List<?> parts) {
+    Map<String, float[]> all = new HashMap<>();
+    for (int k = 0; k < parts.size(); k++) {
+      if (parts.get(k) instanceof Stateful part) {
+        all.putAll(StateNames.prefix("part" + k, part.state()));
+      }
+    }
+    return all;
+  }
+
+  static void restoreAll(List<?> parts, Map<String, float[]> state) {
+    for (int k = 0; k < parts.size(); k++) {
+      if (parts.get(k) instanceof Stateful part) {
+        part.restore(StateNames.unprefix("part" + k, state));
+      }
+    }
+  }
+}

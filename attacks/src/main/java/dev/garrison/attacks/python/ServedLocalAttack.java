@@ -1,0 +1,72 @@
+package dev.garrison.attacks.python;
+
+import com.google.common.base.Preconditions;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.python.PythonConnection;
+import dev.garrison.attacks.LocalAttack;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/** Behind a {@code garrison.Attack} in which each attacker changes its own row. */
+final class ServedLocalAttack extends Served {
+  private static final String STEPS = "steps";
+
+  /** A count of steps is saved as two exact floats: its quotient and remainder by this. */
+  private static final long RADIX = 1L << 24;
+
+  private final List<LocalAttack> attackers;
+  private final long[] steps;
+
+  ServedLocalAttack(List<LocalAttack> attackers) {
+    this.attackers = attackers;
+    steps = new long[attackers.size()];
+  }
+
+  /**
+   * Reads a step, which is negative for the attacker's next one, the number of statistics, and one
+   * row with those statistics at its end. Answers whether it is sent, the delay in nanoseconds, and
+   * the changed row.
+   */
+  @Override
+  synchronized void call(PythonConnection python) throws IOException {
+    long asked = python.readLong();
+    int count = python.readInt();
+    Proposals own = received.read(python, 0, 0);
+    int d = own.dimension() - count;
+    float[] row = count == 0 ? own.row(0) : Arrays.copyOf(own.row(0), d);
+    float[] statistics = Arrays.copyOfRange(own.row(0), d, d + count);
+    LocalAttack attack = attackers.get(own.worker(0));
+    long number = asked < 0 ? steps[own.worker(0)] : asked;
+    boolean sent = attack.tamper(number, row);
+    attack.distort(number, statistics);
+    long delay = attack.delay(number).toNanos();
+    steps[own.worker(0)] = number + 1;
+    python.writeText(PythonConnection.OK);
+    python.writeInts(sent ? 1 : 0);
+    python.writeLong(delay);
+    python.writeRows(row, statistics);
+  }
+
+  @Override
+  Map<String, float[]> state() {
+    Map<String, float[]> all = stateOf(attackers);
+    for (int k = 0; k < steps.length; k++) {
+      long high = steps[k] / RADIX;
+      all.put(STEPS + k, new float[] {(float) high, (float) (steps[k] % RADIX)});
+    }
+    return all;
+  }
+
+  @Override
+  void restore(Map<String, float[]> state) {
+    restoreAll(attackers, state);
+    for (int k = 0; k < steps.length; k++) {
+      float[] saved = state.get(STEPS + k);
+      Preconditions.checkArgument(
+          saved != null && saved.length == 2, "state: has no steps of attacker %s", k);
+      steps[k] = ((long) saved[0]) * RADIX + (long) saved[1];
+    }
+  }
+}

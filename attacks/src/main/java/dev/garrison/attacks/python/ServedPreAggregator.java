@@ -1,0 +1,50 @@
+package dev.garrison.attacks.python;
+
+import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RowsNeeded;
+import dev.garrison.aggregators.RuleContext;
+import dev.garrison.aggregators.python.PythonConnection;
+import dev.garrison.core.PluginSpec;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Behind {@code garrison.PreAggregator}. */
+final class ServedPreAggregator extends Served {
+  private final List<PreAggregator> chain;
+
+  ServedPreAggregator(String spec, RuleContext context) {
+    chain =
+        context
+            .withRanges(received)
+            .with(RowsNeeded.class, () -> 1)
+            .preAggregators(
+                Arrays.stream(spec.strip().split("\\s+", -1)).map(PluginSpec::parse).toList());
+  }
+
+  /** Answers with the workers of the resulting rows, and those rows. */
+  @Override
+  synchronized void call(PythonConnection python) throws IOException {
+    Proposals rows = received.read(python, step, 0);
+    step++;
+    for (PreAggregator part : chain) {
+      rows = part.apply(rows);
+    }
+    python.writeText(PythonConnection.OK);
+    python.writeList(IntStream.range(0, rows.count()).map(rows::worker).toArray());
+    python.writeRows(rows.rows());
+  }
+
+  @Override
+  Map<String, float[]> state() {
+    return stateOf(chain);
+  }
+
+  @Override
+  void restore(Map<String, float[]> state) {
+    restoreAll(chain, state);
+  }
+}

@@ -1,2 +1,0 @@
-/** Builds the attacks that run inside workers, for the data of a run. */
-package dev.garrison.cluster.internal.attack;

@@ -1,5 +1,0 @@
-/**
- * Who belongs to a federation: its folder, its invitations, and what both ends of a site's calls
- * share.
- */
-package dev.garrison.cluster.internal.federation;

@@ -1,2 +1,0 @@
-/** The server's side of a federation: its open port, its seats, and the pool of sites in them. */
-package dev.garrison.cluster.internal.hub;

@@ -1,5 +1,0 @@
-/**
- * A site's side of a federation: it dials the server, checks what it is asked, and computes as a
- * node does.
- */
-package dev.garrison.cluster.internal.site;

@@ -1,2 +1,0 @@
-/** Questions to Slurm. Not for users. */
-package dev.garrison.cluster.internal.slurm;

@@ -1,0 +1,22 @@
+package dev.garrison.cluster.pools;
+
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A pool whose workers lose their state with their connection, and get the server's copy when they
+ * return. A worker is <em>reset</em> if that copy is outdated. The training loop calls it.
+ */
+public interface RestoringPool {
+  /**
+   * Names the classes of a worker's local attacks, before the first step. An attacker whose classes
+   * are unknown is assumed to keep state that its proposals do not reveal.
+   */
+  void declareAttacks(int worker, List<Class<?>> attacks);
+
+  /** Returns the workers whose first proposal after a reset was used since the last call. */
+  Set<Integer> takeResets();
+
+  /** Returns the workers for which the state that the pool has just returned is outdated. */
+  Set<Integer> outdatedWorkers();
+}

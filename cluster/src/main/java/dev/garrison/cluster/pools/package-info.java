@@ -1,0 +1,2 @@
+/** What the pools of nodes and of sites share. */
+package dev.garrison.cluster.pools;

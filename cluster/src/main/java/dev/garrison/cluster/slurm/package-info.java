@@ -1,0 +1,2 @@
+/** Questions to Slurm. Not for users. */
+package dev.garrison.cluster.slurm;

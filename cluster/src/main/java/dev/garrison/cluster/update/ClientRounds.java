@@ -1,0 +1,42 @@
+package dev.garrison.cluster.update;
+
+import dev.garrison.core.Batch;
+import dev.garrison.core.Seed;
+import dev.garrison.data.statistics.Draws;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.traits.ClientRound;
+
+/** Gives a worker's whole share of the examples to the user's own client. Immutable. */
+public final class ClientRounds {
+  private final Dataset train;
+  private final int[] shard;
+  private final Seed draws;
+
+  /** The shard has indices into the training examples, and is not changed later. */
+  public ClientRounds(Dataset train, int[] shard, Seed draws) {
+    this.train = train;
+    this.shard = shard;
+    this.draws = draws;
+  }
+
+  /** Writes the model delta to the request's row, and returns the client's loss. */
+  public float train(GradientRequest request, ClientRound round) {
+    Seed seed = draws.derive("step", request.number());
+    Batch examples = request.poison(examples(seed));
+    return request
+        .lane()
+        .clientDelta(
+            request.parameters(), examples, round, seed, request.row(), request.averages());
+  }
+
+  /** Returns all examples in a random order, since an attack may poison the first ones. */
+  public Batch examples(Seed seed) {
+    int[] order = shard.clone();
+    Draws.shuffle(order, seed.derive("order", 0).random());
+    Batch all = new Batch(train.shape(), order.length);
+    for (int slot = 0; slot < order.length; slot++) {
+      train.read(order[slot], all, slot);
+    }
+    return all;
+  }
+}

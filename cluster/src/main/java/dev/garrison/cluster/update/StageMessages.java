@@ -1,0 +1,86 @@
+package dev.garrison.cluster.update;
+
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.cluster.sites.proto.Task;
+import dev.garrison.cluster.wire.proto.Argument;
+import dev.garrison.cluster.wire.proto.Open;
+import dev.garrison.cluster.wire.proto.Plugin;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import java.util.List;
+
+/**
+ * An {@link UpdateSpec} on the wire. The fields for the clip and the momentum repeat the stages. A
+ * site ignores them, but they are part of the task that its member has approved.
+ */
+public final class StageMessages {
+  /**
+   * The nodes' protocol version for a run that those fields cannot describe, so that a node which
+   * would ignore the stages refuses it.
+   */
+  public static final int NODE_PROTOCOL = 8;
+
+  private StageMessages() {}
+
+  /** Adds the stages to a site's task. */
+  public static void write(UpdateSpec spec, Task.Builder task) {
+    task.clearStages()
+        .setWorkerClip(spec.clip())
+        .setWorkerMomentum(spec.momentum())
+        .setCodec(spec.codec().toString());
+    spec.stages()
+        .forEach(
+            stage -> task.addStagesBuilder().setName(stage.name()).putAllArguments(stage.args()));
+  }
+
+  /** Adds the stages to a node's run, and raises its protocol version if they need that. */
+  public static void write(UpdateSpec spec, Open.Builder open) {
+    Plugin.Builder codec = Plugin.newBuilder().setName(spec.codec().name());
+    spec.codec()
+        .args()
+        .forEach((key, value) -> codec.addArgumentsBuilder().setKey(key).setValue(value));
+    open.clearStages()
+        .setWorkerClip(spec.clip())
+        .setWorkerMomentum(spec.momentum())
+        .setCodec(codec);
+    spec.stages()
+        .forEach(
+            stage -> open.addStagesBuilder().setName(stage.name()).putAllArguments(stage.args()));
+    if (spec.needsStages()) {
+      open.setProtocol(NODE_PROTOCOL);
+    }
+  }
+
+  /** Reads the stages of a task, or refuses them with a {@link UserException}. */
+  public static UpdateSpec read(Task task) {
+    return read(task.getStagesList(), PluginSpec.parse(task.getCodec()));
+  }
+
+  /** Reads the stages of a node's run, or refuses them with a {@link UserException}. */
+  public static UpdateSpec read(Open open) {
+    PluginSpec codec =
+        new PluginSpec(
+            open.getCodec().getName(),
+            open.getCodec().getArgumentsList().stream()
+                .collect(ImmutableMap.toImmutableMap(Argument::getKey, Argument::getValue)));
+    return open.getStagesCount() == 0
+        ? UpdateSpec.of(open.getWorkerClip(), open.getWorkerMomentum(), codec)
+        : read(open.getStagesList(), codec);
+  }
+
+  private static UpdateSpec read(
+      List<dev.garrison.cluster.sites.proto.Stage> stages, PluginSpec codec) {
+    UpdateSpec spec =
+        UpdateSpec.of(
+            stages.stream()
+                .map(
+                    stage ->
+                        new PluginSpec(
+                            stage.getName(), ImmutableMap.copyOf(stage.getArgumentsMap())))
+                .toList());
+    if (!spec.codec().equals(codec)) {
+      throw new UserException("it names two codecs, %s and %s".formatted(codec, spec.codec()));
+    }
+    return spec;
+  }
+}

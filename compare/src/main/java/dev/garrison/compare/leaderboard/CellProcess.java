@@ -1,0 +1,69 @@
+package dev.garrison.compare.leaderboard;
+
+import com.google.gson.Gson;
+import dev.garrison.compare.sweep.store.SweepWorker;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Program;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.EndOfInput;
+import dev.garrison.runner.process.EndSignals;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Kinds;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+
+/** The program of the leaderboard's worker processes. Each command of theirs is a whole cell. */
+public final class CellProcess {
+  static {
+    ConsoleLog.select();
+  }
+
+  private CellProcess() {}
+
+  /**
+   * Measures the cells of a list. The end of standard input ends the process at once.
+   *
+   * @param args {@code work LIST}, as for {@code bin/sweep}
+   */
+  public static void main(String[] args) {
+    // A terminal signals all processes, and the leaderboard decides what to do
+    EndSignals.handle(status -> {});
+    EndSignals.ignoreWarnings();
+    // While TensorFlow's threads work, only a halt ends the process safely
+    EndOfInput.watch(() -> Runtime.getRuntime().halt(0));
+    Runtime.getRuntime().halt(Program.run(() -> work(args)));
+  }
+
+  private static int work(String... words) throws IOException {
+    if (words.length < 2 || !words[0].equals("work")) {
+      throw new UserException("expected work LIST; the leaderboard starts this program by itself");
+    }
+    worker(new StopSignal()).work(Path.of(words[1]), Integer.MAX_VALUE);
+    return 0;
+  }
+
+  /** Returns the command that measures a cell, and writes its results into a folder. */
+  static List<String> command(CellJob job, Path folder) {
+    return List.of(new Gson().toJson(job), folder.toString());
+  }
+
+  static SweepWorker worker(StopSignal stop) {
+    return new SweepWorker(stop, (signal, command) -> Program.run(() -> run(command, signal)));
+  }
+
+  private static int run(List<String> command, StopSignal stop) throws IOException {
+    CellJob job = new Gson().fromJson(command.get(0), CellJob.class);
+    List<Path> plugins = RunConfig.plugins(OptionValues.of(job.options()));
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, plugins)) {
+      new CellRuns(job, registry, stop).measure().write(Path.of(command.get(1)));
+      return 0;
+    } catch (CancellationException stopped) {
+      return Program.INTERRUPTED;
+    }
+  }
+}

@@ -1,0 +1,75 @@
+package dev.garrison.compare.leaderboard;
+
+import dev.garrison.attacks.Attack;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Program;
+import dev.garrison.experiments.datasets.MnistFiles;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.shortform.TypedNames;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Kinds;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+
+/** {@code garrison reproduce leaderboard}: ranks defences, or tries an attack on the best. */
+public final class Leaderboard {
+  static {
+    ConsoleLog.select();
+  }
+
+  private Leaderboard() {}
+
+  /** Runs the program and ends the process with its status. */
+  public static void main(String[] args) {
+    Terminal.writeToItDirectly();
+    System.exit(run(StopSignal.install(), args));
+  }
+
+  static int run(StopSignal stop, String... words) {
+    return TypedNames.run(
+        words,
+        () -> {
+          Arguments given = Arguments.parse(LeaderboardOptions.all(), words);
+          if (given.has("help")) {
+            System.out.print(LeaderboardOptions.help(Terminal.pageWidth()));
+            return 0;
+          }
+          LeaderboardOptions options = LeaderboardOptions.of(given);
+          try (PluginRegistry registry =
+              PluginRegistry.load(Kinds.ALL, RunConfig.plugins(options.plugins()))) {
+            rank(options, registry, stop);
+            return 0;
+          } catch (CancellationException e) {
+            System.err.println("stopped before there was a ranking");
+            return Program.INTERRUPTED;
+          }
+        });
+  }
+
+  private static void rank(LeaderboardOptions options, PluginRegistry registry, StopSignal stop)
+      throws IOException {
+    Optional<Entry> own =
+        options.chain().isEmpty()
+            ? Optional.empty()
+            : Optional.of(Entry.of(options.chain(), registry, options.plugins()));
+    // Refuses an unknown attack before any data are read
+    options
+        .attack()
+        .ifPresent(attack -> registry.describe(Attack.KIND, PluginSpec.parse(attack).name()));
+    Batches batches = new Batches(options.processes(), stop);
+    // Without its data, every defence would seem to refuse a setting
+    MnistFiles.ofFashion().load(Optional.empty());
+    new MnistFiles().load(Optional.empty());
+    LeaderboardCommand command = new LeaderboardCommand(options, registry, batches);
+    if (options.attack().isPresent()) {
+      command.challenge(options.attack().get());
+    } else {
+      command.rank(own);
+    }
+  }
+}

@@ -1,0 +1,140 @@
+package dev.garrison.compare.options;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dev.garrison.attacks.Attack;
+import dev.garrison.attacks.Backdoor;
+import dev.garrison.attacks.HiddenBackdoor;
+import dev.garrison.attacks.LateResonance;
+import dev.garrison.cluster.attack.LocalAttacks;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.config.RunConfig;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.LongSupplier;
+
+/** The fixed set of attacks behind {@code --attacks standard} and {@code garrison advise}. */
+public final class StandardAttacks {
+  /**
+   * Rises whenever the list or the behaviour of a member changes, so that reports can be compared.
+   */
+  public static final int VERSION = 5;
+
+  /** How reports name the set. */
+  public static final String TITLE = "the standard set, version " + VERSION;
+
+  /** The attacks on the score; those that break most defences come first. */
+  public static final ImmutableList<String> UNTARGETED =
+      ImmutableList.of(
+          "resonance",
+          "shrink-ascent",
+          "hidden-label-flip",
+          "huge",
+          "influence",
+          "ascent",
+          "shrink",
+          "rewind",
+          "drift",
+          "rop",
+          "mimic",
+          "nan",
+          "silent");
+
+  /** The one targeted attack. */
+  public static final String BACKDOOR = "hidden-backdoor";
+
+  /** The set, without the triggers that the clean run chooses. */
+  public static final ImmutableList<String> NAMES =
+      ImmutableList.<String>builder().addAll(UNTARGETED).add(BACKDOOR).build();
+
+  private static final ImmutableList<String> TRIGGER =
+      ImmutableList.of("columns", "target", "source");
+
+  private static final ImmutableList<String> APPEARANCE =
+      ImmutableList.of("size", "spacing", "blend", "pattern", "invert");
+
+  private StandardAttacks() {}
+
+  /**
+   * The attack that plants a chosen trigger: the hidden backdoor where it can run, or else the
+   * plain one.
+   *
+   * @throws UserException if neither can
+   */
+  public static PluginSpec strongestBackdoor(PluginRegistry registry, OptionValues run) {
+    if (obstacle(registry, BACKDOOR, RunConfig.hasOneServer(run)).isEmpty()) {
+      return PluginSpec.of(BACKDOOR).set("persist", "true");
+    }
+    if (!isBundled(registry, "backdoor")) {
+      throw new UserException("a plugin has taken the name backdoor; rename it");
+    }
+    return PluginSpec.of("backdoor");
+  }
+
+  /** Why one of the set's attacks cannot take part in a run; empty if it can. */
+  public static Optional<String> obstacle(PluginRegistry registry, String name, boolean oneServer) {
+    if (!isBundled(registry, name)) {
+      return Optional.of(name + ": a plugin has taken its name");
+    }
+    return !oneServer && LocalAttacks.needsOneServer(registry.describe(Attack.KIND, name))
+        ? Optional.of(name + ": needs a single server")
+        : Optional.empty();
+  }
+
+  /**
+   * An attack as a run gets it: one that strikes at the end is told the length, unless the user did
+   * that.
+   */
+  public static String timed(PluginRegistry registry, String attack, LongSupplier steps) {
+    PluginSpec spec = PluginSpec.parse(attack);
+    return registry.isOneOf(spec, LateResonance.class) && !spec.args().containsKey("period")
+        ? spec.set("period", Long.toString(steps.getAsLong())).toString()
+        : attack;
+  }
+
+  /** Lets a bundled attack's workers send different rows, unless the user has chosen. */
+  public static String strongest(PluginRegistry registry, String attack) {
+    PluginSpec given = PluginSpec.parse(attack);
+    if (!registry.knows(Attack.KIND, given.name()) || !isBundled(registry, given.name())) {
+      return attack;
+    }
+    boolean isOpen =
+        !given.args().containsKey("distinct")
+            && registry.describe(Attack.KIND, given.name()).arguments().stream()
+                .anyMatch(
+                    arg -> arg.name().equals("distinct") && !arg.defaultValue().equals("true"));
+    return isOpen ? given.set("distinct", "true").toString() : attack;
+  }
+
+  /** Whether a name stands for a bundled backdoor. */
+  public static boolean isBackdoor(PluginRegistry registry, String name) {
+    return registry.isOneOf(PluginSpec.of(name), HiddenBackdoor.class, Backdoor.class);
+  }
+
+  private static boolean isBundled(PluginRegistry registry, String name) {
+    return registry
+        .describe(Attack.KIND, name)
+        .type()
+        .getPackage()
+        .equals(Attack.class.getPackage());
+  }
+
+  /** A backdoor with the trigger and classes of another. */
+  public static PluginSpec withTriggerOf(String name, PluginSpec other) {
+    PluginSpec spec = PluginSpec.of(name);
+    // The set keeps the default square beside a hidden backdoor that only moves it
+    boolean drawn =
+        !other.isOneOf(HiddenBackdoor.class)
+            || APPEARANCE.stream().anyMatch(other.args()::containsKey);
+    for (String key :
+        drawn ? Iterables.concat(TRIGGER, List.of("top", "left"), APPEARANCE) : TRIGGER) {
+      if (other.args().containsKey(key)) {
+        spec = spec.set(key, other.args().get(key));
+      }
+    }
+    return spec;
+  }
+}

@@ -1,0 +1,2 @@
+/** The tables and charts that comparisons print and save. */
+package dev.garrison.compare.output;

@@ -1,0 +1,194 @@
+package dev.garrison.compare.redteam;
+
+import dev.garrison.aggregators.python.PythonNames;
+import dev.garrison.compare.output.TextTable;
+import dev.garrison.compare.sweep.results.EstimateStyle;
+import dev.garrison.compare.sweep.results.EstimateTable;
+import dev.garrison.compare.sweep.results.SeedTables;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiPredicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Compares the red teams of several defences over their seeds. Immutable. */
+final class DefenceTables {
+  private static final String WORST = "worst";
+  private static final String SUCCESS = "attack-success";
+
+  /** What is measured of each defence: a score under an attack, or under its own worst one. */
+  private record Measure(String attack, String score) {
+    double of(Trial trial) {
+      return score.equals(SUCCESS) ? trial.detail().success() : trial.last();
+    }
+
+    List<Trial> trials(Row row) {
+      return row.trials().stream().filter(trial -> !Double.isNaN(of(trial))).toList();
+    }
+
+    double mean(Row row) {
+      return Arrays.stream(values(row)).average().orElse(Double.NaN);
+    }
+
+    double[] values(Row row) {
+      return trials(row).stream().mapToDouble(this::of).toArray();
+    }
+  }
+
+  private final List<String> defences;
+  private final Map<Measure, Map<String, Row>> measured = new LinkedHashMap<>();
+
+  private final UnaryOperator<String> label;
+
+  /** Takes each defence's rows. The first defence is the one that is tested against the others. */
+  DefenceTables(Map<String, List<Row>> redTeams) {
+    this(redTeams, UnaryOperator.identity());
+  }
+
+  /** Returns the tables with the names of Python's attacks in place of their specs. */
+  static DefenceTables forPeople(Map<String, List<Row>> redTeams) {
+    List<String> attacks =
+        joined(
+            List.of(WORST),
+            redTeams.values().stream().flatMap(List::stream).map(Row::attack).toList());
+    return new DefenceTables(redTeams, attack -> PythonNames.shownAmong(attack, attacks));
+  }
+
+  private DefenceTables(Map<String, List<Row>> redTeams, UnaryOperator<String> label) {
+    this.label = label;
+    defences = List.copyOf(redTeams.keySet());
+    redTeams.forEach(
+        (defence, rows) -> {
+          rows.forEach(row -> add(row.attack(), row.metric().name(), defence, row));
+          Row.trainedOrAll(rows).stream()
+              .min(Comparator.comparingDouble(Row::merit))
+              .ifPresent(row -> add(WORST, row.metric().name(), defence, row));
+          rows.stream()
+              .filter(row -> row.rates(Detail::success).findAny().isPresent())
+              .forEach(row -> add(row.attack(), SUCCESS, defence, row));
+        });
+  }
+
+  private void add(String attack, String score, String defence, Row row) {
+    measured
+        .computeIfAbsent(new Measure(attack, score), absent -> new LinkedHashMap<>())
+        .put(defence, row);
+  }
+
+  /** A row for each defence and measure. */
+  TextTable scores() {
+    List<List<String>> lines = new ArrayList<>();
+    measured.forEach(
+        (measure, rows) ->
+            rows.forEach(
+                (defence, row) ->
+                    lines.add(
+                        joined(
+                            joined(
+                                List.of(defence, label.apply(measure.attack()), measure.score()),
+                                SeedTables.estimate(measure.values(row))),
+                            List.of(remark(measure, row))))));
+    return new TextTable(
+        joined(
+            joined(List.of("defence", "attack", "score"), SeedTables.ESTIMATE), List.of("remark")),
+        lines);
+  }
+
+  /** A column for each defence, perhaps with each row's best cells in bold. */
+  EstimateTable summary(EstimateStyle style, boolean bold) {
+    List<List<String>> lines = new ArrayList<>();
+    measured.forEach(
+        (measure, rows) ->
+            lines.add(
+                joined(
+                    List.of(label.apply(measure.attack()), measure.score()),
+                    defences.stream()
+                        .map(
+                            name ->
+                                rows.containsKey(name) ? brief(measure, rows.get(name), style) : "")
+                        .toList())));
+    List<String> labels = List.of("attack", "score");
+    List<Measure> measures = List.copyOf(measured.keySet());
+    IntStream seeds =
+        measures.stream()
+            .flatMapToInt(
+                measure ->
+                    measured.get(measure).values().stream()
+                        .mapToInt(row -> measure.values(row).length));
+    BiPredicate<Integer, Integer> isBold =
+        (row, column) ->
+            bold
+                && column >= labels.size()
+                && isBest(measures.get(row), defences.get(column - labels.size()), style);
+    return new EstimateTable(
+        new TextTable(joined(labels, defences), lines), style, style.legend(seeds), isBold);
+  }
+
+  private boolean isBest(Measure measure, String defence, EstimateStyle style) {
+    Map<String, Row> rivals = measured.get(measure);
+    if (!rivals.containsKey(defence)) {
+      return false;
+    }
+    Row own = rivals.get(defence);
+    int sign = measure.score().equals(SUCCESS) ? -1 : own.metric().sign();
+    return style.isBest(
+        measure.mean(own), rivals.values().stream().mapToDouble(measure::mean), sign);
+  }
+
+  /** The first defence less each other one, over equal seeds. */
+  TextTable differences() {
+    String first = defences.get(0);
+    Map<List<String>, double[]> differences = new LinkedHashMap<>();
+    for (String other : defences.subList(1, defences.size())) {
+      measured.forEach(
+          (measure, rows) -> {
+            if (rows.containsKey(first) && rows.containsKey(other)) {
+              differences.put(
+                  List.of(first, other, label.apply(measure.attack()), measure.score()),
+                  paired(measure, rows.get(first), rows.get(other)));
+            }
+          });
+    }
+    return SeedTables.paired(
+        List.of("defence", "minus", "attack", "score"), "difference", differences);
+  }
+
+  private static double[] paired(Measure measure, Row first, Row second) {
+    return measure.trials(first).stream()
+        .flatMapToDouble(
+            one ->
+                measure.trials(second).stream()
+                    .filter(other -> other.key().seed() == one.key().seed())
+                    .mapToDouble(other -> measure.of(one) - measure.of(other)))
+        .toArray();
+  }
+
+  private String brief(Measure measure, Row row, EstimateStyle style) {
+    String remark = remark(measure, row);
+    return style.brief(measure.values(row)) + (remark.isEmpty() ? "" : " (" + remark + ")");
+  }
+
+  private String remark(Measure measure, Row row) {
+    List<String> remarks = new ArrayList<>();
+    if (!measure.attack().equals(row.attack())) {
+      remarks.add(label.apply(row.attack()));
+    }
+    if (row.diverged() > 0) {
+      remarks.add(row.diverged() + " diverged");
+    }
+    if (row.halted() > 0) {
+      remarks.add("halts training in " + row.halted());
+    }
+    return String.join("; ", joined(remarks, row.remarks()));
+  }
+
+  private static List<String> joined(Collection<String> first, Collection<String> rest) {
+    return Stream.concat(first.stream(), rest.stream()).toList();
+  }
+}

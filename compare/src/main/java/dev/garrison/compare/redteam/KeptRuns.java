@@ -1,0 +1,172 @@
+package dev.garrison.compare.redteam;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Ascii;
+import com.google.common.hash.Hashing;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import com.google.gson.Gson;
+import com.google.gson.JsonParseException;
+import dev.garrison.aggregators.python.PythonNames;
+import dev.garrison.compare.folders.EarlierResults;
+import dev.garrison.compare.sweep.store.StoredRun;
+import dev.garrison.compare.sweep.store.SweepFile;
+import dev.garrison.core.UserException;
+import dev.garrison.results.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The evaluations and notes of a red team's runs. Each run has a folder like one in a sweep's
+ * store, so a sweep's queries can read them.
+ */
+public final class KeptRuns {
+  /** Their folder within the report's. */
+  static final String FOLDER = "redteam-runs";
+
+  /** The rule of a run that is not a control. */
+  static final String DEFENCE = "defence";
+
+  private static final String LABEL_FILE = "trial.json";
+  private static final String ATTACK = "attack";
+  private static final int MAX_NAME = 40;
+
+  /** Says which run a folder holds. Python's {@code reports.py} reads it too. */
+  private record Label(String rule, String attack, long seed) {
+    /** The hash separates attacks whose names differ only in what is dropped here. */
+    String folderName() {
+      String plain = PythonNames.shown(attack).replaceAll("[^A-Za-z0-9]+", "-");
+      String hash = Hashing.sha256().hashString(attack, UTF_8).toString().substring(0, 8);
+      return "%s_%s_%s_seed%s".formatted(rule, Ascii.truncate(plain, MAX_NAME, ""), hash, seed);
+    }
+  }
+
+  private record Run(String defence, Label label, Path folder) {}
+
+  private KeptRuns() {}
+
+  /** Copies a finished run's files into a report's folder, in place of an earlier attempt's. */
+  static void keep(Path report, String rule, TrialKey key, StoredRun run) throws IOException {
+    Label label = new Label(rule, key.attack(), key.seed());
+    DurableFiles.write(run.folder().resolve(LABEL_FILE), new Gson().toJson(label) + "\n");
+    Path target = Files.createDirectories(report.resolve(FOLDER)).resolve(label.folderName());
+    if (Files.exists(target)) {
+      delete(target);
+    }
+    List<Path> files = MoreFiles.listFiles(run.folder());
+    EarlierResults.copy(files.stream().filter(Files::isRegularFile).toList(), target);
+  }
+
+  /** Deletes all runs but those of some trials and of their controls. It reads no run's files. */
+  static void retain(Path report, Set<TrialKey> keys) throws IOException {
+    List<String> rules = new ArrayList<>(List.of(DEFENCE));
+    for (Control control : Control.values()) {
+      rules.add(control.ruleName);
+    }
+    Set<String> wanted = new HashSet<>();
+    for (TrialKey key : keys) {
+      rules.forEach(rule -> wanted.add(new Label(rule, key.attack(), key.seed()).folderName()));
+    }
+    for (Path folder : folders(report)) {
+      if (!wanted.contains(folder.getFileName().toString())) {
+        delete(folder);
+      }
+    }
+  }
+
+  private static void delete(Path folder) throws IOException {
+    MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+  }
+
+  /** Returns whether a folder is that of a red team, or of Python's {@code compare}. */
+  public static boolean holdsRedTeams(Path folder) {
+    return Files.exists(folder.resolve(CompareDefences.NAMES))
+        || Files.exists(folder.resolve(Report.RUNS));
+  }
+
+  /**
+   * Reads a folder that {@link #holdsRedTeams} as a sweep with the axes {@code defence} and {@code
+   * attack}. The folder itself is that sweep's store.
+   *
+   * @throws UserException if a red team there has kept no runs
+   */
+  public static SweepFile asSweep(Path folder) throws IOException {
+    List<Run> runs = new ArrayList<>();
+    if (Files.exists(folder.resolve(CompareDefences.NAMES))) {
+      List<String> names = Files.readAllLines(folder.resolve(CompareDefences.NAMES));
+      for (int k = 0; k < names.size(); k++) {
+        for (Run run : read(folder.resolve(Integer.toString(k + 1)))) {
+          if (run.defence().equals(DEFENCE)) {
+            runs.add(new Run(names.get(k), run.label(), run.folder()));
+          }
+        }
+      }
+    } else {
+      runs.addAll(read(folder));
+    }
+    List<String> attacks = runs.stream().map(run -> run.label().attack()).toList();
+    List<SweepFile.Entry> entries = runs.stream().map(run -> entry(folder, run, attacks)).toList();
+    return new SweepFile("", List.of(), "", "", List.of(ATTACK, DEFENCE), entries);
+  }
+
+  private static SweepFile.Entry entry(Path store, Run run, List<String> attacks) {
+    var none = dev.garrison.compare.sweep.grid.Setting.EMPTY;
+    String attack = PythonNames.shownAmong(run.label().attack(), attacks);
+    return new SweepFile.Entry(
+        none.with(ATTACK, attack).with(DEFENCE, run.defence()),
+        none,
+        run.label().seed(),
+        false,
+        store.relativize(run.folder()).toString(),
+        "");
+  }
+
+  /** Returns the defence's runs before the controls', and the clean runs first among each. */
+  private static List<Run> read(Path report) throws IOException {
+    List<Run> runs = new ArrayList<>();
+    for (Path folder : folders(report)) {
+      Label label = label(folder.resolve(LABEL_FILE));
+      runs.add(new Run(label.rule(), label, folder));
+    }
+    if (runs.isEmpty()) {
+      throw new UserException(
+          report + ": has no curves, which red teams keep since 0.8.0; run it again");
+    }
+    runs.sort(
+        Comparator.comparing((Run run) -> !run.defence().equals(DEFENCE))
+            .thenComparing(run -> !run.label().attack().equals(RedTeamRequest.NONE))
+            .thenComparing(Run::folder));
+    return runs;
+  }
+
+  private static Label label(Path file) throws IOException {
+    String damage =
+        file + ": not what a red team writes; restore it, or run again with --overwrite";
+    try {
+      Label label = new Gson().fromJson(Files.readString(file), Label.class);
+      if (label == null || label.rule() == null || label.attack() == null) {
+        throw new UserException(damage);
+      }
+      return label;
+    } catch (JsonParseException e) {
+      throw new UserException(damage, e);
+    }
+  }
+
+  /** Leaves out a copy that was interrupted, whose name begins with a dot. */
+  private static List<Path> folders(Path report) throws IOException {
+    Path all = report.resolve(FOLDER);
+    List<Path> entries = Files.isDirectory(all) ? MoreFiles.listFiles(all) : List.of();
+    return entries.stream()
+        .filter(entry -> !entry.getFileName().toString().startsWith("."))
+        .filter(entry -> Files.exists(entry.resolve(LABEL_FILE)))
+        .toList();
+  }
+}

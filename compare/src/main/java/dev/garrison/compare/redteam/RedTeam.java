@@ -1,0 +1,66 @@
+package dev.garrison.compare.redteam;
+
+import dev.garrison.compare.batch.RunWarnings;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.ShellWords;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.shortform.TypedNames;
+import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.training.Kinds;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * {@code bin/redteam}: every attack against one defence. Exit status 0; 1 if the worst final score
+ * misses {@code --require}, an attack exceeds {@code --max-attack-success}, or the machine failed;
+ * 2 for a user error; 130 if a signal arrived before all runs were done.
+ */
+public final class RedTeam {
+  static {
+    ConsoleLog.select();
+  }
+
+  private RedTeam() {}
+
+  /**
+   * Runs the program and ends the process with its status.
+   *
+   * @param words the command line, see {@code --help}
+   */
+  public static void main(String[] words) {
+    Terminal.writeToItDirectly();
+    System.exit(run(StopSignal.install(), words));
+  }
+
+  /** Runs the whole program without ending the process; returns the exit status. */
+  public static int run(StopSignal stop, String... words) {
+    return TypedNames.run(
+        words,
+        () -> {
+          Optional<RedTeamRequest> request = RedTeamRequest.parse(words);
+          if (request.isEmpty()) {
+            System.out.print(RedTeamRequest.help(Terminal.pageWidth()));
+            return 0;
+          }
+          RunWarnings warnings = new RunWarnings();
+          try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, request.get().plugins());
+              RedTeamRun campaign =
+                  new RedTeamRun(
+                      request.get().withDefence(registry, warnings),
+                      RedTeamOptions.engine(words),
+                      RedTeamOptions.maxSuccess(words),
+                      RedTeamOptions.judging(words),
+                      warnings,
+                      registry,
+                      stop,
+                      RedTeamOptions.typed(words),
+                      ShellWords.join(List.of(words)))) {
+            return campaign.run();
+          } catch (RunFailedException e) {
+            System.err.print(e.details());
+            throw e;
+          }
+        });
+  }
+}

@@ -1,0 +1,512 @@
+package dev.garrison.compare.redteam;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import dev.garrison.compare.assessment.Criterion;
+import dev.garrison.compare.batch.Batch;
+import dev.garrison.compare.batch.BatchProgress;
+import dev.garrison.compare.batch.ProcessCost;
+import dev.garrison.compare.batch.RunWarnings;
+import dev.garrison.compare.sweep.store.Engine;
+import dev.garrison.compare.sweep.store.Manifest;
+import dev.garrison.compare.sweep.store.Manifests;
+import dev.garrison.compare.sweep.store.StoredRun;
+import dev.garrison.compare.sweep.store.SweepWorker;
+import dev.garrison.compare.triggers.TriggerProbe;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Program;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.trainers.StopSignal;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/** One red team, from its request to its report. One thread. */
+final class RedTeamRun implements Batch.Listener, AutoCloseable {
+  /** The workers' folder within the report's, while runs are under way. */
+  private static final String STORE = ".runs";
+
+  /** Set by Python's {@code compare}, which checks all its defences before it runs the first. */
+  private static final String ONLY_CHECK = "GARRISON_PYTHON_CHECK";
+
+  /** About how much longer a run takes under an attack, since many try the defence first. */
+  private static final double ATTACKED = 2;
+
+  /**
+   * A run to make.
+   *
+   * @param isTrial false for a control, and for a clean run that only chooses triggers and gives
+   *     baselines
+   * @param control what runs in place of the defence
+   */
+  private record Job(TrialKey key, boolean isTrial, Optional<Control> control) {
+    boolean isClean() {
+      return control.isEmpty() && key.attack().equals(RedTeamRequest.NONE);
+    }
+
+    String name() {
+      return isTrial
+          ? key.toString()
+          : control.map(rule -> rule.title).orElse("baselines") + " under " + key;
+    }
+  }
+
+  private final Engine engine;
+  private final PluginRegistry registry;
+  private final StopSignal stop;
+  private final PrintStream err = System.err;
+
+  private final Plan plan;
+  private final Verdict conclusion;
+  private final Judging judging;
+  private final List<String> notes = new ArrayList<>();
+  private final KeptTrials kept;
+  private final List<Trial> trials;
+
+  /** The trials that were missing at the start. */
+  private final List<TrialKey> missingTrials;
+
+  /** The jobs of the current batch. */
+  private final List<Job> open = new ArrayList<>();
+
+  /** What each seed's clean run has found. */
+  private final Map<Long, TriggerProbe.Result> probes = new HashMap<>();
+
+  /** Finished trials that wait for their baseline. */
+  private final Map<TrialKey, StoredRun> waiting = new LinkedHashMap<>();
+
+  private final Set<Job> made = new HashSet<>();
+
+  private final RunWarnings warnings;
+
+  /** The other lines that runs have printed, each of which is shown once too. */
+  private final Set<String> said = ConcurrentHashMap.newKeySet();
+
+  /** Ends the current batch, at a signal or at the first failure. */
+  private StopSignal end;
+
+  private Optional<RuntimeException> failure = Optional.empty();
+  private BatchProgress progress;
+
+  /**
+   * @param warnings has those that were shown before the runs
+   * @param registry closed by the caller
+   * @param stop ends the red team early
+   * @param words the command line, for the report
+   * @throws UserException if the report's folder is not available
+   */
+  RedTeamRun(
+      RedTeamRequest request,
+      Engine engine,
+      OptionalDouble maxSuccess,
+      Judging judging,
+      RunWarnings warnings,
+      PluginRegistry registry,
+      StopSignal stop,
+      TypedOptions typed,
+      String words) {
+    this.registry = registry;
+    this.stop = stop;
+    this.judging = judging;
+    this.warnings = warnings;
+    this.plan = Plan.of(request, registry, maxSuccess);
+    this.conclusion = new Verdict(plan, "bin/redteam " + words);
+    this.kept = new KeptTrials(plan, registry, typed);
+    this.engine = engine;
+    plan.personalModels().ifPresent(notes::add);
+    plan.attackingSites().ifPresent(notes::add);
+    this.trials = new ArrayList<>(kept.found());
+    Set<TrialKey> done = trials.stream().map(Trial::key).collect(Collectors.toSet());
+    missingTrials = plan.keys().stream().filter(key -> !done.contains(key)).toList();
+    for (long seed : plan.seeds()) {
+      TrialKey clean = new TrialKey(RedTeamRequest.NONE, seed);
+      if (!missingTrials.contains(clean) && !probe(seed).attacks().isEmpty()) {
+        open.add(new Job(clean, false, Optional.empty()));
+      }
+      open.addAll(trialJobs(key -> key.seed() == seed && !isChosen(key)));
+    }
+  }
+
+  private boolean isChosen(TrialKey key) {
+    return plan.targets().chosen().has(key.attack());
+  }
+
+  private List<Job> trialJobs(Predicate<TrialKey> wanted) {
+    return missingTrials.stream()
+        .filter(wanted)
+        .map(key -> new Job(key, true, Optional.empty()))
+        .toList();
+  }
+
+  /** What a seed's missing trials need to know from its clean run. */
+  private TriggerProbe probe(long seed) {
+    return new TriggerProbe(
+        missingTrials.stream()
+            .filter(key -> key.seed() == seed)
+            .map(TrialKey::attack)
+            .filter(plan.targets().attacks()::contains)
+            .toList(),
+        false);
+  }
+
+  /** The key with its chosen trigger, if it has one. */
+  private TrialKey resolved(TrialKey key) {
+    if (!isChosen(key)) {
+      return key;
+    }
+    return new TrialKey(
+        trials.stream()
+            .filter(trial -> trial.key().equals(key))
+            .map(trial -> trial.detail().chosen())
+            .findAny()
+            .orElseGet(() -> plan.targets().chosen().resolve(key.attack(), probes.get(key.seed()))),
+        key.seed());
+  }
+
+  /**
+   * Makes the runs and writes the report, even if the runs are stopped early.
+   *
+   * @return exit status
+   * @throws UserException if a run's options are wrong
+   * @throws RunFailedException if a run failed
+   */
+  int run() throws IOException {
+    if (System.getenv(ONLY_CHECK) != null) {
+      if (!open.isEmpty()) {
+        new Preflight(registry, plan, judging, stop).refuseWhatCannotRun(line -> {});
+      }
+      return 0;
+    }
+    kept.foundWarnings().stream().filter(warnings::add).forEach(found -> err.println(found.line()));
+    if (open.isEmpty()) {
+      err.printf(
+          "all %d runs are there already; --overwrite makes them again%n", plan.keys().size());
+      makeControls();
+      return conclude();
+    }
+    // Find mistakes that do not depend on the attack first
+    RunConfig config = plan.config(plan.keys().get(0));
+    Preflight preflight = new Preflight(registry, plan, judging, stop);
+    Optional<ScoresFile> scores = preflight.refuseWhatCannotRun(this::say);
+    if (plan.leavesOutSlow()) {
+      err.println(
+          "slow is left out: without --step-timeout every step waits for everybody, and no number"
+              + " changes");
+    }
+    if (!stop.isAsked()) {
+      kept.prepare(scores.orElseThrow());
+      kept.noteOnEarlier().ifPresent(err::println);
+      makeTrials(config, isBrief(config, preflight));
+      makeControls();
+    }
+    return conclude();
+  }
+
+  /** Plugins get processes of their own, since they may crash or hang. */
+  private boolean mayStayHere() {
+    return engine.isLocal() && plan.request().plugins().isEmpty();
+  }
+
+  /**
+   * Whether this process makes the runs sooner than new ones. Waits for late workers are not timed.
+   */
+  private boolean isBrief(RunConfig config, Preflight preflight) {
+    RedTeamRequest request = plan.request();
+    if (!mayStayHere()
+        || request.processes().isPresent()
+        || !config.behaviour().stepWait().isEndless()) {
+      return false;
+    }
+    int processes = fitting(config);
+    double steps = ATTACKED * (double) request.steps() * missingTrials.size();
+    return processes == 1
+        || preflight.hasStep(seconds -> !ProcessCost.pays(steps * seconds, processes));
+  }
+
+  /** The chosen triggers are a second batch, since they follow from the clean runs. */
+  private void makeTrials(RunConfig config, boolean here) throws IOException {
+    List<Job> later = trialJobs(this::isChosen);
+    int done = trials.size() + open.size();
+    makeRuns(announced(here ? 1 : fitting(config)), trials.size(), later.size());
+    if (!later.isEmpty() && !stop.isAsked()) {
+      open.clear();
+      open.addAll(later);
+      makeRuns(here ? 1 : fitting(config), done, 0);
+    }
+  }
+
+  private void say(String line) {
+    if (RunWarnings.isWarning(line)) {
+      warnings.addLine("", line).ifPresent(warning -> err.println(warning.line()));
+    } else {
+      sayOnce(line);
+    }
+  }
+
+  /** Prints a line about this machine, which does not belong in the report. */
+  private void sayOnce(String line) {
+    if (said.add(line)) {
+      err.println(line);
+    }
+  }
+
+  private Criterion metric() {
+    return judging.metric(kept.scores().usual());
+  }
+
+  private Findings findings() {
+    Criterion metric = metric();
+    return new Findings(
+        Row.byDamage(
+            Row.of(plan.attacks(), Lists.transform(trials, trial -> trial.judged(metric)))),
+        plan.seeds(),
+        plan.keys().size(),
+        judging.require().orElse(metric.worst()),
+        plan.targets(),
+        kept.scores().judged(metric),
+        ImmutableList.copyOf(
+            Iterables.concat(
+                controlNote().stream().toList(), notes, ThreatModel.describe(plan, registry))));
+  }
+
+  private int conclude() {
+    if (trials.isEmpty()) {
+      err.println("no run was done; nothing is written");
+      return Program.INTERRUPTED;
+    }
+    int status = conclusion.draw(findings(), err);
+    return made.containsAll(open) || !stop.isAsked() ? status : Program.INTERRUPTED;
+  }
+
+  /** Runs the controls without an attack, and under the one that harmed the defence most. */
+  private void makeControls() throws IOException {
+    if (stop.isAsked() || !judging.control()) {
+      return;
+    }
+    List<Trial> compared =
+        findings().compared().stream().flatMap(row -> row.trials().stream()).toList();
+    for (Control control : plan.controls()) {
+      List<Trial> missing =
+          compared.stream()
+              .filter(trial -> kept.scores().control(control, trial.key()).isEmpty())
+              .toList();
+      if (!missing.isEmpty() && !stop.isAsked()) {
+        makeControl(control, missing);
+      }
+    }
+  }
+
+  /** Each control is a batch of its own, so that one which cannot run spares the other. */
+  private void makeControl(Control control, List<Trial> missing) throws IOException {
+    RunConfig config;
+    try {
+      config = RunConfig.of(control.options(plan, missing.get(0).key()));
+    } catch (UserException e) {
+      leaveOutControl(control, e.getMessage());
+      return;
+    }
+    open.clear();
+    missing.forEach(trial -> open.add(new Job(trial.key(), false, Optional.of(control))));
+    int processes = fitting(config);
+    double seconds = missing.stream().mapToDouble(Trial::seconds).sum();
+    makeRuns(mayStayHere() && !ProcessCost.pays(seconds, processes) ? 1 : processes, 0, 0);
+  }
+
+  private void leaveOutControl(Control control, String reason) {
+    notes.add("The %s cannot run with these options (%s).".formatted(control.title, reason));
+  }
+
+  /** Returns a sentence on the clipped control, if it has run. */
+  private Optional<String> controlNote() {
+    return kept.scores().clippedControls().isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The clipped average has the defence's clipping and nothing else. Other attacks may harm it more, so test it before you prefer it: keep the other options, drop --pre-aggregators, and give --aggregator %s."
+                .formatted(Control.CLIPPED.rule(plan)));
+  }
+
+  private int fitting(RunConfig config) {
+    return engine.isLocal()
+        ? Processes.count(plan.request(), config, open.size(), this::sayOnce)
+        : Math.min(open.size(), plan.request().processes().orElse(engine.usualProcesses()));
+  }
+
+  private int announced(int processes) {
+    if (plan.request().progress()) {
+      err.printf(
+          "attacks: %d, seeds: %d, runs: %d, processes: %d%n",
+          plan.attacks().size(), plan.seeds().size(), plan.keys().size(), processes);
+
+      if (trials.size() > 0) {
+        err.printf("%d runs are there already; resuming with the others%n", trials.size());
+      }
+    }
+    return processes;
+  }
+
+  private void makeRuns(int processes, int done, int later) throws IOException {
+    Path store = plan.request().reportDir().resolve(STORE);
+    delete(store);
+    end = new StopSignal();
+    stop.whenAsked(end::ask);
+    progress = new BatchProgress(done + open.size() + later, done, plan.request().progress());
+    Batch batch = Batch.of(store, manifests(), progress, this);
+    if (engine.isLocal() && processes == 1) {
+      batch.makeHere(SweepWorker::new, end);
+    } else {
+      batch.makeOn(engine, TrialProcess.class, processes, !engine.isLocal(), end);
+    }
+    if (end.isAsked() || batch.isOver()) {
+      delete(store);
+    } else {
+      failure =
+          Optional.of(
+              new RunFailedException("the processes did not make all runs; see " + store, ""));
+    }
+    if (failure.isPresent()) {
+      reportWhatThereIs(failure.get());
+      throw failure.get();
+    }
+  }
+
+  private static void delete(Path store) throws IOException {
+    if (Files.exists(store)) {
+      MoreFiles.deleteRecursively(store, RecursiveDeleteOption.ALLOW_INSECURE);
+    }
+  }
+
+  /** Only other machines can have other code or data, and hashing them takes a second or more. */
+  private List<Manifest> manifests() {
+    if (engine.isLocal()) {
+      return open.stream().map(job -> manifest(job, Manifest::unchecked)).toList();
+    }
+    try (Manifests manifests = new Manifests(plan.request().shared())) {
+      return open.stream()
+          .map(job -> manifest(job, run -> manifests.of(run, RunConfig.of(run))))
+          .toList();
+    }
+  }
+
+  private Manifest manifest(Job job, Function<OptionValues, Manifest> describe) {
+    TrialKey key = resolved(job.key);
+    Manifest run =
+        describe.apply(
+            job.control
+                .map(control -> control.options(plan, key))
+                .orElseGet(() -> plan.options(key)));
+    return job.isClean() ? run.with(probe(key.seed())) : run;
+  }
+
+  @Override
+  public String name(int index) {
+    return open.get(index).name();
+  }
+
+  @Override
+  public void printed(int index, String line) {
+    // Warnings about the average would read as if they were about the defence
+    if (open.get(index).control.isPresent()) {
+      return;
+    }
+    if (RunWarnings.isWarning(line)) {
+      warnings.addLine(name(index), line).ifPresent(warning -> progress.println(warning.line()));
+    } else if (said.add(line)) {
+      progress.println(name(index) + ": " + line);
+    }
+  }
+
+  @Override
+  public String ended(int index, StoredRun run) throws IOException {
+    Optional<Control> control = open.get(index).control;
+    if (!run.isDone()) {
+      if (!end.isAsked() && control.isPresent() && run.trace().isEmpty()) {
+        leaveOutControl(control.get(), run.failure().orElseThrow());
+        end.ask();
+      } else if (!end.isAsked()) {
+        String reason = name(index) + ": " + run.failure().orElseThrow();
+        Optional<String> trace = run.trace();
+        failure =
+            Optional.of(
+                trace.isPresent()
+                    ? new RunFailedException(reason, trace.get())
+                    : new UserException(reason));
+        end.ask();
+      }
+      return "failed";
+    }
+    Job job = open.get(index);
+    made.add(job);
+    if (job.isClean()) {
+      probes.put(job.key.seed(), TriggerProbe.Result.read(run.folder()));
+    }
+    if (control.isPresent()) {
+      kept.add(control.get(), Trial.of(job.key, run, kept.scores().usual()), run);
+    } else if (job.isTrial) {
+      waiting.put(job.key, run);
+    }
+    addCompleteTrials();
+    return Trial.of(job.key, run, metric()).outcome();
+  }
+
+  private void addCompleteTrials() throws IOException {
+    for (TrialKey key : List.copyOf(waiting.keySet())) {
+      if (probes.containsKey(key.seed()) || !plan.targets().attacks().contains(key.attack())) {
+        StoredRun run = waiting.remove(key);
+        TriggerProbe.Result clean = probes.getOrDefault(key.seed(), TriggerProbe.Result.NONE);
+        add(
+            Trial.of(key, run, kept.scores().usual())
+                .with(
+                    Detail.of(
+                        run, clean, key.attack(), isChosen(key) ? resolved(key).attack() : "")),
+            run);
+      }
+    }
+  }
+
+  private void add(Trial trial, StoredRun run) {
+    kept.add(trial, run, warnings.all());
+    trials.add(trial);
+    Trial worst =
+        Collections.min(
+            Lists.transform(trials, one -> one.judged(metric())),
+            Comparator.comparing(Trial::halted).thenComparingDouble(Trial::merit));
+    progress.remark(
+        String.format(Locale.ROOT, "worst %.4f %s", worst.last(), worst.key().attack()));
+  }
+
+  private void reportWhatThereIs(RuntimeException failure) {
+    try {
+      conclude();
+    } catch (UncheckedIOException e) {
+      failure.addSuppressed(e);
+    }
+  }
+
+  @Override
+  public void close() {
+    kept.close();
+  }
+}

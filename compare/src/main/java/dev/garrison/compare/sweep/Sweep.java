@@ -1,0 +1,186 @@
+package dev.garrison.compare.sweep;
+
+import com.google.common.collect.Sets;
+import dev.garrison.compare.batch.LockProbe;
+import dev.garrison.compare.output.Chart;
+import dev.garrison.compare.output.PrintWidth;
+import dev.garrison.compare.output.TextTable;
+import dev.garrison.compare.redteam.KeptRuns;
+import dev.garrison.compare.sweep.results.EstimateTable;
+import dev.garrison.compare.sweep.results.Query;
+import dev.garrison.compare.sweep.results.SqlIndex;
+import dev.garrison.compare.sweep.store.Engine;
+import dev.garrison.compare.sweep.store.RunStore;
+import dev.garrison.compare.sweep.store.SweepFile;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.OutputPlace;
+import dev.garrison.core.ShellWords;
+import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Program;
+import dev.garrison.core.text.Escape;
+import dev.garrison.runner.config.CommandInputs;
+import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.EndOfInput;
+import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.trainers.StopSignal;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The program {@code bin/sweep}. */
+public final class Sweep {
+  static {
+    ConsoleLog.select();
+  }
+
+  private Sweep() {}
+
+  /**
+   * Runs the program and ends the process with its status.
+   *
+   * @param words the command line, see {@code --help}
+   */
+  public static void main(String[] words) throws InterruptedException {
+    Terminal.writeToItDirectly();
+    System.exit(run(StopSignal.install(), words));
+  }
+
+  static int run(StopSignal stop, String... words) throws InterruptedException {
+    return Program.<InterruptedException>run(() -> perform(stop, words));
+  }
+
+  private static int perform(StopSignal stop, String... words) throws IOException {
+    String verb = words.length > 0 && words[0].matches("query|work|batch") ? words[0] : "";
+    Arguments arguments =
+        Arguments.parse(
+            switch (verb) {
+              case "query" -> SweepOptions.query();
+              case "work" -> SweepOptions.work();
+              case "batch" -> SweepOptions.batch();
+              default -> SweepOptions.run();
+            },
+            List.of("GRID"),
+            Arrays.copyOfRange(words, verb.isEmpty() ? 0 : 1, words.length));
+    if (arguments.has("help")) {
+      System.out.print(SweepOptions.help(Terminal.pageWidth()));
+      return 0;
+    }
+    Path file =
+        UserPath.parse(arguments.operand(0, "GRID", "name a file like examples/sweeps/first.json"));
+    switch (verb) {
+      case "query" -> query(arguments, file);
+      case "work" -> {
+        if (System.getenv(Engine.SUPERVISED) != null) {
+          LockProbe.check(file);
+        }
+        if (arguments.has("end-with-stdin")) {
+          EndOfInput.watch(stop::ask);
+        }
+        CommandBatch.worker(stop).work(file, arguments.integer("limit", Integer.MAX_VALUE, 1));
+      }
+      case "batch" -> {
+        return new CommandBatch(file).run(arguments, stop);
+      }
+      default -> {
+        try (SweepRun sweep =
+            new SweepRun(arguments, file, "bin/sweep " + ShellWords.join(List.of(words)), stop)) {
+          return sweep.run();
+        }
+      }
+    }
+    return 0;
+  }
+
+  private static void query(Arguments arguments, Path given) throws IOException {
+    if (KeptRuns.holdsRedTeams(given) && !Files.exists(given.resolve(SweepFile.NAME))) {
+      refuseWhatRedTeamsLack(arguments);
+      query(arguments, given, KeptRuns.asSweep(given), new RunStore(given));
+    } else {
+      Path folder = SweepLookup.folder(arguments, given);
+      query(arguments, folder, SweepFile.read(folder), RunStore.beside(folder));
+    }
+  }
+
+  private static void refuseWhatRedTeamsLack(Arguments arguments) {
+    String reason =
+        "a red team keeps only its runs' evaluations and notes; ask for a score, or run a sweep";
+    if (arguments.has("sql")) {
+      throw UserException.option("sql", reason);
+    }
+    String metric = arguments.text("metric").orElse("");
+    if (metric.matches("train-loss|taken|nodes|(step|rule)-ms|(seconds|mb)-to:.*")) {
+      throw UserException.option("metric", metric, reason);
+    }
+  }
+
+  private static void query(Arguments arguments, Path folder, SweepFile sweep, RunStore store)
+      throws IOException {
+    TextTable.Format format = TextTable.Format.of(arguments, "as");
+    if (arguments.has("sql")) {
+      Sets.difference(arguments.given(), Set.of("sql", "as", "dir", "quick"))
+          .forEach(
+              option -> {
+                throw UserException.option(
+                    option, "does not go with --sql; leave one of the two out");
+              });
+      System.out.print(
+          SqlIndex.select(sweep, store, arguments.text("sql").orElseThrow()).in(format));
+      return;
+    }
+    for (String option : List.of("out", PrintWidth.OPTION)) {
+      if (arguments.has(option) && !arguments.has("figure")) {
+        throw UserException.option(option, "goes with --figure KIND");
+      }
+    }
+    Optional<PrintWidth> width = PrintWidth.of(arguments);
+    Query query = new Query(sweep, store, arguments);
+    Optional<Chart> chart = arguments.text("figure").map(query::chart);
+    print(query, format);
+    if (chart.isPresent()) {
+      Path name =
+          OptionValues.path(
+              "out",
+              arguments
+                  .text("out")
+                  .or(() -> arguments.text("figure"))
+                  .orElseThrow()
+                  .replaceFirst("\\.(png|svg|pdf|csv)$", ""));
+      OutputPlace.checkFile("out", Path.of(name + ".csv"));
+      CommandInputs inputs = new CommandInputs().addWithNamed(folder.resolve(SweepFile.NAME));
+      for (String ending : Chart.ENDINGS) {
+        inputs.checkFile("out", Path.of(name + "." + ending));
+      }
+      chart.get().write(name, width);
+      System.err.println("wrote " + name + ".png, .svg, .pdf, .csv");
+    }
+  }
+
+  static void print(Query query, TextTable.Format format) {
+    EstimateTable table = query.estimates(format);
+    if (format == TextTable.Format.CSV && query.hasBoldCells()) {
+      System.err.println("warn: --bold is ignored, since CSV has no bold");
+    }
+    query.warnings().forEach(warning -> System.err.println("warn: " + warning));
+    boolean forPeople = format == TextTable.Format.TEXT || format == TextTable.Format.MARKDOWN;
+    String title =
+        format == TextTable.Format.MARKDOWN ? Escape.markdown(query.title()) : query.title();
+    System.out.print(forPeople ? title + ":\n\n" + table.in(format) + "\n" : table.in(format));
+    if (forPeople) {
+      query.note().ifPresent(note -> System.out.println(note + "\n"));
+    }
+    if (table.legend().isEmpty()) {
+      return;
+    }
+    if (forPeople) {
+      System.out.println(table.legend() + "\n");
+    } else {
+      System.err.println(table.legend());
+    }
+  }
+}

@@ -1,0 +1,297 @@
+package dev.garrison.compare.sweep.results;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.primitives.Doubles;
+import dev.garrison.compare.assessment.Criterion;
+import dev.garrison.compare.output.Chart;
+import dev.garrison.compare.output.TextTable;
+import dev.garrison.compare.sweep.grid.Setting;
+import dev.garrison.core.UserException;
+import dev.garrison.results.figures.Axes;
+import dev.garrison.results.figures.Figure;
+import dev.garrison.results.figures.HeatMap;
+import dev.garrison.results.figures.Panel;
+import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.results.records.NoteSummary;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jfree.chart.axis.ValueAxis;
+import org.jfree.data.Range;
+import org.jfree.data.general.DatasetUtils;
+import org.jfree.data.xy.YIntervalSeries;
+import org.jfree.data.xy.YIntervalSeriesCollection;
+
+/** An answer as a figure. */
+final class Charts {
+
+  private static final double BELOW_THE_AXIS = -2;
+
+  private Charts() {}
+
+  /** A heat map with a column for each value of an axis. */
+  static Chart map(Answer answer, String axis) {
+    ImmutableList.Builder<HeatMap.Row> rows = ImmutableList.builder();
+    boolean share = answer.score().share();
+    boolean percent = share || answer.style().percent();
+    answer
+        .by(answer.others(axis))
+        .forEach(
+            (name, group) ->
+                rows.add(
+                    new HeatMap.Row(
+                        name.toString(),
+                        answer.values(axis).stream()
+                            .map(
+                                value ->
+                                    cell(
+                                        Answer.find(group, axis, value)
+                                            .map(Answer.Line::mean)
+                                            .orElse(Double.NaN),
+                                        percent))
+                            .collect(ImmutableList.toImmutableList()))));
+    List<String> values = List.copyOf(answer.values(axis));
+    List<String> labels =
+        values.stream().map(value -> Setting.EMPTY.with(axis, value).toString()).toList();
+    // Either every label names the axis, as in "f 2", or the note does
+    boolean named = Collections.disjoint(labels, values);
+    HeatMap map = new HeatMap(ImmutableList.copyOf(named ? labels : values), rows.build());
+    String note =
+        (named || values.equals(List.of("")) ? "" : "Columns: " + Setting.shortName(axis) + ". ")
+            + (percent ? "Mean over the seeds, in percent." : "Mean over the seeds.")
+            + answer.constantNote();
+    return new Chart(
+        answer.title(),
+        () -> share ? map.figure(answer.title(), note) : map.plainFigure(answer.title(), note),
+        Tables.list(answer));
+  }
+
+  private static HeatMap.Cell cell(double mean, boolean share) {
+    double value = share ? 100 * mean : mean;
+    return Double.isFinite(mean)
+        ? new HeatMap.Cell(
+            share ? String.format(Locale.ROOT, "%.1f", value) : TextTable.brief(value), value)
+        : new HeatMap.Cell(Double.isNaN(mean) ? "–" : TextTable.number(mean), Double.NaN);
+  }
+
+  /** The score against an axis of numbers, like f. */
+  static Chart breakdown(Answer answer, String axis) {
+    if (!isNumeric(answer, axis)) {
+      throw UserException.option(
+          "columns", axis, "a breakdown needs several numbers; take another axis");
+    }
+    double[] places = answer.values(axis).stream().mapToDouble(Double::parseDouble).toArray();
+    Range x = new Range(Doubles.min(places), Doubles.max(places));
+    Score score = answer.score();
+    return new Chart(
+        answer.title(),
+        () -> {
+          YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
+          answer
+              .by(answer.others(axis))
+              .forEach(
+                  (name, group) -> {
+                    YIntervalSeries curve = new YIntervalSeries(name.toString());
+                    group.forEach(
+                        line ->
+                            add(
+                                curve,
+                                Double.parseDouble(line.get(axis)),
+                                answer.interval(line),
+                                score,
+                                answer.style()));
+                    curves.addSeries(curve);
+                  });
+          Panel panel =
+              new Panel(
+                  "",
+                  Axes.linear(
+                      Setting.shortName(axis),
+                      x,
+                      Arrays.stream(places).allMatch(place -> place == Math.rint(place))),
+                  y(score.title(), score, answer.style(), List.of(curves), x),
+                  curves);
+          return Figure.of(
+              answer.title(),
+              ImmutableList.of(ImmutableList.of(panel)),
+              bands(answer) + answer.constantNote());
+        },
+        Tables.list(answer));
+  }
+
+  static boolean isNumeric(Answer answer, String axis) {
+    List<Double> numbers = answer.values(axis).stream().map(Doubles::tryParse).distinct().toList();
+    return numbers.size() > 1
+        && !numbers.contains(null)
+        && !Setting.mixesSharesAndCounts(axis, answer.values(axis));
+  }
+
+  /**
+   * The test score against steps: a line for each value of an axis, and a panel for each setting of
+   * the others.
+   */
+  static Chart curves(Answer answer, String axis) {
+    boolean share =
+        answer.score().share()
+            && answer.lines().stream().anyMatch(line -> line.cell().has(EvaluationLine.ACCURACY));
+    Criterion shown = answer.score().metric().orElse(share ? Criterion.ACCURACY : Criterion.LOSS);
+    Optional<NoteMetric> note = answer.score().note();
+    Score score = note.isPresent() ? answer.score() : Score.named(shown.label());
+    String title = note.map(NoteMetric::label).orElse("Test " + shown);
+    long lastStep =
+        answer.lines().stream()
+            .flatMap(line -> line.cell().steps().stream())
+            .max(Long::compare)
+            .orElse(1L);
+    Function<Cell, Map<Long, double[]>> samples =
+        cell ->
+            note.isPresent()
+                ? note.get().curve(cell, lastStep)
+                : Maps.asMap(cell.steps(), step -> cell.at(step, shown.key()));
+    Map<Setting, YIntervalSeriesCollection> panels = new LinkedHashMap<>();
+    List<List<String>> rows = new ArrayList<>();
+    answer
+        .by(answer.others(axis))
+        .forEach(
+            (name, group) -> {
+              for (String value : answer.values(axis)) {
+                YIntervalSeries curve =
+                    new YIntervalSeries(Setting.EMPTY.with(axis, value).toString());
+                Answer.find(group, axis, value)
+                    .map(Answer.Line::cell)
+                    .ifPresent(
+                        cell -> {
+                          for (Map.Entry<Long, double[]> point : samples.apply(cell).entrySet()) {
+                            long step = point.getKey();
+                            double[] values = point.getValue();
+                            add(
+                                curve,
+                                (double) step,
+                                answer.interval(values),
+                                score,
+                                answer.style());
+                            rows.add(
+                                Tables.row(
+                                    cell.setting().only(answer.axes()).values().values(),
+                                    Stream.concat(
+                                        Stream.of("" + step),
+                                        answer.style().cells(values).stream())));
+                          }
+                        });
+                panels
+                    .computeIfAbsent(name, first -> new YIntervalSeriesCollection())
+                    .addSeries(curve);
+              }
+            });
+    if (note.isPresent() && !rows.isEmpty()) {
+      dropEmpty(panels.values());
+    }
+    Range x = Axes.upTo(lastStep);
+    return new Chart(
+        title,
+        () ->
+            Figure.of(
+                title,
+                grid(
+                    panels.entrySet().stream()
+                        .map(
+                            panel ->
+                                new Panel(
+                                    panel.getKey().toString(),
+                                    Axes.counts("Step", x),
+                                    y(title, score, answer.style(), panels.values(), x),
+                                    panel.getValue()))
+                        .toList()),
+                bands(answer)
+                    + (note.isPresent() ? NoteSummary.smoothing(lastStep) : "")
+                    + (answer.score().validation() ? "" : answer.constantNote())),
+        new TextTable(
+            Tables.row(
+                Answer.names(answer.axes()),
+                Stream.concat(Stream.of("step"), answer.style().columns("mean").stream())),
+            rows));
+  }
+
+  /** Drops the panels and legend entries of the rules and attacks that lack a note. */
+  private static void dropEmpty(Collection<YIntervalSeriesCollection> panels) {
+    int count = panels.iterator().next().getSeriesCount();
+    for (int i = count - 1; i >= 0; i--) {
+      int series = i;
+      if (panels.stream().allMatch(curves -> curves.getItemCount(series) == 0)) {
+        panels.forEach(curves -> curves.removeSeries(series));
+      }
+    }
+    panels.removeIf(DatasetUtils::isEmptyOrNull);
+  }
+
+  private static String bands(Answer answer) {
+    return "Line: mean over the seeds. Band: " + answer.style().spreadName() + ".";
+  }
+
+  private static ImmutableList<ImmutableList<Panel>> grid(List<Panel> panels) {
+    return Lists.partition(panels, panels.size() % 3 == 0 ? 3 : 2).stream()
+        .map(ImmutableList::copyOf)
+        .collect(ImmutableList.toImmutableList());
+  }
+
+  private static ValueAxis y(
+      String label,
+      Score score,
+      EstimateStyle style,
+      Collection<YIntervalSeriesCollection> panels,
+      Range x) {
+    if (score.note().isPresent()) {
+      return Axes.anyValues(style.percent() ? label + ", in %" : label, panels, x, false);
+    }
+    if (mayBeNegative(score)) {
+      Range values =
+          panels.stream()
+              .map(DatasetUtils::findRangeBounds)
+              .reduce(new Range(0, 1), Range::combineIgnoringNaN);
+      // A ruined model's R² is unbounded, and would flatten all other curves
+      return Axes.linear(label, new Range(Math.max(-1, values.getLowerBound()), 1), false);
+    }
+    return score.share()
+        ? Axes.percent(label + " (%)", panels, x)
+        : Axes.loss(label, panels, x, Double.POSITIVE_INFINITY, false);
+  }
+
+  private static boolean mayBeNegative(Score score) {
+    return !score.share() && score.sign() > 0;
+  }
+
+  private static void add(
+      YIntervalSeries curve,
+      double x,
+      Statistics.Interval interval,
+      Score score,
+      EstimateStyle style) {
+    DoubleUnaryOperator drawn =
+        value -> {
+          double finite = Double.isFinite(value) ? value : interval.mean();
+          if (score.note().isPresent()) {
+            return style.percent() ? 100 * finite : finite;
+          }
+          double known = Math.max(mayBeNegative(score) ? BELOW_THE_AXIS : 0, finite);
+          return score.share() ? 100 * Math.min(1, known) : known;
+        };
+    if (Double.isFinite(interval.mean())) {
+      curve.add(
+          x,
+          drawn.applyAsDouble(interval.mean()),
+          drawn.applyAsDouble(interval.low()),
+          drawn.applyAsDouble(interval.high()));
+    }
+  }
+}

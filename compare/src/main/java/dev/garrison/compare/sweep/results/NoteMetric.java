@@ -1,0 +1,132 @@
+package dev.garrison.compare.sweep.results;
+
+import com.google.common.base.Splitter;
+import com.google.common.primitives.Doubles;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
+import dev.garrison.results.records.NoteSummary;
+import dev.garrison.results.records.NoteSummary.Workers;
+import dev.garrison.results.records.Point;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/**
+ * A metric like {@code note:trust,workers:byzantine}: the mean of what a plugin noted in a run.
+ *
+ * @param lastOnly whether only the last step with a value counts
+ * @param sign 1 if more is better, -1 if less is, and 0 if the user has not said
+ */
+record NoteMetric(String name, Workers workers, boolean lastOnly, int sign) {
+  static NoteMetric parse(String text) {
+    List<String> words = Splitter.on(',').splitToList(text.substring(NoteSummary.PREFIX.length()));
+    Workers workers = Workers.ALL;
+    boolean lastOnly = false;
+    int sign = 0;
+    Set<String> keys = new HashSet<>();
+    for (String argument : words.subList(1, words.size())) {
+      switch (argument) {
+        case "workers:honest" -> workers = Workers.HONEST;
+        case "workers:byzantine" -> workers = Workers.BYZANTINE;
+        case "steps:last" -> lastOnly = true;
+        case "better:higher" -> sign = 1;
+        case "better:lower" -> sign = -1;
+        default -> throw malformed(text);
+      }
+      if (!keys.add(argument.substring(0, argument.indexOf(':')))) {
+        throw malformed(text);
+      }
+    }
+    if (words.get(0).isEmpty()) {
+      throw malformed(text);
+    }
+    return new NoteMetric(words.get(0), workers, lastOnly, sign);
+  }
+
+  private static UserException malformed(String text) {
+    return UserException.expected(
+        "metric", "note:NAME[,workers:honest|byzantine][,steps:last][,better:higher|lower]", text);
+  }
+
+  Score score() {
+    return new Score(
+        (lastOnly ? "Final " : "Mean ") + label(),
+        false,
+        sign,
+        cell -> this::of,
+        Optional.empty(),
+        false,
+        Optional.of(this));
+  }
+
+  String label() {
+    return switch (workers) {
+      case ALL -> name;
+      case HONEST -> name + " (honest)";
+      case BYZANTINE -> name + " (Byzantine)";
+    };
+  }
+
+  private double of(FinishedRun run) {
+    NoteSummary note = read(run, run.result().step());
+    return lastOnly ? note.last(workers) : note.mean(workers);
+  }
+
+  /**
+   * Returns whether all of a cell's runs trained without this note. A failed run might have had it.
+   */
+  boolean isAbsentFrom(Cell cell) {
+    return cell.runs().size() == cell.entries().size()
+        && cell.runs().values().stream()
+            .allMatch(
+                run ->
+                    !run.result().diverged() && !run.skippedMostSteps() && Double.isNaN(of(run)));
+  }
+
+  private NoteSummary read(FinishedRun run, long lastStep) {
+    return NoteSummary.read(run.stored().folder(), name, lastStep);
+  }
+
+  /** Returns the seeds' values, at the steps at which any of them has one. */
+  SortedMap<Long, double[]> curve(Cell cell, long lastStep) {
+    SortedMap<Long, double[]> byStep = new TreeMap<>();
+    for (FinishedRun run : cell.runs().values()) {
+      for (Point point : read(run, lastStep).points(workers, DoubleSummaryStatistics::getAverage)) {
+        byStep.merge(point.step(), new double[] {point.value()}, Doubles::concat);
+      }
+    }
+    return byStep;
+  }
+
+  /**
+   * Refuses a ranking without a direction, and a note that no run has once every cell has a result.
+   */
+  void check(OptionValues options, List<Cell> cells) {
+    for (String option : List.of("worst", "best", "bold")) {
+      if (sign == 0 && options.has(option)) {
+        throw UserException.option(
+            option,
+            "needs to know which values of a note are good; add ,better:higher or ,better:lower to --metric");
+      }
+    }
+    List<FinishedRun> runs = cells.stream().flatMap(cell -> cell.runs().values().stream()).toList();
+    boolean pending =
+        runs.isEmpty()
+            || cells.stream().anyMatch(cell -> cell.isPossible() && cell.runs().isEmpty());
+    if (pending || runs.stream().anyMatch(run -> !Double.isNaN(of(run)))) {
+      return;
+    }
+    if (runs.stream().anyMatch(run -> read(run, run.result().step()).has(Workers.ALL))) {
+      throw UserException.option(
+          "metric",
+          NoteSummary.PREFIX + name,
+          "no run has it for these workers; leave out the argument workers");
+    }
+    throw NoteSummary.absent(
+        "metric", name, runs.stream().map(run -> run.stored().folder()).toList());
+  }
+}

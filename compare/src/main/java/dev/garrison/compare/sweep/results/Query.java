@@ -1,0 +1,334 @@
+package dev.garrison.compare.sweep.results;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Sets;
+import dev.garrison.compare.assessment.Criterion;
+import dev.garrison.compare.output.Chart;
+import dev.garrison.compare.output.TextTable;
+import dev.garrison.compare.sweep.grid.Setting;
+import dev.garrison.compare.sweep.grid.Where;
+import dev.garrison.compare.sweep.store.RunStore;
+import dev.garrison.compare.sweep.store.SweepFile;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.OptionSet;
+import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.results.votes.VoteScores;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** One question to a sweep's results. One thread. */
+public final class Query {
+  private static final int ENOUGH_FOR_BOOTSTRAP = 10;
+  private final OptionValues options;
+  private final List<Cell> cells;
+  private final Set<String> keys = new LinkedHashSet<>();
+  private final Answer answer;
+  private final Set<Setting> bold;
+
+  /** Adds the options of a query. */
+  public static void addOptions(OptionSet set) {
+    set.one(
+        "metric",
+        "NAME",
+        Score.NAMES
+            + "; default last. When running: the score for tuning, the report, and tables that name none");
+    set.many("worst", "AXIS", "keep the worst along an axis, like attack");
+    set.many("select", "AXIS", "then keep the best on the validation examples");
+    set.many("best", "AXIS", "then keep the best by the metric itself, which flatters");
+    set.one("columns", "AXIS", "a column for each value; in curves, a line");
+    set.many("compare", "AXIS A B", "paired tests of two values over equal seeds");
+    set.flag("bootstrap", "BCa intervals in place of Student's t; for ten seeds or more");
+    EstimateStyle.addOptions(set);
+    set.one("bold", "AXIS", "the best cells along an axis in bold, like aggregator");
+    set.flag("tuning", "the runs of the tuning stage in place of the final ones");
+  }
+
+  /** The options in a line of a grid's {@code tables}. */
+  public static OptionValues parse(String line) {
+    OptionSet set = new OptionSet();
+    Where.addOption(set);
+    addOptions(set);
+    return Arguments.parse(
+        set.options(),
+        Splitter.on(' ').omitEmptyStrings().splitToList(line).toArray(String[]::new));
+  }
+
+  /**
+   * Reads the runs.
+   *
+   * @throws UserException for a mistake in the options
+   */
+  public Query(SweepFile sweep, RunStore store, OptionValues options) {
+    this.options = options;
+    boolean tuning = options.has("tuning");
+    cells = Cell.of(sweep.entries().stream().filter(entry -> entry.tuning() == tuning), store);
+    if (cells.isEmpty()) {
+      throw UserException.option(
+          "tuning",
+          tuning
+              ? "the grid has no \"tune\"; leave it out"
+              : "the sweep has only tuning runs so far; give this option");
+    }
+    keys.addAll(sweep.axes());
+    if (tuning) {
+      cells.forEach(cell -> keys.addAll(cell.tuned().values().keySet()));
+    }
+    List<String> axes = List.copyOf(keys);
+    cells.forEach(cell -> keys.addAll(cell.setting().values().keySet()));
+    Set<Setting> kept =
+        Set.copyOf(Where.filter(cells.stream().map(Cell::setting).toList(), options.all("where")));
+    cells.removeIf(cell -> !kept.contains(cell.setting()));
+    Score score = score();
+    List<Cell> scored = new ArrayList<>(cells);
+    score.note().ifPresent(note -> scored.removeIf(note::isAbsentFrom));
+    Answer all =
+        Answer.of(
+            scored,
+            axes.stream()
+                .filter(
+                    key ->
+                        cells.stream().map(cell -> cell.setting().get(key)).distinct().count() > 1)
+                .toList(),
+            score,
+            EstimateStyle.of(options),
+            reportsBestStep(options),
+            chooser(options));
+    for (String axis : options.all("worst")) {
+      all = all.worst(reducible("worst", axis, all));
+    }
+    for (String axis : options.all("select")) {
+      all = all.select(reducible("select", axis, all));
+    }
+    for (String axis : options.all("best")) {
+      all = all.best(reducible("best", axis, all));
+    }
+    answer = all;
+    columns();
+    bold = winners();
+    if (options.has("compare")) {
+      compared();
+    }
+  }
+
+  /** Whether a query is about each cell's best step, so that choices among cells must be too. */
+  public static boolean reportsBestStep(OptionValues options) {
+    return options.text("metric").orElse("").matches("(best|validated|validation)(:.+)?");
+  }
+
+  /** The model's score that a query names; empty for the default, or for a cost like a time. */
+  public static Optional<Criterion> metric(OptionValues options) {
+    return options.text("metric").map(Score::named).flatMap(Score::metric);
+  }
+
+  /**
+   * The score by which a query has cells chosen. It is empty for the released names, under which a
+   * classification is chosen by its accuracy and a regression by its loss.
+   */
+  public static Optional<Criterion> chooser(OptionValues options) {
+    return metric(options)
+        .filter(
+            metric ->
+                !options
+                    .text("metric")
+                    .orElseThrow()
+                    .matches("last|best|validated|validation|loss"));
+  }
+
+  /** Refuses a query about accuracies, for runs that are regressions. */
+  public static void refuseAccuracies(OptionValues options) {
+    String name = options.text("metric").orElse("");
+    if (name.matches("last|best|validated|validation|nodes|(steps|seconds|mb)-to:.*")) {
+      throw UserException.option(
+          "metric", name, "a regression has no accuracy; use rmse, r2, loss or train-loss");
+    }
+  }
+
+  private Score score() {
+    boolean regression =
+        cells.stream().anyMatch(cell -> cell.has(EvaluationLine.LOSS))
+            && cells.stream().noneMatch(cell -> cell.has(EvaluationLine.ACCURACY));
+    // In a grid with both kinds of task, the classifications may just not be done yet
+    if (regression
+        && cells.stream().noneMatch(cell -> cell.isPossible() && cell.runs().isEmpty())) {
+      refuseAccuracies(options);
+    }
+    String name = options.text("metric").orElse(regression ? "loss" : "last");
+    if ((name.startsWith("validat") || options.has("select"))
+        && cells.stream()
+            .map(cell -> cell.entries().get(0))
+            .noneMatch(entry -> entry.cell().with(entry.tuned()).isValidated())) {
+      throw UserException.option(
+          options.has("select") ? "select" : "metric",
+          "the runs have no validation examples; add \"validation\": 0.1 to the grid");
+    }
+    if (name.equals(EvaluationLine.ATTACK_SUCCESS)
+        && cells.stream()
+            .noneMatch(cell -> cell.has(name) || (cell.isPossible() && cell.runs().isEmpty()))) {
+      throw UserException.option(
+          "metric", name, "no run has it; add a targeted attack or \"measure-attack\" to the grid");
+    }
+    if (name.equals(VoteScores.CEILING)
+        && cells.stream()
+            .noneMatch(cell -> cell.has(name) || (cell.isPossible() && cell.runs().isEmpty()))) {
+      throw UserException.option(
+          "metric",
+          name,
+          "no run has it; add \"trainer\": \"ensemble\" and \"measure-attack\" to the grid");
+    }
+    chooser(options)
+        .ifPresent(
+            metric -> {
+              Cell.require(cells, "", metric);
+              if (name.startsWith("validat") || options.has("select")) {
+                Cell.require(cells, EvaluationLine.VALIDATION, metric);
+              }
+            });
+    Score score = Score.named(name);
+    score.note().ifPresent(note -> note.check(options, cells));
+    if (options.has("percent") && !score.share() && score.note().isEmpty()) {
+      throw UserException.option(
+          "percent", "the metric %s is not a share; leave it out".formatted(name));
+    }
+    return score;
+  }
+
+  private Set<Setting> winners() {
+    if (options.has("bold") && options.has("compare")) {
+      throw UserException.option("bold", "does not go with --compare; leave one of the two out");
+    }
+    return options
+        .text("bold")
+        .map(name -> answer.winners(reducible("bold", name, answer)))
+        .orElse(Set.of());
+  }
+
+  /** An axis, or a key with a single value. One that follows another axis would reduce nothing. */
+  private String reducible(String option, String name, Answer from) {
+    return Where.key(
+        option,
+        name,
+        Sets.filter(keys, key -> from.axes().contains(key) || from.values(key).size() == 1));
+  }
+
+  Answer answer() {
+    return answer;
+  }
+
+  /** What the numbers are. */
+  public String title() {
+    return answer.title()
+        + (options.has("where") ? " (" + String.join(", ", options.all("where")) + ")" : "");
+  }
+
+  /** A sentence on the constant answer, if the table has no column for it. */
+  public Optional<String> note() {
+    return Optional.of(answer)
+        .filter(all -> options.has("columns"))
+        .map(all -> all.constantNote().strip())
+        .filter(text -> !text.isEmpty());
+  }
+
+  /** Ways in which the numbers may mislead. */
+  public List<String> warnings() {
+    int seeds = answer.lines().stream().mapToInt(line -> line.values().size()).max().orElse(0);
+    List<String> warnings = new ArrayList<>();
+    if (options.has("bootstrap") && seeds < ENOUGH_FOR_BOOTSTRAP) {
+      warnings.add("--bootstrap: its intervals are too narrow for %d seeds".formatted(seeds));
+    }
+    if (options.has("compare")) {
+      SeedTables.tooFewForTests(seeds).ifPresent(warnings::add);
+    }
+    long useless = answer.lines().stream().mapToLong(line -> line.cell().useless()).sum();
+    if (useless > 0) {
+      warnings.add(
+          "%d of these %d runs ended with a useless model, which does not beat a constant answer or never predicts a class"
+              .formatted(
+                  useless,
+                  answer.lines().stream().mapToInt(line -> line.cell().runs().size()).sum()));
+    }
+    return warnings;
+  }
+
+  /** The numbers. */
+  public TextTable table() {
+    return table(TextTable.Format.CSV);
+  }
+
+  /**
+   * The table for a format. CSV is for programs, and has the same columns for any number of seeds.
+   */
+  public TextTable table(TextTable.Format format) {
+    return estimates(format).cells();
+  }
+
+  /** Returns the table for a format, with its legend and its bold cells. */
+  public EstimateTable estimates(TextTable.Format format) {
+    EstimateStyle style = answer.style();
+    EstimateTable table;
+    if (options.has("compare")) {
+      List<String> words = options.all("compare");
+      TextTable tests = Tables.comparison(answer, compared(), words.get(1), words.get(2));
+      table = new EstimateTable(tests, style, style.unit(), (row, column) -> false);
+    } else if (options.has("columns")) {
+      return Tables.pivot(answer, columns(), bold);
+    } else {
+      table = Tables.list(answer, bold);
+    }
+    List<String> estimate = style.columns("mean");
+    return format == TextTable.Format.CSV
+        ? table
+        : table.withoutEmpty(estimate.subList(1, estimate.size()));
+  }
+
+  /** Returns whether the table has cells in bold. */
+  public boolean hasBoldCells() {
+    return !bold.isEmpty();
+  }
+
+  private String compared() {
+    List<String> words = options.all("compare");
+    if (words.size() != 3 || options.has("columns")) {
+      throw UserException.expected(
+          "compare", "an axis and two of its values, without --columns", String.join(" ", words));
+    }
+    String axis = Where.key("compare", words.get(0), answer.axes());
+    for (String value : words.subList(1, 3)) {
+      if (!answer.values(axis).contains(value)) {
+        throw UserException.expected(
+            "compare", "two of " + String.join(" ", answer.values(axis)), value);
+      }
+    }
+    return axis;
+  }
+
+  private String columns() {
+    return options
+        .text("columns")
+        .map(name -> reducible("columns", name, answer))
+        .orElseGet(() -> usualColumns(answer));
+  }
+
+  static String usualColumns(Answer answer) {
+    return Stream.of("attack", "nb-decl-byz-workers", "nb-real-byz-workers")
+        .filter(answer.axes()::contains)
+        .findFirst()
+        .orElse(Iterables.getLast(answer.axes(), "aggregator"));
+  }
+
+  /** A figure: map, curves or breakdown. */
+  public Chart chart(String kind) {
+    return switch (kind) {
+      case "map" -> Charts.map(answer, columns());
+      case "curves" -> Charts.curves(answer, columns());
+      case "breakdown" -> Charts.breakdown(answer, columns());
+      default -> throw UserException.expected("figure", "map, curves or breakdown", kind);
+    };
+  }
+}

@@ -1,0 +1,80 @@
+package dev.garrison.compare.sweep.results;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
+import dev.garrison.compare.output.TextTable;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.DoubleStream;
+import java.util.stream.Stream;
+
+/** Intervals and paired tests over seeds, as sweeps and compared red teams show them. */
+public final class SeedTables {
+  /** The columns of {@link #estimate}. */
+  public static final ImmutableList<String> ESTIMATE =
+      ImmutableList.of("seeds", "mean", "95% from", "to");
+
+  private static final int ENOUGH_FOR_FLIPS = 6;
+
+  private SeedTables() {}
+
+  /** The number of values, their mean, and the ends of Student's interval. */
+  public static List<String> estimate(double... values) {
+    return Tables.row(List.of("" + values.length), EstimateStyle.DEFAULT.cells(values).stream());
+  }
+
+  /**
+   * Tests whether differences over equal seeds have a mean of zero.
+   *
+   * @param names the first columns
+   * @param heading that of the mean difference
+   * @param differences by the cells of the first columns
+   */
+  public static TextTable paired(
+      List<String> names, String heading, Map<List<String>, double[]> differences) {
+    return paired(names, heading, differences, EstimateStyle.DEFAULT);
+  }
+
+  static TextTable paired(
+      List<String> names,
+      String heading,
+      Map<List<String>, double[]> differences,
+      EstimateStyle style) {
+    double[] raw = differences.values().stream().mapToDouble(Statistics::paired).toArray();
+    double[] adjusted = Statistics.holm(raw);
+    List<List<String>> rows = new ArrayList<>();
+    differences.forEach(
+        (name, some) ->
+            rows.add(
+                Tables.row(
+                    name,
+                    Streams.concat(
+                        Stream.of("" + some.length),
+                        style.cells(some).stream(),
+                        numbers(
+                            raw[rows.size()], adjusted[rows.size()], Statistics.signFlip(some))))));
+    return new TextTable(
+        Tables.row(
+            names,
+            Streams.concat(
+                Stream.of("seeds"),
+                style.columns(heading).stream(),
+                Stream.of("p", "p, Holm over " + raw.length, "p, sign flips"))),
+        rows);
+  }
+
+  /** A warning if so few seeds weaken the paired tests. */
+  public static Optional<String> tooFewForTests(int seeds) {
+    return seeds >= ENOUGH_FOR_FLIPS
+        ? Optional.empty()
+        : Optional.of(
+            "with %d seeds the sign flips cannot reach p < 0.05, and the t-test assumes normal differences"
+                .formatted(seeds));
+  }
+
+  private static Stream<String> numbers(double... values) {
+    return DoubleStream.of(values).mapToObj(TextTable::number);
+  }
+}

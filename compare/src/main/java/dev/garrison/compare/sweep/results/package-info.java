@@ -1,0 +1,2 @@
+/** Reads finished runs into statistics, tables, figures and pages. */
+package dev.garrison.compare.sweep.results;

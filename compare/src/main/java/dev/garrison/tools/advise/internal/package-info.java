@@ -1,2 +1,0 @@
-/** {@code garrison advise}: a race of defences on the user's data, within a time budget. */
-package dev.garrison.tools.advise.internal;

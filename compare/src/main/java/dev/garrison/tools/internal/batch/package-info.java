@@ -1,2 +1,0 @@
-/** Makes and follows many runs, for sweeps, red teams and studies. Not an API. */
-package dev.garrison.tools.internal.batch;

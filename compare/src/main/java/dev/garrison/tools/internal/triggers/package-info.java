@@ -1,2 +1,0 @@
-/** Chooses backdoors' triggers from a clean run, for the red team and {@code advise}. */
-package dev.garrison.tools.internal.triggers;

@@ -1,2 +1,0 @@
-/** The red team: runs every attack against one defence and reports the results. */
-package dev.garrison.tools.redteam;

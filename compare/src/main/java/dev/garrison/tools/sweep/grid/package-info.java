@@ -1,2 +1,0 @@
-/** Reads grids, ours and ByzFL's, into the settings of their cells. */
-package dev.garrison.tools.sweep.grid;

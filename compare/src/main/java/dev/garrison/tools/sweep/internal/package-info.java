@@ -1,2 +1,0 @@
-/** Code that several packages of the sweep share. Not an API. */
-package dev.garrison.tools.sweep.internal;

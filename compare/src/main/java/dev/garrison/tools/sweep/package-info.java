@@ -1,2 +1,0 @@
-/** {@code bin/sweep}: from a grid in a file to tables, figures and a report. */
-package dev.garrison.tools.sweep;

@@ -1,2 +1,0 @@
-/** Reads finished runs into statistics, tables, figures and pages. */
-package dev.garrison.tools.sweep.results;

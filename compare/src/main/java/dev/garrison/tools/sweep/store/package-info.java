@@ -1,2 +1,0 @@
-/** Names the runs of a sweep by what they are, and has processes make them. */
-package dev.garrison.tools.sweep.store;

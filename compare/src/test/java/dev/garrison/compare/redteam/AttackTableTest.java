@@ -1,0 +1,84 @@
+package dev.garrison.compare.redteam;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AttackTableTest {
+  private static final List<Row> ROWS =
+      Row.of(
+          List.of("none", "input-corruption", "nan"),
+          List.of(
+              Trials.of("none", 1, 0.9),
+              Trials.of("none", 2, 0.8),
+              Trials.of("input-corruption", 1, 0.7),
+              Trials.of("nan", 1, 0.6),
+              Trials.diverged("nan", 2)));
+
+  @Test
+  void showsEverythingWhereThereIsRoom() {
+    assertEquals(
+        """
+        attack              mean  to clean      sd   worst  greatest    best  s/run
+        none              0.8500         -  0.0707  0.8000    0.9000  0.8500    1.0
+        input-corruption  0.7000   -0.2000       -  0.7000    0.7000  0.7000    1.0  1 of 2 seeds
+        nan               0.3000   -0.5500  0.4243  0.0000    0.6000  0.3000    0.8  diverged 1/2
+        """,
+        AttackTable.text(ROWS, 2, 90));
+  }
+
+  @Test
+  void oneSeedHasNoSpread() {
+    assertEquals(
+        """
+        attack   final    best  s/run
+        none    0.9000  0.9000    1.0
+        """,
+        AttackTable.text(Row.of(List.of("none"), List.of(Trials.of("none", 1, 0.9))), 1, 80));
+  }
+
+  @Test
+  void leavesOutWhatMattersLeastWhereItIsNarrow() {
+    assertEquals(
+        """
+        attack              mean  to clean   worst
+        none              0.8500         -  0.8000
+        input-corruption  0.7000   -0.2000  0.7000
+        nan               0.3000   -0.5500  0.0000
+        """,
+        AttackTable.text(ROWS, 2, 44));
+    for (int width = 20; width < 100; width++) {
+      int room = width;
+      String text = AttackTable.text(ROWS, 2, width);
+      assertTrue(text.lines().allMatch(line -> line.length() <= room), text);
+      assertTrue(text.contains("mean"), text);
+    }
+  }
+
+  @Test
+  void tellsApartNamesThatDifferOnlyAfterTheCut() {
+    String old = "backdoor,target:yes,columns:(age=99)";
+    String young = "backdoor,target:yes,columns:(age=18)";
+    assertEquals(
+        """
+        attack                           final    best  s/run
+        #1:backdoor,target:yes,column~  0.7000  0.7000    1.0
+        #2:backdoor,target:yes,column~  0.9000  0.9000    1.0
+        #1:backdoor,target:yes,columns:(age=18)
+        #2:backdoor,target:yes,columns:(age=99)
+        """,
+        AttackTable.text(
+            Row.of(List.of(young, old), List.of(Trials.of(old, 1, 0.9), Trials.of(young, 1, 0.7))),
+            1,
+            80));
+  }
+
+  @Test
+  void countsStepsWithoutAnUpdate() {
+    Trial skipping = new Trial(new TrialKey("silent", 1), 0.1, 0.1, false, 300, 1);
+    assertEquals(
+        "skipped 300", AttackTable.remarks(Row.of(List.of("silent"), List.of(skipping)).get(0), 1));
+  }
+}

@@ -1,0 +1,18 @@
+package dev.garrison.compare.sweep.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.garrison.testing.Printed;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EngineTest {
+  @ParameterizedTest
+  @CsvSource({"20, 20", "1000, 1000", "1001, 1000"})
+  void anArrayFitsSlurmsDefaultLimit(int processes, int tasks) {
+    try (Printed printed = new Printed()) {
+      assertEquals(tasks, Engine.arrayTasks(processes));
+      assertEquals(tasks < processes, printed.err().startsWith("warn: --processes: using 1000"));
+    }
+  }
+}

@@ -1,0 +1,2 @@
+/** Checks paths, writes and locks files durably, and numbers the stored formats. */
+package dev.garrison.core.files;

@@ -1,2 +1,0 @@
-/** Checks the calls of users' rules and attacks. Not an API. */
-package dev.garrison.core.internal.check;

@@ -1,2 +1,0 @@
-/** Code that several modules share. Not an API. */
-package dev.garrison.core.internal;

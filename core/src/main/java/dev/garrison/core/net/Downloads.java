@@ -1,0 +1,35 @@
+package dev.garrison.core.net;
+
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Lets a program load data sets only if they are on this machine. Each thread by itself. */
+public final class Downloads {
+  private static final ThreadLocal<Boolean> FORBIDDEN = ThreadLocal.withInitial(() -> false);
+
+  private Downloads() {}
+
+  /** The result of {@code load}; empty if it would have to download a file. */
+  public static <T> Optional<T> without(Supplier<T> load) {
+    boolean before = FORBIDDEN.get();
+    FORBIDDEN.set(true);
+    try {
+      return Optional.of(load.get());
+    } catch (ForbiddenException e) {
+      return Optional.empty();
+    } finally {
+      FORBIDDEN.set(before);
+    }
+  }
+
+  /** To be called before each download. Inside {@link #without}, it abandons the loading. */
+  public static void announce() {
+    if (FORBIDDEN.get()) {
+      throw new ForbiddenException();
+    }
+  }
+
+  private static final class ForbiddenException extends RuntimeException {
+    private static final long serialVersionUID = 1;
+  }
+}

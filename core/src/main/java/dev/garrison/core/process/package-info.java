@@ -1,0 +1,2 @@
+/** Controls this process and its children. */
+package dev.garrison.core.process;

@@ -1,0 +1,251 @@
+package dev.garrison.data.leaks;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.notes.ReaderArgument;
+import dev.garrison.data.notes.TableNote;
+import dev.garrison.experiments.RowSources;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/** Runs the checks on one table, and keeps what they find. It never changes a row. One thread. */
+public final class LeakReview {
+  /**
+   * A reason to test on the latest rows.
+   *
+   * @param column for {@code split-by}; empty if {@code split:latest} finds the order by itself
+   * @param doubt says so, and is among the {@link #doubts}
+   */
+  public record TimeOrder(Optional<String> column, String doubt) {}
+
+  private final List<String> doubts = new ArrayList<>();
+  private final List<TableNote> warnings = new ArrayList<>();
+
+  /** The columns that have a warning already, or by which the rows are split. */
+  private final Set<String> explained = new HashSet<>();
+
+  /** Ends each remedy that gives {@code split-by} a column of groups. */
+  private String replacedByGroups = "";
+
+  private boolean partsCopies;
+  private boolean repeatsInputs;
+  private Optional<String> itemKey = Optional.empty();
+  private Optional<String> repeatedText = Optional.empty();
+  private Optional<TimeOrder> timeOrder = Optional.empty();
+  private List<String> codes = List.of();
+
+  /** Has found nothing yet. */
+  public LeakReview() {}
+
+  /**
+   * Checks that the test rows are independent of the training rows. Comes before {@link
+   * #checkColumns}.
+   *
+   * @param hasKey whether the reader has warned of a person's key, which explains similar rows
+   */
+  public void checkSplit(RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey) {
+    replacedByGroups = split.inPlaceOfGroups();
+    int[] train = split.division().kept();
+    int[] test = split.division().held();
+    RepeatedRows.in(table).ifPresent(repeats -> checkCopies(table, split, repeats));
+    if (split.isLatest()) {
+      times.forEach(time -> explained.add(time.name()));
+    } else if (table.size() >= SerialCorrelation.LEAST_ROWS) {
+      checkTime(table, split, times, hasKey);
+    }
+    if (!hasKey && !partsCopies) {
+      GroupColumns.doubt(table)
+
+          // Neighbours in time are near copies too
+          .or(() -> timeOrder.isPresent() ? Optional.empty() : NearCopies.doubt(table, train, test))
+          .ifPresent(doubt -> doubts.add(doubt + replacedByGroups));
+    }
+  }
+
+  private void checkCopies(RawTable table, TestSplit split, RepeatedRows repeats) {
+    int[] test = split.division().held();
+    int leaked = repeats.leaked(split.division().kept(), test);
+    if (leaked > 0) {
+      partsCopies = true;
+      doubts.add(
+          "%d of %d rows repeat another row's inputs and label, and %d of the %d test rows are copies of training rows, so the scores are too good; %s"
+              .formatted(
+                  repeats.count(),
+                  table.size(),
+                  leaked,
+                  test.length,
+                  split.isLatest()
+                      ? "delete the copies"
+                      : "keep copies together with split:inputs" + split.inPlaceOf(false)));
+    }
+  }
+
+  private void checkTime(RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey) {
+    long[] units =
+        split.column().isPresent()
+            ? split.keys().toArray()
+            : RepeatedRows.hashes(table, table.inputs());
+    SerialCorrelation labels = new SerialCorrelation(table, row -> units[row]);
+    Optional<TimeColumn> usual = TimeColumn.usual(times);
+    Optional<TimeColumn> time =
+        times.stream()
+            .filter(column -> column.ordersRows(times.size() == 1) && labels.along(column))
+            .findFirst();
+    if (time.isPresent()) {
+      explained.add(time.get().name());
+      adviseLatest(
+          "rows that are close in time, by column %s, have similar labels"
+              .formatted(Escape.excerpt(time.get().name())),
+          time.filter(column -> !time.equals(usual)).map(TimeColumn::name),
+          "if the model is to predict later rows",
+          split);
+    } else if (!hasKey
+        && split.column().isEmpty()
+        && times.stream().noneMatch(column -> column.dates() || column.isSorted())
+        && labels.alongFile()) {
+      adviseLatest(
+          "neighbouring rows have similar inputs and labels",
+          Optional.empty(),
+          "if they form groups, give split-by their column, and if they are in time order",
+          split);
+    }
+  }
+
+  private void adviseLatest(
+      String finding, Optional<String> column, String condition, TestSplit split) {
+    String doubt =
+        Escape.oneLine(
+            "%s, so the scores may be too good; %s, test on the latest ones with split:latest%s%s"
+                .formatted(
+                    finding,
+                    condition,
+                    column.map(name -> " and " + ReaderArgument.of("split-by", name)).orElse(""),
+                    split.inPlaceOf(true)));
+    doubts.add(doubt);
+    timeOrder = Optional.of(new TimeOrder(column, doubt));
+  }
+
+  /**
+   * Checks a test file for copies of training rows.
+   *
+   * @param train its words are numbered as in the test rows
+   */
+  public void checkTestFile(RawTable train, List<double[]> test) {
+    partsCopies = RepeatedRows.in(train).isPresent();
+    RawTable both =
+        new RawTable(
+            ImmutableList.copyOf(Iterables.concat(train.rows(), test)),
+            train.lines(),
+            train.inputs(),
+            train.label());
+    RepeatedRows.in(both)
+        .map(
+            repeats ->
+                repeats.leaked(
+                    IntStream.range(0, train.size()).toArray(),
+                    IntStream.range(train.size(), both.size()).toArray()))
+        .filter(leaked -> leaked > 0)
+        .ifPresent(
+            leaked ->
+                doubts.add(
+                    "%d of the test file's %d rows repeat a training row's inputs and label, so the scores are too good; delete them from one of the files"
+                        .formatted(leaked, test.size())));
+  }
+
+  /**
+   * Checks what needs no split.
+   *
+   * @param keys the columns that look like a person's key, or by which the rows are split
+   */
+  public void checkColumns(RawTable table, Set<String> keys) {
+    explained.addAll(keys);
+    Subtotals.doubt(table).ifPresent(doubts::add);
+    warnings.addAll(LabelLeaks.warnings(table, explained));
+    NumberedCodes found = NumberedCodes.in(table, explained);
+    codes = found.named();
+    found.warnings().forEach(warning -> warnings.add(warning.followedBy(replacedByGroups)));
+  }
+
+  /**
+   * Checks for items that several rows describe.
+   *
+   * @param groups each row's value of {@code split-by}; empty without that argument
+   */
+  public void checkItems(RawTable table, ImmutableLongArray groups, Optional<RowSources> sources) {
+    repeatsInputs = RepeatedRows.in(table, table.inputs()).isPresent();
+    Optional<RawColumn> text = RepeatedItems.text(table);
+    repeatedText = text.map(RawColumn::name);
+    if (text.isPresent()) {
+      List<int[]> items =
+          RepeatedItems.group(table.size(), row -> RepeatedItems.bits(table, row, text.get()));
+      warnings.addAll(RepeatedItems.warnings(table, items));
+    } else if (!groups.isEmpty() && sources.isPresent()) {
+      List<int[]> items = RepeatedItems.group(table.size(), groups::get);
+      List<TableNote> differing = RepeatedItems.warnings(table, items);
+      // One source's visits of a patient are no answers, nor are rows that share no input
+      if (RepeatedItems.differsWithin(items, sources.get()::sourceOf)
+          && differing.size() < table.inputs().size()) {
+        warnings.addAll(differing);
+      }
+    } else if (sources.isPresent()) {
+      Optional<RawColumn> key = RepeatedItems.key(table, sources.get());
+      itemKey = key.map(RawColumn::name);
+      key.ifPresent(
+          column ->
+              doubts.add(
+                  "%s seems to number items that several sources describe, so a model may be scored on items that it has seen; keep them together with %s%s"
+                      .formatted(column, column.argument("split-by"), replacedByGroups)));
+    }
+  }
+
+  /** Returns whether rows repeat each other's inputs more often than chance explains. */
+  public boolean repeatsInputs() {
+    return repeatsInputs;
+  }
+
+  /** Returns whether inputs or texts repeat, so that several rows seem to describe one item. */
+  public boolean repeatsItems() {
+    return repeatsInputs || repeatedText.isPresent();
+  }
+
+  /** Returns a column that numbers the items of several sources, if the split ignores it. */
+  public Optional<String> itemKey() {
+    return itemKey;
+  }
+
+  /** Returns a column of text whose cells repeat in many rows, as when several raters label it. */
+  public Optional<String> repeatedText() {
+    return repeatedText;
+  }
+
+  /** Why the rows or their split may make the scores too good, each with its remedy. */
+  public List<String> doubts() {
+    return List.copyOf(doubts);
+  }
+
+  /** Returns the findings about single columns. */
+  public List<TableNote> warnings() {
+    return List.copyOf(warnings);
+  }
+
+  /** Whether repeated rows are on both sides of the test split, or of a split for validation. */
+  public boolean partsCopies() {
+    return partsCopies;
+  }
+
+  /** Empty unless neighbours in time are alike, and the split ignores that. */
+  public Optional<TimeOrder> timeOrder() {
+    return timeOrder;
+  }
+
+  /** The columns of numbers that are named like codes, such as {@code store_id}. */
+  public List<String> codes() {
+    return List.copyOf(codes);
+  }
+}

@@ -1,0 +1,101 @@
+package dev.garrison.data.leaks;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.primitives.Doubles;
+import dev.garrison.data.notes.Harm;
+import dev.garrison.data.notes.TableNote;
+import dev.garrison.experiments.schema.TableLimits;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.DoubleStream;
+
+/**
+ * The columns of whole numbers that may be codes, such as a store's number, but are read as
+ * quantities.
+ *
+ * @param named those whose names say so, and which are worth a trial as categories
+ * @param warnings about those on which the label depends as it does on categories
+ */
+record NumberedCodes(List<String> named, List<TableNote> warnings) {
+  private static final int MOST_ROWS = 10_000;
+  private static final int MOST_COLUMNS = 50;
+  private static final int ROWS_PER_CODE = 3;
+
+  /** Where fewer values hold most rows, a curve cannot be told from unrelated levels. */
+  private static final int LEAST_VALUES = 8;
+
+  /** The share of the label's variation that the codes explain. */
+  private static final double LEAST_EFFECT = 0.15;
+
+  private static final double STANDARD_ERRORS = 4;
+
+  /** So many adjacent codes together keep about a third of their effect, and quantities all. */
+  private static final int MERGED = 3;
+
+  private static final double MOST_KEPT = 0.55;
+
+  static NumberedCodes in(RawTable table, Set<String> skipped) {
+    int[] rows = table.spread(MOST_ROWS);
+    double[] labels = table.values(table.label(), rows);
+    Dependence label =
+        new Dependence(rows.length, k -> labels[k], table.label().isCategory(), rows.length);
+    List<String> named = new ArrayList<>();
+    List<TableNote> warnings = new ArrayList<>();
+    int examined = 0;
+    for (RawColumn column : table.inputs()) {
+      if (!column.isNumber()
+          || column.origin() != RawColumn.Origin.GUESS
+          || skipped.contains(column.name())
+          || (examined >= MOST_COLUMNS && !column.namedAsCode())) {
+        continue;
+      }
+      examined++;
+      double[] values = table.values(column, rows);
+      double[] codes = Series.areWhole(values) ? Series.distinct(values) : new double[0];
+      if (codes.length < 3
+          || codes.length > Math.min(TableLimits.CATEGORIES, rows.length / ROWS_PER_CODE)) {
+        continue;
+      }
+      if (column.namedAsCode()) {
+        named.add(column.name());
+      }
+      if (commonValues(values) >= LEAST_VALUES && actAsCategories(values, codes, label)) {
+        warnings.add(
+            TableNote.ofColumn(
+                Harm.MISREAD,
+                column.name(),
+                "%s is read as quantities, but the label jumps from each of its %d numbers to the next; if they are codes that new rows will have too, say %s, and if they name groups that new rows will not, say %s",
+                column,
+                codes.length,
+                column.listedIn("category"),
+                column.argument("split-by")));
+      }
+    }
+    return new NumberedCodes(named, warnings);
+  }
+
+  /** The number of equally common values with the same chance that two rows agree. */
+  private static double commonValues(double[] values) {
+    return (double) values.length
+        * values.length
+        / HashMultiset.create(Doubles.asList(values)).entrySet().stream()
+            .mapToDouble(value -> (double) value.getCount() * value.getCount())
+            .sum();
+  }
+
+  private static boolean actAsCategories(double[] values, double[] codes, Dependence label) {
+    double effect = label.onCategories(k -> values[k]);
+    if (effect < Math.max(LEAST_EFFECT, STANDARD_ERRORS / Math.sqrt(values.length))) {
+      return false;
+    }
+    // The least number stays apart, since a count of zero often differs from all others
+    double[] merged =
+        DoubleStream.of(values)
+            .map(value -> Double.isNaN(value) ? value : Arrays.binarySearch(codes, value))
+            .map(place -> Math.ceil(place / MERGED))
+            .toArray();
+    return label.onCategories(k -> merged[k]) <= MOST_KEPT * effect;
+  }
+}

@@ -1,0 +1,70 @@
+package dev.garrison.data.leaks;
+
+import com.google.common.primitives.ImmutableDoubleArray;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/**
+ * A column that may say when each row arose. It need not be an input.
+ *
+ * @param name as in the header
+ * @param dates whether it holds days since 1970, and not other numbers
+ * @param values one for each row, NaN where it is missing
+ */
+public record TimeColumn(String name, boolean dates, ImmutableDoubleArray values) {
+  private static final Pattern TIME =
+      Pattern.compile(
+          "(?i)(t|ts|time|date|day|week|month|quarter|year|period|step|epoch|(unix|date)[ _]?time)[ _]?(stamp|step|index|id|no|num|number)?");
+  private static final Pattern BIRTH = Pattern.compile("(?i)birth|born|(?<![a-z])dob(?![a-z])");
+  private static final int LEAST_TIMES = 5;
+
+  /** More than the weeks of a year, which recur. */
+  private static final int MANY_TIMES = 60;
+
+  /** Whether a column of numbers with this name may count time. */
+  public static boolean isNamedAsTime(String name) {
+    return TIME.matcher(name).matches();
+  }
+
+  /** Whether a column of dates with this name describes a person rather than a row. */
+  public static boolean isNamedAsBirth(String name) {
+    return BIRTH.matcher(name).find();
+  }
+
+  /**
+   * The column that {@code split:latest} follows unless one is named: dates by which the file is
+   * sorted, or the only dates, or else numbers by which it is sorted.
+   */
+  public static Optional<TimeColumn> usual(List<TimeColumn> all) {
+    List<TimeColumn> dates = all.stream().filter(TimeColumn::dates).toList();
+    return dates.size() == 1
+        ? Optional.of(dates.get(0))
+        : (dates.isEmpty() ? all : dates).stream().filter(TimeColumn::isSorted).findFirst();
+  }
+
+  /** Whether it has several values. */
+  public boolean varies() {
+    return Series.distinct(values.toArray()).length > 1;
+  }
+
+  boolean isSorted() {
+    double[] all = values.toArray();
+    return Series.sortedness(all) == 1 && Series.distinct(all).length >= LEAST_TIMES;
+  }
+
+  /**
+   * Whether it is a time, and not a duration or a car's year. Numbers have to order the file, or
+   * each entity's rows if no other column might, or else to count many steps.
+   */
+  boolean ordersRows(boolean alone) {
+    double[] all = values.toArray();
+    int different = Series.distinct(all).length;
+    if (different < LEAST_TIMES || dates) {
+      return different >= LEAST_TIMES;
+    }
+    boolean mayBeQuantity = name.equalsIgnoreCase("time") || name.equalsIgnoreCase("year");
+    return Series.sortedness(all) >= (alone ? 0.8 : 1)
+        || (Series.areWhole(all) && different >= (mayBeQuantity ? all.length : MANY_TIMES));
+  }
+}

@@ -1,0 +1,59 @@
+package dev.garrison.data.sources;
+
+import com.google.common.math.Stats;
+import dev.garrison.data.statistics.Medians;
+import java.util.List;
+import java.util.stream.DoubleStream;
+
+/**
+ * Says where the sources' true values lie, and how far they differ beyond their sampling errors. A
+ * minority cannot move it far.
+ */
+record Spread(double centre, double deviation) {
+  /** The median of the absolute value of a standard normal variable. */
+  private static final double QUARTILE = 0.6745;
+
+  /** The chance that one check accuses any of a table's honest sources, if errors were normal. */
+  private static final double FALSE_ALARMS = 0.005;
+
+  /** One source's value, with its standard error. */
+  record Estimate(double value, double error) {}
+
+  /** Returns zeros if there is no estimate. */
+  static Spread of(List<Estimate> estimates) {
+    double centre = median(estimates.stream().mapToDouble(Estimate::value));
+    double variance =
+        median(
+            estimates.stream()
+                .mapToDouble(
+                    own -> square((own.value() - centre) / QUARTILE) - square(own.error())));
+    return new Spread(centre, Math.sqrt(Math.max(0, variance)));
+  }
+
+  /** Returns 0 if there is no value. */
+  static double median(DoubleStream values) {
+    return Medians.of(values);
+  }
+
+  /** Returns the mean of two or more standardized values, in its standard errors. */
+  static double errorsFromZero(Stats values) {
+    return values.mean()
+        * Math.sqrt((double) values.count())
+        / Math.max(1e-3, values.sampleStandardDeviation());
+  }
+
+  static double square(double value) {
+    return value * value;
+  }
+
+  /** Returns the standard errors that a finding needs among so many tests. */
+  static double threshold(double tests) {
+    return Math.max(3, standardErrors(StrictMath.log(FALSE_ALARMS / Math.max(1, tests))));
+  }
+
+  /** Approximates the normal quantile of a small probability, which is given as its logarithm. */
+  static double standardErrors(double logProbability) {
+    double twice = -2 * logProbability;
+    return twice < 3 ? 0 : Math.sqrt(twice - StrictMath.log(2 * Math.PI * twice));
+  }
+}

@@ -1,0 +1,157 @@
+package dev.garrison.data.splits;
+
+import com.google.common.primitives.Ints;
+import dev.garrison.core.Seed;
+import dev.garrison.data.sources.SourcePacking;
+import dev.garrison.data.statistics.Draws;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.RowSources;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.function.IntToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** A division of examples into those that are kept for training and those held out. Immutable. */
+public final class HeldOut {
+  private static final int DRAWS = 100;
+
+  private final int size;
+  private final BitSet held = new BitSet();
+
+  private HeldOut(int size, IntStream held) {
+    this.size = size;
+    held.forEach(this.held::set);
+  }
+
+  /**
+   * Divides by the examples' times or split keys if they have any, and otherwise at random within
+   * each class.
+   */
+  public static HeldOut of(Dataset data, double share, Seed seed) {
+    if (data.time(0).isPresent()) {
+      return latest(
+          IntStream.range(0, data.size()).mapToDouble(k -> data.time(k).orElseThrow()).toArray(),
+          share);
+    } else if (data.splitKey(0).isPresent()) {
+      return byKey(data.size(), index -> data.splitKey(index).orElseThrow(), share, seed);
+    }
+    return data.shape().isClassification() && data.shape().targets() == 1
+        ? perClass(
+            IntStream.range(0, data.size()).map(index -> (int) data.target(index)).toArray(),
+            LongStream.generate(seed.random()::nextLong).limit(data.size()).toArray(),
+            share)
+        : atRandom(data.size(), share, seed);
+  }
+
+  /**
+   * Like {@link #of}, but draws again while a part is empty, as it may be among few groups. Empty
+   * if no draw succeeds.
+   */
+  public static Optional<HeldOut> forValidation(Dataset data, double share, Seed seed) {
+    for (int draw = 0; draw < DRAWS && data.size() > 1; draw++) {
+      HeldOut division = of(data, share, seed.derive("validation", draw));
+      if (!division.held.isEmpty() && division.held.cardinality() < data.size()) {
+        return Optional.of(division);
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Holds out the examples whose bits are set. */
+  public static HeldOut exactly(int size, BitSet held) {
+    return new HeldOut(size, held.stream());
+  }
+
+  /** Draws a share of at least two examples. Neither part is empty. */
+  public static HeldOut atRandom(int size, double share, Seed seed) {
+    int[] order = IntStream.range(0, size).toArray();
+    Draws.shuffle(order, seed.random());
+    int count = Ints.constrainToRange((int) Math.round(share * size), 1, size - 1);
+    return new HeldOut(size, Arrays.stream(order, 0, count));
+  }
+
+  /** Draws a share of each source's rows, whatever the other sources hold. Each keeps a row. */
+  public static HeldOut perSource(RowSources sources, double share, Seed seed) {
+    int[][] rows = sources.rows();
+    IntStream.Builder held = IntStream.builder();
+    int size = 0;
+    for (int source = 0; source < rows.length; source++) {
+      int[] own = rows[source];
+      SplittableRandom random =
+          seed.derive("source", SourcePacking.hash(sources.names().get(source))).random();
+      Draws.shuffle(own, random);
+      // Rounding at random gives tiny sources the right share on average
+      int count = Math.min(own.length - 1, (int) (share * own.length + Draws.uniform(random)));
+      Arrays.stream(own, 0, Math.max(0, count)).forEach(held);
+      size += own.length;
+    }
+    return new HeldOut(size, held.build());
+  }
+
+  /**
+   * Holds out the latest examples. Those of one time stay together, so the share is the nearest
+   * that leaves neither part empty. Nothing is held out if all times are equal.
+   */
+  public static HeldOut latest(double[] times, double share) {
+    double[] sorted = times.clone();
+    Arrays.sort(sorted);
+    double wanted = (1 - share) * times.length;
+    Optional<Double> first =
+        IntStream.range(1, sorted.length)
+            .filter(kept -> sorted[kept] > sorted[kept - 1])
+            .boxed()
+            .min(Comparator.comparingDouble(kept -> Math.abs(kept - wanted)))
+            .map(kept -> sorted[kept]);
+    return new HeldOut(
+        times.length,
+        IntStream.range(0, times.length).filter(k -> first.isPresent() && times[k] >= first.get()));
+  }
+
+  /** Decides by each example's key alone, so the share is approximate and a part may be empty. */
+  public static HeldOut byKey(int size, IntToLongFunction keys, double share, Seed seed) {
+    return new HeldOut(
+        size,
+        IntStream.range(0, size)
+            .filter(
+                index ->
+                    Draws.uniform(seed.derive("key", keys.applyAsLong(index)).random()) < share));
+  }
+
+  /**
+   * Holds out a share of each class: the examples with the least keys. A class of two or more is in
+   * both parts, and a class of one is kept.
+   */
+  public static HeldOut perClass(int[] classes, long[] keys, double share) {
+    Map<Integer, List<Integer>> members =
+        IntStream.range(0, classes.length)
+            .boxed()
+            .sorted(Comparator.comparingLong(index -> keys[index]))
+            .collect(Collectors.groupingBy(index -> classes[index]));
+    return new HeldOut(
+        classes.length,
+        members.values().stream()
+            .flatMap(
+                all ->
+                    all.stream()
+                        .limit(
+                            Math.min(all.size() - 1, Math.max(1, Math.round(share * all.size())))))
+            .mapToInt(index -> index));
+  }
+
+  /** The indices of the training examples, ascending. */
+  public int[] kept() {
+    return IntStream.range(0, size).filter(index -> !held.get(index)).toArray();
+  }
+
+  /** The other indices, ascending. */
+  public int[] held() {
+    return held.stream().toArray();
+  }
+}

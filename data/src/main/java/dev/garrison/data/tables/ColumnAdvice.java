@@ -1,0 +1,157 @@
+package dev.garrison.data.tables;
+
+import com.google.common.base.CharMatcher;
+import dev.garrison.data.notes.Harm;
+import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.sparse.Tokenizer;
+import dev.garrison.experiments.schema.TableLimits;
+import java.text.Normalizer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+
+/** Warns of columns that can be read, but probably not as their owner means them. */
+final class ColumnAdvice {
+  /** Fewer different values than this say little about a column. */
+  private static final int MANY = 20;
+
+  private static final Pattern NUMBER_LIKE =
+      Pattern.compile("[-+<>~]? ?\\d[\\d.,:/-]*+ ?[\\p{L}°/²³]{0,10}");
+  private static final Pattern ID =
+      Pattern.compile(
+          "(?:^|[ _.-])(?i:id)$|\\p{Ll}I[Dd]$|^(?i:index|idx|level_0|row[ _.]?(?:id|num|number|names?)?|\\.{3}1)$");
+
+  private ColumnAdvice() {}
+
+  static TableNote tooMany(Field field, String count) {
+    return TableNote.ofColumn(
+        Harm.MISREAD,
+        field.name(),
+        "%s: has %s different words, such as %s, and at most %d can be inputs; leave it out with %s (several: drop:a+b), or group its words%s",
+        field,
+        count,
+        Notes.quoted(field.vocabulary().words().get(0)),
+        TableLimits.CATEGORIES,
+        field.argument(Kind.DROP),
+        textRemedy(field));
+  }
+
+  private static Object textRemedy(Field field) {
+    return field.vocabulary().words().stream().limit(MANY).anyMatch(Tokenizer::isProse)
+        ? field.argument(Kind.TEXT).within("; if it holds free text, say %s")
+        : "";
+  }
+
+  static void onNumbers(Field field, double[] values, Notes notes) {
+    if (identifies(field.name(), values) || nearlyIdentifies(field.name(), values)) {
+      identifier(field, notes);
+    }
+  }
+
+  /** Whether a column is named like an identifier, and no number occurs twice. */
+  static boolean identifies(String name, double[] values) {
+    if (values.length < MANY || !ID.matcher(name).find()) {
+      return false;
+    }
+    double[] sorted = DoubleStream.of(values).sorted().toArray();
+    return IntStream.range(1, sorted.length).allMatch(k -> sorted[k] >= sorted[k - 1] + 1);
+  }
+
+  /** Whether a column is named like an identifier or a key, and few of its whole numbers recur. */
+  static boolean nearlyIdentifies(String name, double[] values) {
+    return (ID.matcher(name).find() || KeyName.of(name) == KeyName.CERTAIN)
+        && DoubleStream.of(values).allMatch(value -> value % 1 == 0)
+        && identifies((int) DoubleStream.of(values).distinct().count(), values.length);
+  }
+
+  /** Whether nearly every row has a word of its own. */
+  static boolean identifies(int words, long rows) {
+    return words >= MANY && words >= 0.9 * rows;
+  }
+
+  static void onWords(Fields fields, Field field, int rows, Notes notes) {
+    boolean label = field.equals(fields.label());
+    List<String> words = field.vocabulary().words();
+    String noun = label ? "classes" : "categories";
+    List<String> numbers = words.stream().filter(NUMBER_LIKE.asMatchPredicate()).toList();
+    Optional<String> odd = words.stream().filter(word -> !Layout.isValue(word)).findFirst();
+    if (numbers.size() > MANY && 2 * numbers.size() > words.size() && odd.isPresent()) {
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              field.name(),
+              "%s is read as %d %s, since %s is no number or date; if it holds quantities, %s%s",
+              field,
+              words.size(),
+              noun,
+              Notes.quoted(odd.get()),
+              Measures.commonUnit(words).isPresent()
+                  ? field.argument(Kind.NUMBER).within("write them without units, or say %s")
+                  : "write them without units and list other words in missing-values",
+              label ? "" : field.argument(Kind.DROP).within("; if it is an identifier, say %s")));
+    } else if (!label && !field.isComputed() && identifies(words.size(), rows)) {
+      identifier(field, notes);
+    }
+    List<String> merged = field.vocabulary().merged();
+    if (!merged.isEmpty()) {
+      notes.add(
+          TableNote.ofColumn(Harm.NONE, field.name(), "%s: reads %s", field, Notes.some(merged)));
+    }
+    List<String> pairs =
+        words.stream()
+            .sorted()
+            .collect(
+                Collectors.groupingBy(
+                    word ->
+                        Words.alike(
+                            CharMatcher.is('.')
+                                .trimTrailingFrom(
+                                    Normalizer.normalize(word, Normalizer.Form.NFKC))),
+                    LinkedHashMap::new,
+                    Collectors.mapping(Notes::quoted, Collectors.toList())))
+            .values()
+            .stream()
+            .filter(group -> group.size() > 1)
+            .map(group -> String.join(" and ", group))
+            .toList();
+    if (!pairs.isEmpty()) {
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              field.name(),
+              "%s: %s are different %s; if they mean the same, spell them alike, or keep one of each in a schema",
+              field,
+              Notes.some(pairs),
+              noun));
+    }
+    words.stream()
+        .filter(label ? MissingValues::amongNumbers : MissingValues::amongWords)
+        .findFirst()
+        .ifPresent(
+            word ->
+                notes.add(
+                    TableNote.ofColumn(
+                        Harm.NONE,
+                        field.name(),
+                        "%s: %s is one of the %s; if it stands for a missing value, say %s and missing:mean",
+                        field,
+                        Notes.quoted(word),
+                        noun,
+                        fields.missingValuesWith(word))));
+  }
+
+  private static void identifier(Field field, Notes notes) {
+    notes.add(
+        TableNote.ofColumn(
+            Harm.MISREAD,
+            field.name(),
+            "%s looks like an identifier: nearly every row has a value of its own; leave it out with %s%s",
+            field,
+            field.argument(Kind.DROP),
+            textRemedy(field)));
+  }
+}

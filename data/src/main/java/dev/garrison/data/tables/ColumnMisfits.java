@@ -1,0 +1,99 @@
+package dev.garrison.data.tables;
+
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
+import dev.garrison.data.drift.InputDrift;
+import dev.garrison.data.notes.TableNote;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.experiments.schema.TableInputs;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Finds columns that parse, but probably mean something else than the schema's. One thread. */
+final class ColumnMisfits {
+  private final Map<String, String> farOff = new LinkedHashMap<>();
+  private final ListMultimap<Notes, TableNote> warnings = LinkedListMultimap.create();
+
+  /** Adds the findings about the labelled rows of one file. */
+  void add(Schema schema, SchemaAnnotations annotations, Fields fields, Rows rows, Notes notes) {
+    InputDrift drift = drift(schema, annotations, true);
+    rows.values().forEach(drift::add);
+    Map<String, String> scales = drift.farOff();
+    // A row of an unknown class is a mistake of its own
+    int judged =
+        schema.label() instanceof Label.Value ? fields.all().size() : fields.inputs().size();
+    for (int k = 0; k < judged; k++) {
+      Field field = fields.all().get(k);
+      (field.kind() == Kind.CATEGORY
+              ? words(field, rows.present(k))
+              : Optional.ofNullable(scales.get(field.name())))
+          .ifPresent(text -> farOff.putIfAbsent(field.name(), notes.about(field + ": " + text)));
+    }
+    scales.forEach((name, how) -> warnings.put(notes, InputDrift.warning(name, how)));
+    drift.changed().forEach((name, how) -> warnings.put(notes, InputDrift.warning(name, how)));
+  }
+
+  /** A sentence for each column that stops a site, by its name. */
+  Map<String, String> farOff() {
+    return farOff;
+  }
+
+  /** Warns of the columns that are unlike the schema's in any way, with some exceptions. */
+  void warnExceptOf(Set<String> columns) {
+    for (Notes notes : warnings.keySet()) {
+      notes.holdDuring(
+          () ->
+              warnings.get(notes).stream()
+                  .filter(note -> !columns.contains(note.column().orElseThrow()))
+                  .forEach(notes::add));
+    }
+  }
+
+  /** The check for the raw values of a table's rows, which may end with the label. */
+  static InputDrift drift(Schema schema, SchemaAnnotations annotations, boolean labelled) {
+    TableInputs table = (TableInputs) schema.inputs();
+    List<Column> columns = new ArrayList<>(table.columns());
+    if (labelled && schema.label() instanceof Label.Value) {
+      columns.add(asColumn(schema.label()));
+    }
+    Set<String> computed = DatePart.sources(table).keySet();
+    return new InputDrift(
+        columns,
+        column ->
+            column instanceof Column.Numeric numeric
+                ? hasScale(numeric)
+                : !computed.contains(column.name()),
+        annotations.moments());
+  }
+
+  static boolean hasScale(Column.Numeric column) {
+    return !column.scaling().equals(Scaling.NONE) && !ConstantColumns.includes(column);
+  }
+
+  static Column asColumn(Label label) {
+    return label instanceof Label.Value value
+        ? new Column.Numeric(label.name(), false, value.scaling(), value.scaling().mean())
+        : new Column.Categorical(label.name(), ((Label.Classes) label).names());
+  }
+
+  /** A column of one category, such as the sample's own hospital, may well differ elsewhere. */
+  private static Optional<String> words(Field field, double[] known) {
+    List<String> categories = field.vocabulary().words();
+    return known.length > 0
+            || field.firstUnknown().isEmpty()
+            || field.isComputed()
+            || categories.size() < 2
+        ? Optional.empty()
+        : Optional.of(
+            "has none of the schema's categories (%s), but cells like %s"
+                .formatted(Notes.some(categories), field.firstUnknown()));
+  }
+}

@@ -1,0 +1,389 @@
+package dev.garrison.data.tables;
+
+import com.google.common.collect.Iterables;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.notes.Harm;
+import dev.garrison.data.notes.ListArgument;
+import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.data.sparse.TextHashing;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.MissingMarks;
+import java.time.LocalDate;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * A column of an open file that is used. It turns a cell into a raw value: a number, a date's days,
+ * a word's number in the vocabulary, or a text's digest. One thread.
+ */
+final class Field {
+  static final String LIST_AS_MISSING = ", or list it in missing-values";
+
+  private final int position;
+  private final String name;
+  private final Kind kind;
+  private final Predicate<String> missing;
+  private final Optional<ValueParser> parser;
+  private final Vocabulary vocabulary;
+
+  /** Whether the kind and the words come from this file, rather than from a schema. */
+  private final boolean learns;
+
+  private Optional<DatePart> part = Optional.empty();
+  private Optional<Mistake> mistake = Optional.empty();
+  private Optional<Column.Text> textColumn = Optional.empty();
+  private long emptyTexts;
+  private Optional<VectorEncoder> vectors = Optional.empty();
+  private Optional<SparseCell> lastText = Optional.empty();
+  private boolean anyWord;
+  private boolean skipsMistakes;
+  private Predicate<String> learnable = word -> true;
+  private final Set<String> blamedSources = new LinkedHashSet<>();
+  private boolean marksGaps;
+  private final Set<String> markers = new LinkedHashSet<>();
+  private final Extremes extremes = new Extremes();
+  private long gaps;
+
+  private long unknown;
+  private String firstUnknown = "";
+  private String firstRespelt = "";
+
+  private Field(
+      int position,
+      String name,
+      Kind kind,
+      Predicate<String> missing,
+      Optional<ValueParser> parser,
+      Vocabulary vocabulary,
+      boolean learns) {
+    this.position = position;
+    this.name = name;
+    this.kind = kind;
+    this.missing = missing;
+    this.parser = parser;
+    this.vocabulary = vocabulary;
+    this.learns = learns;
+  }
+
+  static Field ofValues(
+      int position,
+      String name,
+      Kind kind,
+      Predicate<String> missing,
+      ValueParser parser,
+      boolean learns) {
+    return new Field(
+        position, name, kind, missing, Optional.of(parser), new Vocabulary(true), learns);
+  }
+
+  static Field ofWords(
+      int position, String name, Predicate<String> missing, Vocabulary words, boolean learns) {
+    return new Field(position, name, Kind.CATEGORY, missing, Optional.empty(), words, learns);
+  }
+
+  /** A text is never missing. The vocabulary only hides spellings, under a privacy budget. */
+  static Field ofText(TableFile file, int position, Column.Text column, boolean learns) {
+    Field field =
+        new Field(
+            position,
+            column.name(),
+            Kind.TEXT,
+            cell -> false,
+            Optional.empty(),
+            file.vocabulary(List.of()),
+            learns);
+    field.textColumn = Optional.of(column);
+    return field;
+  }
+
+  /** Sparse vectors are stored and trained on as texts are. */
+  static Field ofVectors(int position, Column.SparseVector column) {
+    Field field =
+        new Field(
+            position,
+            column.name(),
+            Kind.TEXT,
+            cell -> false,
+            Optional.empty(),
+            new Vocabulary(true),
+            false);
+    field.vectors = Optional.of(new VectorEncoder(column));
+    return field;
+  }
+
+  Column.Text textColumn() {
+    return textColumn.orElseThrow();
+  }
+
+  /** Returns the inputs of the text that was read last. */
+  SparseCell lastText() {
+    return lastText.orElseThrow();
+  }
+
+  /** A column of categories that is computed from this column of dates. */
+  Field part(DatePart wanted, Vocabulary words) {
+    Field field =
+        new Field(position, wanted.column(name), Kind.CATEGORY, missing, parser, words, learns);
+    field.part = Optional.of(wanted);
+    return field;
+  }
+
+  /** A column that has its one category where this column's cell is missing. */
+  Field mark() {
+    Field field =
+        ofWords(
+            position,
+            MissingMarks.name(name),
+            missing,
+            new Vocabulary(List.of(MissingMarks.CATEGORY), true),
+            learns);
+    field.marksGaps = true;
+    return field;
+  }
+
+  boolean isMark() {
+    return marksGaps;
+  }
+
+  boolean isComputed() {
+    return part.isPresent() || marksGaps;
+  }
+
+  /** Whether the row's cell is missing. Ask once a row: it counts them. */
+  boolean lacks(Row row) {
+    // Making text of a stored number would take longer than all else
+    if (missing.equals(MissingValues.NO_NUMBER) && !Double.isNaN(row.stored(position))) {
+      return false;
+    }
+    String cell = cell(row);
+    boolean lacks = !marksGaps && missing.test(cell);
+    if (lacks && !isComputed()) {
+      gaps++;
+      if (!cell.isEmpty()) {
+        markers.add(cell);
+      }
+    }
+    return lacks;
+  }
+
+  /** Shows the row's cell to the parser, unless it is missing. */
+  void observe(Row row) {
+    if (parser.isPresent() && !missing.test(cell(row))) {
+      parser.get().observe(row);
+    }
+  }
+
+  /** Lets all other words count as no category. */
+  void learnOnly(Predicate<String> words) {
+    learnable = words;
+  }
+
+  /** Lets the cells that cannot be read count as missing. */
+  void skipMistakes() {
+    skipsMistakes = true;
+  }
+
+  boolean skipsMistakes() {
+    return skipsMistakes;
+  }
+
+  /** The raw value of a cell that is not missing; NaN for a word that the schema lacks. */
+  double read(Row row) throws Mistake {
+    if (marksGaps) {
+      return missing.test(cell(row)) ? 0 : Double.NaN;
+    } else if (vectors.isPresent()) {
+      try {
+        lastText = Optional.of(vectors.get().encode(row.typed(position)));
+      } catch (IllegalArgumentException e) {
+        throw new Mistake(row, () -> this + " " + e.getMessage());
+      }
+      return lastText().digest();
+    } else if (kind == Kind.TEXT) {
+      String text = vocabulary.key(cell(row));
+      lastText =
+          Optional.of(TextHashing.encode(text, textColumn().width(), textColumn().revision()));
+      emptyTexts += lastText().indices().length == 0 ? 1 : 0;
+      return lastText().digest();
+    } else if (parser.isPresent()) {
+      double value = parser.get().parse(row);
+      if (Double.isNaN(value)) {
+        throw Mistake.inCell(
+            row,
+            () ->
+                TableNote.ofColumn(
+                    Harm.MISREAD,
+                    name,
+                    "%s: expected %s, got %s; correct it" + otherRemedy(row),
+                    this,
+                    parser.get().expected(),
+                    Notes.quoted(cell(row)),
+                    argument(Kind.CATEGORY),
+                    argument(Kind.DROP)));
+      }
+      extremes.add(value, row, position);
+      return part.isPresent() ? number(row, part.get().of(value)) : value;
+    }
+    return learnable.test(cell(row)) ? number(row, cell(row)) : Double.NaN;
+  }
+
+  private double number(Row row, String cell) {
+    int number = learns ? vocabulary.learn(cell) : vocabulary.find(cell);
+    if (number == Vocabulary.UNKNOWN && unknown++ == 0) {
+      firstUnknown = Notes.quoted(cell) + " in " + row.place();
+    } else if (number != Vocabulary.UNKNOWN && firstRespelt.isEmpty() && !vocabulary.has(cell)) {
+      firstRespelt = Notes.quoted(cell) + " as " + Notes.quoted(vocabulary.words().get(number));
+    }
+    return number == Vocabulary.UNKNOWN ? Double.NaN : number;
+  }
+
+  /** The class that differs from a cell only by a final point; otherwise NaN. */
+  double withOtherEnding(Row row, Notes notes) {
+    String cell = cell(row);
+    int number =
+        vocabulary.find(cell.endsWith(".") ? cell.substring(0, cell.length() - 1) : cell + ".");
+    if (number == Vocabulary.UNKNOWN) {
+      return Double.NaN;
+    }
+    unknown--;
+    notes.add(
+        TableNote.ofColumn(
+            Harm.MINOR,
+            name,
+            "%s: %s is read as the class %s, which differs only by a final point",
+            this,
+            Notes.quoted(cell),
+            Notes.quoted(vocabulary.words().get(number))));
+    return number;
+  }
+
+  /** Returns the end of a template, which may use the arguments category and drop. */
+  private String otherRemedy(Row row) {
+    if (row.line() == 1) {
+      return ", or say header:true if this line holds names";
+    }
+    return learns ? ", or say %s or %s" + LIST_AS_MISSING : "";
+  }
+
+  /** The argument that gives this column a kind, as it has to be typed. */
+  ListArgument argument(Kind wanted) {
+    return ListArgument.of(wanted.argument(), name);
+  }
+
+  /** How many cells were missing, if any: {@code 3 in age ("NA")}. */
+  Optional<String> gaps() {
+    return gaps == 0
+        ? Optional.empty()
+        : Optional.of(
+            gaps + " in " + name + (markers.isEmpty() ? "" : " (" + Notes.quoted(marker()) + ")"));
+  }
+
+  /** The first word that the schema lacks, with its line; empty if there was none. */
+  String firstUnknown() {
+    return firstUnknown;
+  }
+
+  void allowAnyWord() {
+    anyWord = true;
+  }
+
+  void tellUnknown(Notes notes) {
+    if (emptyTexts > 0) {
+      notes.add(
+          TableNote.ofColumn(
+              Harm.NONE, name, "%s has no word in %s", this, Notes.count(emptyTexts, "row")));
+    }
+    if (!firstRespelt.isEmpty()) {
+      notes.add(
+          TableNote.ofColumn(
+              Harm.NONE,
+              name,
+              "%s: other spellings are read as the schema's, like %s",
+              this,
+              firstRespelt));
+    }
+    boolean unused = (isComputed() && vocabulary.words().isEmpty()) || anyWord;
+    if (unknown > 0 && !unused) {
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              name,
+              "%s: %s with a category that the model does not know, such as %s; such cells count as none",
+              this,
+              Notes.count(unknown, "row"),
+              firstUnknown));
+    }
+  }
+
+  /** The first word that stood for a missing value; empty if none did. */
+  String marker() {
+    return Iterables.getFirst(markers, "");
+  }
+
+  /** All words that stood for a missing value. */
+  Set<String> markers() {
+    return markers;
+  }
+
+  /** One of its numbers or dates, for a message. */
+  String show(double value) {
+    return kind == Kind.DATE
+        ? LocalDate.ofEpochDay((long) Math.floor(value)).toString()
+        : Notes.rounded(value);
+  }
+
+  Extremes extremes() {
+    return extremes;
+  }
+
+  void blame(Mistake found) {
+    mistake = mistake.or(() -> Optional.of(found));
+    blamedSources.add(found.source());
+  }
+
+  /** Returns the sources that have a mistake in this column. */
+  Set<String> blamedSources() {
+    return blamedSources;
+  }
+
+  /** The first mistake among its cells. */
+  Optional<Mistake> mistake() {
+    return mistake;
+  }
+
+  String cell(Row row) {
+    return row.cell(position);
+  }
+
+  int position() {
+    return position;
+  }
+
+  String name() {
+    return name;
+  }
+
+  Kind kind() {
+    return kind;
+  }
+
+  Optional<ValueParser> parser() {
+    return parser;
+  }
+
+  Vocabulary vocabulary() {
+    return vocabulary;
+  }
+
+  boolean learns() {
+    return learns;
+  }
+
+  @Override
+  public String toString() {
+    return "column " + Escape.excerpt(name);
+  }
+}

@@ -1,0 +1,116 @@
+package dev.garrison.data.tables;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import dev.garrison.data.notes.Harm;
+import dev.garrison.data.notes.ListArgument;
+import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The columns of an open file that are used.
+ *
+ * @param all the inputs in the schema's order, then the label if it is read
+ * @param ignored names of the other columns
+ */
+record Fields(List<Field> all, ImmutableList<String> ignored) {
+  Field label() {
+    return Iterables.getLast(all);
+  }
+
+  /** All but the label. */
+  List<Field> inputs() {
+    return all.subList(0, all.size() - 1);
+  }
+
+  private Stream<Field> written() {
+    return all.stream().filter(field -> !field.isComputed());
+  }
+
+  /** Returns the inputs of the text columns in the row that was read last. */
+  List<SparseCell> lastSparseCells() {
+    List<SparseCell> cells = new ArrayList<>();
+    for (Field field : all) {
+      if (field.kind() == Kind.TEXT) {
+        cells.add(field.lastText());
+      }
+    }
+    return List.copyOf(cells);
+  }
+
+  List<ValueParser> parsers() {
+    return all.stream().flatMap(field -> field.parser().stream()).toList();
+  }
+
+  /** Expects unknown words in these columns, whose cells do not reach the model. */
+  void allowAnyWord(Set<String> columns) {
+    all.stream().filter(field -> columns.contains(field.name())).forEach(Field::allowAnyWord);
+  }
+
+  /** Lets unreadable cells count as missing in these columns, and in the parts of their dates. */
+  void skipMistakesIn(Set<String> columns) {
+    List<Integer> positions =
+        written().filter(field -> columns.contains(field.name())).map(Field::position).toList();
+    all.stream().filter(field -> positions.contains(field.position())).forEach(Field::skipMistakes);
+  }
+
+  /** The units of the cells so far, by column. */
+  Map<String, String> units() {
+    Map<String, String> units = new LinkedHashMap<>();
+    written()
+        .forEach(
+            field ->
+                field
+                    .parser()
+                    .map(ValueParser::unit)
+                    .filter(unit -> !unit.isEmpty())
+                    .ifPresent(unit -> units.put(field.name(), unit)));
+    return units;
+  }
+
+  /** Warns of the columns whose cells so far have another unit than in training. */
+  void compareUnits(SchemaAnnotations trained) {
+    written()
+        .forEach(
+            field ->
+                field
+                    .parser()
+                    .ifPresent(
+                        parser ->
+                            parser.compareUnit(trained.units().getOrDefault(field.name(), ""))));
+  }
+
+  /**
+   * The argument that makes a cell missing. It replaces the usual spellings, so it lists those in
+   * use.
+   */
+  ListArgument missingValuesWith(String cell) {
+    return ListArgument.missingValues(
+        Stream.concat(markers().stream(), Stream.of(cell)).distinct().toList());
+  }
+
+  /** The words that stood for missing cells so far. */
+  List<String> markers() {
+    return all.stream().flatMap(field -> field.markers().stream()).toList();
+  }
+
+  /** How many cells were missing in which columns; empty if none was. */
+  String gaps() {
+    return Notes.some(all.stream().flatMap(field -> field.gaps().stream()).toList());
+  }
+
+  /** Says which cells were filled in, and which were unknown. */
+  void tell(Notes notes, boolean filled) {
+    if (filled && !gaps().isEmpty()) {
+      notes.add(TableNote.of(Harm.MINOR, "missing cells are filled in: %s", gaps()));
+    }
+    all.forEach(field -> field.tellUnknown(notes));
+  }
+}

@@ -1,0 +1,91 @@
+package dev.garrison.data.tables;
+
+import com.google.common.base.Suppliers;
+import com.google.common.primitives.ImmutableDoubleArray;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.leaks.Dependence;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** Looks for the keys of persons or devices among a table's first rows. One thread. */
+final class KeySearch {
+  private static final int MOST_COLUMNS = 30;
+  private static final int MOST_ROWS = 100_000;
+
+  private final TableFile file;
+  private final int label;
+  private final List<KeyColumn> columns;
+  private final ImmutableDoubleArray.Builder labels = ImmutableDoubleArray.builder();
+  private int rows;
+
+  /** Considers the columns at some positions. */
+  KeySearch(TableFile file, int label, IntStream positions) {
+    this.file = file;
+    this.label = label;
+    columns =
+        positions
+            .filter(k -> k != label)
+            .boxed()
+            .flatMap(k -> KeyColumn.of(file, k).stream())
+            .sorted(Comparator.comparing(KeyColumn::name))
+            .limit(MOST_COLUMNS)
+            .toList();
+  }
+
+  void add(Row row) {
+    if (rows < MOST_ROWS && !columns.isEmpty()) {
+      rows++;
+      Readings number = Numbers.read(row.cell(label));
+      labels.add(number.isValid() ? number.any() : row.cell(label).hashCode());
+      columns.forEach(column -> column.add(row));
+    }
+  }
+
+  /** The likeliest first, and of equally likely ones that with the largest groups. */
+  List<KeyColumn> keys(boolean classes) {
+    Supplier<Dependence> dependence =
+        Suppliers.memoize(() -> new Dependence(rows, labels.build()::get, classes, rows));
+    return columns.stream()
+        .filter(column -> column.isKey(dependence))
+        .sorted(Comparator.comparing(KeyColumn::name).thenComparingInt(KeyColumn::groups))
+        .toList();
+  }
+
+  /** Records keys, and warns that a split which ignores the first flatters the model. */
+  void tell(List<KeyColumn> keys, TableOptions options) {
+    for (KeyColumn key : keys) {
+      String name = file.names().get(key.position());
+      file.notes().findings().addKey(new TableFindings.Key(name, key.groups()));
+    }
+    if (!keys.isEmpty()) {
+      warn(keys.get(0), options);
+    }
+  }
+
+  private void warn(KeyColumn key, TableOptions options) {
+    String name = file.names().get(key.position());
+    file.notes()
+        .doubt(
+            "column %s looks like the key of a person or device (%d values in %d rows), and the scores are too good if one is among both training and test rows; %skeep their rows together with %s%s"
+                .formatted(
+                    Escape.excerpt(name),
+                    key.groups(),
+                    key.rows(),
+                    key.name() == KeyName.NONE
+                        ? "if it holds ordinary codes, say %s, and if it is a key, "
+                            .formatted(Notes.argument("category", name))
+                        : "",
+                    Notes.argument("split-by", name),
+                    replaced(options)));
+  }
+
+  private static String replaced(TableOptions options) {
+    if (options.is(TableOptions.Method.LATEST)) {
+      return ", in place of split:latest"
+          + options.splitBy().map(name -> " and " + Notes.argument("split-by", name)).orElse("");
+    }
+    return options.is(TableOptions.Method.RANDOM) ? ", in place of split:random" : "";
+  }
+}

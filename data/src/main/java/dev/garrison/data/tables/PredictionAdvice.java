@@ -1,0 +1,120 @@
+package dev.garrison.data.tables;
+
+import dev.garrison.data.drift.InputDrift;
+import dev.garrison.data.notes.Harm;
+import dev.garrison.data.notes.TableNote;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Warns of new examples that can be read, but whose predictions would mislead. One thread. */
+final class PredictionAdvice {
+  /** In deviations from the training mean. */
+  private static final int FAR = 20;
+
+  /** Fewer rows say nothing about the scale of their column. */
+  private static final int FEWEST_ROWS = 5;
+
+  private final TableFile file;
+  private final Fields fields;
+  private final List<Column> columns;
+  private final InputDrift drift;
+  private final Map<String, Scaling> moments;
+  private final BitSet warnedOfRange = new BitSet();
+  private final boolean standardized;
+  private boolean warnedOfGap;
+  private long previousLine;
+
+  PredictionAdvice(TableFile file, Fields fields, Schema schema, SchemaAnnotations annotations) {
+    moments = annotations.moments();
+    this.file = file;
+    this.fields = fields;
+    columns = Matching.table(schema, file.notes()).columns();
+    drift = ColumnMisfits.drift(schema, annotations, false);
+    standardized =
+        columns.stream()
+            .anyMatch(
+                column ->
+                    column instanceof Column.Numeric numeric
+                        && !numeric.scaling().equals(Scaling.NONE));
+    previousLine = file.headerLine();
+  }
+
+  /** Takes each example in turn, with its raw values. */
+  void check(Row row, double[] raw) {
+    checkGap(row);
+    drift.add(raw);
+    for (int k = 0; k < raw.length; k++) {
+      if (isFar(columns.get(k), raw[k]) && !warnedOfRange.get(k)) {
+        warnedOfRange.set(k);
+        Field field = fields.all().get(k);
+        file.notes()
+            .add(
+                TableNote.ofColumn(
+                    Harm.MISREAD,
+                    field.name(),
+                    "line %d: %s: %s is more than %d deviations from the training mean; check the column's units and notation",
+                    row.line(),
+                    field,
+                    Notes.quoted(field.cell(row)),
+                    FAR));
+      } else if (leavesConstant(columns.get(k), raw[k]) && !warnedOfRange.get(k)) {
+        warnedOfRange.set(k);
+        Field field = fields.all().get(k);
+        file.notes()
+            .add(
+                TableNote.ofColumn(
+                    Harm.MISREAD,
+                    field.name(),
+                    "line %d: %s has a deviation of exactly 1 in the schema; if it was constant in training, %s spoils the prediction, so train again",
+                    row.line(),
+                    field,
+                    Notes.quoted(field.cell(row))));
+      }
+    }
+  }
+
+  /** After the last example, warns of the columns that are unlike those of training as a whole. */
+  void checkColumns() {
+    if (drift.rows() >= FEWEST_ROWS) {
+      Map<String, String> found = new LinkedHashMap<>(drift.farOff());
+      found.putAll(drift.changed());
+      found.forEach((column, how) -> file.notes().add(InputDrift.warning(column, how)));
+    }
+  }
+
+  /** Revision 1 of the reader gives a constant column a deviation of 1. */
+  private boolean leavesConstant(Column column, double value) {
+    return standardized
+        && column instanceof Column.Numeric numeric
+        && numeric.scaling().deviation() == 1
+        && Math.abs(numeric.scaling().apply(value)) > 1e-3;
+  }
+
+  /** A deviation of 1 marks an unscaled or constant column, whose range is unknown. */
+  private boolean isFar(Column column, double value) {
+    return column instanceof Column.Numeric numeric
+        && numeric.scaling().deviation() != 1
+        && Math.abs(numeric.scaling().apply(value)) > FAR
+        && Math.abs(moments.getOrDefault(column.name(), numeric.scaling()).apply(value)) > FAR;
+  }
+
+  /** Predictions that are pasted beside the table would be off from a skipped row on. */
+  private void checkGap(Row row) {
+    if (!warnedOfGap && row.line() - row.lineBreaks() > previousLine + 1) {
+      warnedOfGap = true;
+      file.notes()
+          .add(
+              TableNote.of(
+                  Harm.LOST_ROWS,
+                  "line %d holds no example and gets no prediction, so later predictions move up; delete such lines before you join the two files",
+                  previousLine + 1));
+    }
+    previousLine = row.line();
+  }
+}

@@ -1,0 +1,214 @@
+package dev.garrison.data.tables;
+
+import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
+import dev.garrison.data.notes.Harm;
+import dev.garrison.data.notes.ListArgument;
+import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.data.splits.ContentKeys;
+import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.splits.SamplingUnits;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.experiments.schema.TableInputs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Reads one file under a privacy budget. A row that does not fit the schema keeps its place, but
+ * has no values. So the schema changes neither the number of rows nor their groups. One thread.
+ */
+final class PrivateRows {
+  private record Entry(
+      long line, long splitKey, long group, Optional<double[]> values, List<SparseCell> sparse) {}
+
+  private final TableFile file;
+  private final Schema schema;
+  private final Fields fields;
+  private final RawRows reader;
+  private final RowEncoder encoder;
+  private final CanonicalCells cells;
+
+  /** The column of {@code split-by}, unless that is the unit's. */
+  private final Optional<Integer> splitColumn;
+
+  private final PersonKeys persons;
+  private final List<Entry> entries = new ArrayList<>();
+  private long unusable;
+  private String firstProblem = "";
+
+  /** Reads all rows. Without {@code split-by}, the unit's groups stay together. */
+  PrivateRows(
+      TableFile file,
+      Schema schema,
+      Fields fields,
+      Optional<String> splitBy,
+      Optional<String> unit) {
+    this.file = file;
+    this.schema = schema;
+    this.fields = fields;
+    TableInputs inputs = Matching.table(schema, file.notes());
+    fields.parsers().forEach(ValueParser::allowMixedUnits);
+    reader = new RawRows(file, fields, inputs.missing(), Optional.empty());
+    encoder = new RowEncoder(Set.of(), inputs);
+    persons = new PersonKeys(file.names(), splitBy);
+    SplitKeys keys = new SplitKeys(file, fields, splitBy);
+    Optional<UnitColumn> groups = unit.map(name -> new UnitColumn(file, name, file.notes()));
+    if (groups.isPresent()
+        && fields.all().stream().anyMatch(field -> field.position() == groups.get().position())) {
+      file.notes()
+          .add(
+              TableNote.of(
+                  Harm.PRIVACY,
+                  "the schema trains on the keys in %s; if each export assigns them anew, the privacy budget does not hold, so give %s",
+                  unit.get(),
+                  ListArgument.of("drop", unit.get())));
+    }
+    cells = new CanonicalCells(file.format());
+    splitColumn =
+        splitBy
+            .map(name -> file.names().resolve("split-by", name, file.names().size() - 1))
+            .filter(k -> groups.isEmpty() || groups.get().position() != k);
+    for (Row row = file.next(); row != null; row = file.next()) {
+      try {
+        file.checkWidth(row);
+        long group = groups.isPresent() ? groups.get().of(row) : entries.size();
+        long key = splitColumn.isPresent() ? keys.of(cells.keyOnly(row, splitColumn.get())) : group;
+        Optional<double[]> values = values(row);
+        entries.add(
+            new Entry(
+                row.line(),
+                key,
+                group,
+                values,
+                values.isPresent() ? fields.lastSparseCells() : List.of()));
+        persons.add(row);
+      } catch (Mistake e) {
+        note(row, e);
+      }
+      RawRows.checkRoom(entries.size(), fields.all().size(), file.notes());
+    }
+    if (unusable > 0) {
+      file.notes()
+          .add(
+              TableNote.of(
+                  Harm.LOST_ROWS,
+                  "%s cannot be used, and under a privacy budget such rows count as zero; the first is %s",
+                  Notes.count(unusable, "row"),
+                  firstProblem));
+    }
+    if (entries.isEmpty()) {
+      throw noneUsable();
+    }
+    new Fields(fields.inputs(), fields.ignored())
+        .tell(file.notes(), inputs.missing() == TableInputs.Missing.MEAN);
+  }
+
+  private Optional<double[]> values(Row row) {
+    try {
+      double[] values =
+          reader
+              .values(cells.of(row, file, fields))
+              .orElseThrow(() -> new Mistake(row, () -> "a cell is missing"));
+      CanonicalCells.roundLarge(values, fields);
+      Optional<String> overflow = encoder.overflow(values, schema.label());
+      if (overflow.isPresent()) {
+        throw new Mistake(row, overflow::get);
+      }
+      return Optional.of(values);
+    } catch (Mistake e) {
+      note(row, e);
+      return Optional.empty();
+    }
+  }
+
+  private void note(Row row, Mistake mistake) {
+    if (unusable++ == 0) {
+      firstProblem = file.explain(row, mistake);
+    }
+  }
+
+  UserException noneUsable() {
+    return unusable == 0
+        ? RawRows.none(file.notes())
+        : file.notes().refusal("has no row that can be used; the first problem is " + firstProblem);
+  }
+
+  int[] all() {
+    return IntStream.range(0, entries.size()).toArray();
+  }
+
+  /** Whether a column decides the split, so that the sizes of its parts depend on no schema. */
+  boolean splitsByColumn() {
+    return splitColumn.isPresent();
+  }
+
+  /** Splits the rows. Examples that are made afterwards have the keys of this split. */
+  HeldOut split(double share, Seed seed, SchemaAnnotations annotations) {
+    if (!splitsByColumn()) {
+      int[] usable = IntStream.of(all()).filter(k -> entries.get(k).values().isPresent()).toArray();
+      long[] keys =
+          ContentKeys.of(
+              examples(usable, annotations), withValues(usable).mapToLong(Entry::group).toArray());
+      for (int k = 0; k < usable.length; k++) {
+        Entry entry = entries.get(usable[k]);
+        entries.set(
+            usable[k],
+            new Entry(entry.line(), keys[k], entry.group(), entry.values(), entry.sparse()));
+      }
+    }
+    return HeldOut.byKey(entries.size(), index -> entries.get(index).splitKey(), share, seed);
+  }
+
+  Map<String, Integer> repeatedKeys() {
+    return persons.repeated();
+  }
+
+  /** Those of some rows that have values. */
+  Rows usable(int[] indices) {
+    return new Rows(
+            withValues(indices).map(entry -> entry.values().orElseThrow()).toList(),
+            ImmutableLongArray.copyOf(withValues(indices).mapToLong(Entry::line)),
+            ImmutableLongArray.copyOf(withValues(indices).mapToLong(Entry::splitKey)))
+        .withSparse(withValues(indices).map(Entry::sparse).toList());
+  }
+
+  /** The units among the {@link #examples} of the same rows. */
+  SamplingUnits units(int[] indices) {
+    return SamplingUnits.ofGroups(withValues(indices).mapToLong(Entry::group).toArray());
+  }
+
+  /** The usable rows. A data set cannot be empty, so it may be one blank row that is in no unit. */
+  Dataset examples(int[] indices, SchemaAnnotations annotations) {
+    Rows rows = usable(indices);
+    if (rows.size() == 0) {
+      double[] blank = new double[fields.all().size()];
+      List<Column> columns = Matching.table(schema, file.notes()).columns();
+      for (int k = 0; k < blank.length; k++) {
+        Column column =
+            k < columns.size() ? columns.get(k) : ColumnMisfits.asColumn(schema.label());
+        blank[k] =
+            column instanceof Column.Numeric numeric
+                ? numeric.scaling().mean()
+                : k < columns.size() ? Double.NaN : 0;
+      }
+      rows =
+          new Rows(List.of(blank), ImmutableLongArray.of(0), ImmutableLongArray.of())
+              .withSparse(List.of(encoder.emptySparseCells()));
+    }
+    return new EncodedRows(rows, schema, annotations, file.notes());
+  }
+
+  private Stream<Entry> withValues(int[] indices) {
+    return IntStream.of(indices).mapToObj(entries::get).filter(entry -> entry.values().isPresent());
+  }
+}

@@ -1,0 +1,312 @@
+package dev.garrison.data.tables;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.primitives.ImmutableDoubleArray;
+import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.core.UserException;
+import dev.garrison.data.notes.Harm;
+import dev.garrison.data.notes.NoteGroup;
+import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.experiments.schema.TableLimits;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Reads the rows of a labelled table as raw values, NaN where one is missing, with the label last.
+ * Goes through all rows before it complains. One thread.
+ */
+final class RawRows {
+  /** An array's header, and the row's share of lists and indices. */
+  private static final int BYTES_PER_ROW = 40;
+
+  private static final double HEAP_SHARE = 0.8;
+  private static final long HEAP = Runtime.getRuntime().maxMemory();
+
+  private final TableFile file;
+  private final Fields fields;
+  private final TableInputs.Missing missing;
+  private final Notes notes;
+  private final boolean[] lacking;
+  private final List<double[]> rows = new ArrayList<>();
+  private final List<List<SparseCell>> sparse = new ArrayList<>();
+  private final Optional<SplitKeys> hashes;
+  private final ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
+  private final ImmutableLongArray.Builder keys = ImmutableLongArray.builder();
+  private final Mistakes mistakes;
+  private Optional<SourceColumn> source = Optional.empty();
+  private long sparseBytes;
+  private long dropped;
+  private long unlabelled;
+  private final Map<Field, SkippedCells> skipped = new LinkedHashMap<>();
+
+  /** A column's unreadable cells, counted by source. */
+  private record SkippedCells(Mistake first, Multiset<String> sources) {}
+
+  RawRows(TableFile file, Fields fields, TableInputs.Missing missing, Optional<SplitKeys> hashes) {
+    this.file = file;
+    this.fields = fields;
+    this.missing = missing;
+    this.hashes = hashes;
+    notes = file.notes();
+    mistakes = new Mistakes(file, fields);
+    lacking = new boolean[fields.all().size()];
+  }
+
+  /** The same, and shows each row that becomes an example to a listener. */
+  static Rows read(
+      TableFile file,
+      Fields fields,
+      TableInputs.Missing missing,
+      Optional<SplitKeys> hashes,
+      Optional<SourceColumn> source,
+      Consumer<Row> examples) {
+    source.ifPresent(column -> column.checkUse(fields));
+    RawRows reader = new RawRows(file, fields, missing, hashes);
+    reader.source = source;
+    return reader.all(examples);
+  }
+
+  /** Refuses a table before it fills the heap. */
+  static void checkRoom(long rows, int columns, Notes notes) {
+    checkRoom(rows, columns, 0, notes);
+  }
+
+  private static void checkRoom(long rows, int columns, long sparseBytes, Notes notes) {
+    if (sparseBytes + rows * (BYTES_PER_ROW + (double) Double.BYTES * columns)
+        > HEAP_SHARE * HEAP) {
+      throw notes.refusal(
+          "more than %d rows of %d columns do not fit in %d MB of memory; raise -Xmx in GARRISON_JAVA_OPTS, or drop columns, or stream it as shards (garrison data --write-manifest)"
+              .formatted(rows - 1, columns, HEAP >> 20));
+    }
+  }
+
+  static UserException none(Notes notes) {
+    return notes.refusal("has no row that can be used; add some");
+  }
+
+  private Rows all(Consumer<Row> examples) {
+    if (missing != TableInputs.Missing.DROP) {
+      checkRoom(file.statedRows(), lacking.length, notes);
+    }
+    for (Row row = file.next(); row != null; row = file.next()) {
+      mistakes.check(row, read -> add(read, examples));
+    }
+    if (!mistakes.isEmpty()) {
+      throw mistakes.refusal();
+    }
+    if (dropped > 0) {
+      String loss =
+          "%d of %d rows are dropped for missing cells: %s"
+              .formatted(dropped, dropped + rows.size(), fields.gaps());
+      String remedy = "; to keep them, say missing:mean, or leave a column out with drop:NAME";
+      if (rows.isEmpty()) {
+        throw notes.refusal(loss + remedy);
+      }
+      notes.add(TableNote.ofText(Harm.LOST_ROWS, dropped > rows.size() ? loss + remedy : loss));
+    }
+    if (unlabelled > 0) {
+      notes.add(
+          TableNote.of(
+              Harm.LOST_ROWS,
+              "%d of %d rows are dropped for a missing label: %s",
+              unlabelled,
+              unlabelled + rows.size(),
+              fields.label().gaps().orElseThrow()));
+    }
+    if (rows.isEmpty()) {
+      throw none(notes);
+    }
+    new Fields(fields.inputs(), fields.ignored()).tell(notes, missing == TableInputs.Missing.MEAN);
+    fields.label().tellUnknown(notes);
+    warnOfSkippedCells();
+    Rows read =
+        new Rows(
+            rows,
+            lines.build(),
+            keys.build(),
+            ImmutableDoubleArray.of(),
+            source.map(SourceColumn::finish),
+            sparse);
+    Placeholders.check(fields, read, notes);
+    return read;
+  }
+
+  private void warnOfSkippedCells() {
+    skipped.forEach(
+        (field, cells) -> {
+          String effect =
+              dropsRowFor(field) ? "such rows are dropped" : "such cells count as missing";
+          notes.add(
+              cells
+                  .first()
+                  .note()
+                  .precededBy(
+                      "%s has %s from %s, and %s: "
+                          .formatted(
+                              field,
+                              Notes.count(cells.sources().size(), "unreadable cell"),
+                              Notes.sources(cells.sources().elementSet()),
+                              effect)));
+        });
+  }
+
+  private boolean dropsRowFor(Field field) {
+    return missing == TableInputs.Missing.DROP || field.equals(fields.label());
+  }
+
+  Mistakes mistakes() {
+    return mistakes;
+  }
+
+  private void add(Row row, Consumer<Row> examples) throws Mistake {
+    if (source.isPresent() && !source.get().admits(row)) {
+      return;
+    }
+    Optional<double[]> values = values(row);
+    if (values.isEmpty()) {
+      return;
+    }
+    if (hashes.isPresent()) {
+      keys.add(hashes.get().of(row));
+    }
+    if (mistakes.isEmpty()) {
+      rows.add(values.get());
+      addSparse(fields.lastSparseCells());
+      lines.add(row.line());
+      source.ifPresent(column -> column.add(row));
+      examples.accept(row);
+      checkRoom(rows.size(), lacking.length, sparseBytes, notes);
+    }
+  }
+
+  private void addSparse(List<SparseCell> cells) {
+    if (!cells.isEmpty()) {
+      sparse.add(cells);
+      sparseBytes += cells.stream().mapToLong(SparseCell::heapBytes).sum();
+    }
+  }
+
+  /** One row's values; empty if it is dropped for a missing cell. */
+  Optional<double[]> values(Row row) throws Mistake {
+    file.checkWidth(row);
+    file.checkLength(row, fields);
+    if (missing == TableInputs.Missing.MEAN && fields.label().lacks(row)) {
+      unlabelled++;
+      return Optional.empty();
+    }
+    boolean any = false;
+    for (int k = 0; k < lacking.length; k++) {
+      lacking[k] = fields.all().get(k).lacks(row);
+      any |= lacking[k];
+    }
+    if (any && missing == TableInputs.Missing.DROP) {
+      dropped++;
+      return Optional.empty();
+    }
+    double[] values = new double[lacking.length];
+    Mistake first = null;
+    boolean usable = true;
+    for (int k = 0; k < values.length; k++) {
+      Field field = fields.all().get(k);
+      boolean label = k == values.length - 1;
+      try {
+        values[k] = lacking[k] ? gap(row, field, label) : value(row, field, label);
+      } catch (Mistake e) {
+        if (field.skipsMistakes() && !field.cell(row).isEmpty()) {
+          skip(field, e);
+          values[k] = Double.NaN;
+          usable &= !dropsRowFor(field);
+          continue;
+        }
+        mistakes.addCell(field, row, e);
+        first = first == null ? e : first;
+      }
+    }
+    if (first != null) {
+      throw first;
+    }
+    return usable ? Optional.of(values) : Optional.empty();
+  }
+
+  private void skip(Field field, Mistake mistake) {
+    if (!field.isComputed()) {
+      skipped
+          .computeIfAbsent(field, unused -> new SkippedCells(mistake, HashMultiset.create()))
+          .sources()
+          .add(mistake.source());
+    }
+  }
+
+  private double gap(Row row, Field field, boolean label) throws Mistake {
+    if (missing == TableInputs.Missing.MEAN) {
+      return Double.NaN;
+    }
+    String cell = field.cell(row);
+    boolean mayBeReal = !cell.isEmpty() && field.learns();
+    throw Mistake.inCell(
+        row,
+        () ->
+            TableNote.ofColumn(
+                Harm.MISREAD,
+                field.name(),
+                "%s: %s%s; fill it in, or say missing:mean or missing:drop%s%s",
+                field,
+                label ? "the label " : "",
+                cell.isEmpty() ? "is empty" : Notes.quoted(cell) + " stands for a missing value",
+                label ? " to drop such rows" : "",
+                label
+                    ? (mayBeReal ? ", or 'missing-values:()' if it is a real value" : "")
+                    : field
+                        .argument(Kind.CATEGORY)
+                        .within(", or %s if it is a real value")
+                        .onlyIf(mayBeReal)));
+  }
+
+  private double value(Row row, Field field, boolean label) throws Mistake {
+    double value = field.read(row);
+    if (label && Double.isNaN(value)) {
+      value = field.withOtherEnding(row, notes);
+    }
+    if (label && Double.isNaN(value)) {
+      throw Mistake.inCell(
+          row,
+          () ->
+              TableNote.ofColumn(
+                  Harm.MISREAD,
+                  field.name(),
+                  "%s: class %s is not among the schema's classes, %s; correct it, or add the class to the training rows or the schema",
+                  field,
+                  Notes.quoted(field.cell(row)),
+                  Notes.some(field.vocabulary().words())));
+    }
+    // An input's limit is on the training rows, which are at least a hundredth of all
+    if (field.learns() && field.kind() == Kind.CATEGORY && value >= TableLimits.CLASSES) {
+      throw label
+          ? notes.refusal(
+              "%s: has more classes than the limit of %d; name another column as label"
+                  .formatted(field, TableLimits.CLASSES))
+          : tooManyWords();
+    }
+    return value;
+  }
+
+  /** Refuses all inputs that have too many words in the rows so far. */
+  private UserException tooManyWords() {
+    return notes.refusal(
+        NoteGroup.join(
+            fields.inputs().stream()
+                .filter(input -> input.vocabulary().words().size() > TableLimits.CATEGORIES)
+                .map(
+                    input ->
+                        ColumnAdvice.tooMany(
+                            input, "more than " + (input.vocabulary().words().size() - 1)))
+                .toList()));
+  }
+}

@@ -1,0 +1,197 @@
+package dev.garrison.data.tables;
+
+import com.google.common.primitives.ImmutableDoubleArray;
+import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.data.votes.Vote;
+import dev.garrison.experiments.RowSources;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Makes the schema of a table that does not fit in memory. */
+public final class SampledSchema {
+  private SampledSchema() {}
+
+  /**
+   * The text of the request's schema, or else of one that is learnt from a {@link RowSample} of the
+   * files that a {@link KindVote} accepts.
+   *
+   * @param annotations of the request's schema
+   * @param files at least one, below the root
+   */
+  public static String of(
+      TableRequest request,
+      TableOptions options,
+      SchemaAnnotations annotations,
+      Path root,
+      List<Path> files,
+      Vote vote,
+      ShardOrigin origin) {
+    Notes notes = new Notes(request.file());
+    if (request.schema().isPresent()) {
+      Schema schema = ImposedSchema.of(request, options, notes);
+      Notes quiet = new Notes(files.get(0), unlogged -> {});
+      try (TableFile file =
+          StreamedTable.open(root, files.get(0), request.format(), schema, quiet)) {
+        ImposedSchema.checkColumns(
+            request, file, new Matching(file, schema, annotations).fields(true));
+      }
+      return annotations.withConstantWords(Set.of()).toJson(schema);
+    }
+    return fromSample(
+        request,
+        options,
+        root,
+        files,
+        vote,
+        origin,
+        false,
+        (file, fields, rows) -> {
+          SchemaFit fit = new SchemaFit(file, fields, request, rows.values(), rows.values(), true);
+          rows.sources().ifPresent(fit::bySource);
+          Schema schema = fit.schema();
+          return fit.annotations().withConstantWords(Set.of()).toJson(schema);
+        });
+  }
+
+  /** The summary of such a sample, which may be of one class. */
+  public static TableSummary summary(
+      TableRequest request, TableOptions options, Path root, List<Path> files, Vote vote) {
+    return fromSample(
+        request,
+        options,
+        root,
+        files,
+        vote,
+        ShardOrigin.FILES,
+        true,
+        (file, fields, rows) -> Summarizer.of(file, fields, rows, request, 1));
+  }
+
+  private interface Fit<T> {
+    T of(TableFile file, Fields fields, Rows rows);
+  }
+
+  private static <T> T fromSample(
+      TableRequest request,
+      TableOptions options,
+      Path root,
+      List<Path> files,
+      Vote vote,
+      ShardOrigin origin,
+      boolean summarizes,
+      Fit<T> fit) {
+    Notes notes = new Notes(request.file());
+    if (request.label().equals(TableRequest.SCHEMAS_LABEL)) {
+      throw notes.refusal(
+          "argument label is missing; name the column to predict with label:NAME, or give schema:FILE");
+    }
+    KindVote kinds;
+    try (TableFile first = open(request, root, files.get(0))) {
+      kinds = new KindVote(first.names(), request, vote, vote.f(files.size()));
+    }
+    // Where shards can be outvoted, each is a source with its own notation
+    boolean byShard = options.readsBySource() && vote.f(files.size()) > 0;
+    RowSample sample = sample(request, root, files, byShard, Optional.of(kinds));
+    TableRequest settled = kinds.decide();
+    List<Path> accepted = files.stream().filter(kinds::accepts).toList();
+    if (accepted.isEmpty()) {
+      throw notes.refusal(
+          "every file disagrees with the others in some column; correct them, or give --f 0");
+    } else if (accepted.size() < files.size()) {
+      sample = sample(request, root, accepted, byShard, Optional.empty());
+    }
+    if (origin != ShardOrigin.FILES) {
+      sample.takeCategoriesForStrings();
+    }
+    // Both passes are open together, so that their notes are logged in one order
+    try (TableFile surveyed = TableFile.of(sample.rows(), request.format(), notes);
+        TableFile file = TableFile.of(sample.rows(), request.format(), notes)) {
+      if (byShard) {
+        surveyed.sources().readFromRows();
+      }
+      Inference inference = new Inference(surveyed, settled, options, Set.of()).ofShards(origin);
+      Fields fields = (summarizes ? inference.ofSummary() : inference).fields();
+      file.checkConversions(fields);
+      Rows rows = readable(file, fields, request, SourceColumn.of(file, options, row -> false));
+      Placeholders.check(fields, rows, notes);
+      new TableReview(options, fields, Optional.of(inference), notes).ofColumns(rows);
+      Outliers.check(fields, rows, notes);
+      return fit.of(file, fields, rows);
+    }
+  }
+
+  private static RowSample sample(
+      TableRequest request,
+      Path root,
+      List<Path> files,
+      boolean byShard,
+      Optional<KindVote> kinds) {
+    RowSample sample = null;
+    for (Path path : files) {
+      try (TableFile file = open(request, root, path)) {
+        sample = sample == null ? new RowSample(file, request) : sample;
+        sample.continueWith(byShard ? root.relativize(path).toString() : "");
+        if (kinds.isPresent()) {
+          kinds.get().add(path, file, sample);
+        } else {
+          sample.add(file, row -> {});
+        }
+      }
+    }
+    return sample;
+  }
+
+  private static TableFile open(TableRequest request, Path root, Path path) {
+    Notes quiet = new Notes(path, unlogged -> {});
+    return StreamedTable.part(root, path, request.format(), quiet)
+        .orElseGet(
+            () ->
+                TableFile.open(
+                    path, request.format(), List.of(request.label()), true, Mapping.NONE, quiet));
+  }
+
+  /** A few mistakes are left to the pass over the shards, which can name their files. */
+  private static Rows readable(
+      TableFile file, Fields fields, TableRequest request, Optional<SourceColumn> source) {
+    List<String> sources = new ArrayList<>();
+    RawRows reader = new RawRows(file, fields, request.missing(), Optional.empty());
+    List<double[]> values = new ArrayList<>();
+    List<List<SparseCell>> sparse = new ArrayList<>();
+    int mistakes = 0;
+    ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
+    for (Row row = file.next(); row != null; row = file.next()) {
+      try {
+        Optional<double[]> read = reader.values(row);
+        if (read.isPresent()) {
+          values.add(read.get());
+          sparse.add(fields.lastSparseCells());
+          lines.add(row.line());
+          if (source.isPresent()) {
+            sources.add(row.cell(source.get().position()));
+          }
+        }
+      } catch (Mistake e) {
+        mistakes++;
+        reader.mistakes().addRow(row, e);
+      }
+    }
+    if (mistakes > values.size()) {
+      throw file.notes().refusal(reader.mistakes().causes());
+    } else if (values.isEmpty()) {
+      throw RawRows.none(file.notes());
+    }
+    return new Rows(
+        values,
+        lines.build(),
+        ImmutableLongArray.of(),
+        ImmutableDoubleArray.of(),
+        source.map(column -> RowSources.of(sources)),
+        sparse);
+  }
+}

@@ -1,0 +1,169 @@
+package dev.garrison.data.tables;
+
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import dev.garrison.core.UserException;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.notes.Harm;
+import dev.garrison.data.notes.TableNote;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.experiments.schema.TableInputs;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** One site's table under a federation's schema. */
+public final class SiteTable {
+  private static final Logger LOG = LogManager.getLogger();
+
+  private SiteTable() {}
+
+  /** The same, but if {@code tolerated} is present, it gets such columns' names after a warning. */
+  public static Table load(
+      TableRequest request,
+      TableOptions options,
+      SchemaAnnotations annotations,
+      Optional<String> accept,
+      Optional<Path> home,
+      Optional<Consumer<String>> tolerated) {
+    boolean splitIsChosen =
+        request.testFile().isPresent() || options.split().isPresent() || options.hashes();
+    Optional<SplitMemory> memory =
+        home.filter(dir -> !splitIsChosen)
+            .map(dir -> new SplitMemory(dir.resolve("split.json"), request));
+    TableLoader loader = new TableLoader(request, options, memory);
+    try {
+      Table table = loader.load(annotations);
+      Set<String> accepted =
+          accept
+              .map(list -> columns(list, table.schema(), new Notes(request.file())))
+              .orElse(Set.of());
+      Map<String, String> farOff = loader.misfits().farOff();
+      loader.misfits().warnExceptOf(Sets.union(accepted, farOff.keySet()));
+      check(farOff, accepted, home.isPresent() && tolerated.isEmpty());
+      tolerated.ifPresent(Sets.difference(farOff.keySet(), accepted)::forEach);
+      warnOfUnscaled(table, request);
+      if (memory.isPresent()) {
+        memory.get().save();
+      }
+      return table;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } finally {
+      loader.log();
+    }
+  }
+
+  private static void check(Map<String, String> misfits, Set<String> accepted, boolean stops) {
+    Optional<String> problem = problem(misfits, accepted);
+    if (stops && problem.isPresent()) {
+      throw new UserException(problem.get());
+    }
+    problem.ifPresent(text -> LOG.warn("{} (a site with a limit would stop here)", text));
+  }
+
+  static Optional<String> problem(Map<String, String> misfits, Set<String> accepted) {
+    Maps.filterKeys(misfits, accepted::contains)
+        .values()
+        .forEach(text -> LOG.info("{}; accepted", text));
+    Map<String, String> open = Maps.filterKeys(misfits, name -> !accepted.contains(name));
+    if (open.isEmpty()) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        Escape.oneLine(
+            "%s; convert with mapping:FILE, or add %s if the cells are right"
+                .formatted(
+                    String.join("; ", open.values()),
+                    Notes.argument("accept", String.join("+", misfits.keySet())))));
+  }
+
+  /**
+   * Refuses a schema that trains on free text which the member has not named, since a server
+   * chooses the schema.
+   *
+   * @param named the member's columns of text, like {@code a+b}
+   */
+  public static void requireNamedText(Schema schema, Optional<String> named, Path file) {
+    List<String> names =
+        Lists.transform(((TableInputs) schema.inputs()).textColumns(), Column::name);
+    if (names.isEmpty()) {
+      return;
+    }
+    Notes notes = new Notes(file);
+    ColumnNames columns = new ColumnNames(Optional.of(new Row(1, names)), names.size(), notes);
+    Set<Integer> accepted = new HashSet<>();
+    for (String name : named.map(columns::split).orElse(List.of())) {
+      columns.find(name).ifPresent(accepted::add);
+    }
+    if (accepted.size() < names.size()) {
+      throw notes.refusal(
+          "the schema trains on the free text in %s, so updates can tell the server which words occur; add %s to --data to accept that, or ask for a schema without it"
+              .formatted(Notes.some(names), Notes.argument("text", String.join("+", names))));
+    }
+  }
+
+  static void warnOfUnscaled(Table table, TableRequest request) {
+    List<Column> numbers =
+        ((TableInputs) table.schema().inputs())
+            .columns().stream().filter(Column.Numeric.class::isInstance).toList();
+    if (request.scale()
+        && !numbers.isEmpty()
+        && numbers.stream()
+            .allMatch(column -> ((Column.Numeric) column).scaling().equals(Scaling.NONE))) {
+      new Notes(request.file())
+          .warn(
+              "the schema has no means and deviations, so units cannot be checked and large numbers may spoil the training; garrison site merge makes a schema with them, and scale:false says that none are wanted");
+    }
+  }
+
+  static Set<String> columns(String list, Schema schema, Notes notes) {
+    List<String> all =
+        Stream.concat(
+                Matching.table(schema, notes).names().stream(), Stream.of(schema.label().name()))
+            .toList();
+    ColumnNames names = new ColumnNames(Optional.of(new Row(1, all)), all.size(), notes);
+    Set<String> found = new HashSet<>();
+    notes.hold();
+    for (String name : names.split(list)) {
+      // The next run's schema may lack a column that an earlier one had
+      names
+          .find(name)
+          .map(names::get)
+          .ifPresentOrElse(
+              found::add,
+              () ->
+                  notes.add(
+                      TableNote.ofColumn(
+                          Harm.MINOR,
+                          name,
+                          "accept:%s is ignored, since the schema has no such column",
+                          name)));
+    }
+    notes.release();
+    return found;
+  }
+
+  /** Summarizes a table, leaving out what fewer than {@code minCount} rows have. */
+  public static TableSummary summarize(TableRequest request, TableOptions options, int minCount) {
+    TableLoader loader = new TableLoader(request, options, Set.of());
+    try {
+      return loader.summary(minCount);
+    } finally {
+      loader.log();
+    }
+  }
+}

@@ -1,0 +1,426 @@
+package dev.garrison.data.tables;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.core.Seed;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.splits.HeldOut;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.experiments.schema.TableInputs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Reads a table's files, and splits the rows for training and tests. Used once. */
+final class TableLoader {
+  private static final Logger LOG = LogManager.getLogger();
+
+  private final TableRequest request;
+  private final TableOptions options;
+  private final Notes notes;
+  private final Notes testNotes;
+  private final Mapping mapping;
+  private final Optional<SplitMemory> memory;
+  private final ColumnMisfits misfits = new ColumnMisfits();
+  private final boolean atSite;
+  private final Set<String> asWords;
+  private final List<Runnable> heldBack = new ArrayList<>();
+  private final List<Field> used = new ArrayList<>();
+  private Set<String> lenient = Set.of();
+  private Optional<String> overview = Optional.empty();
+  private Optional<OtherReadings> guesses = Optional.empty();
+  private Optional<SourceColumn> source = Optional.empty();
+
+  /** The test rows are empty where they have their own file. */
+  private record Parts(Rows train, Rows test) {}
+
+  TableLoader(TableRequest request, TableOptions options, Set<String> asWords) {
+    this(request, options, asWords, Optional.empty(), false);
+  }
+
+  /** For a site, which reports the {@link #misfits} itself. */
+  TableLoader(TableRequest request, TableOptions options, Optional<SplitMemory> memory) {
+    this(request, options, Set.of(), memory, true);
+  }
+
+  private TableLoader(
+      TableRequest request,
+      TableOptions options,
+      Set<String> asWords,
+      Optional<SplitMemory> memory,
+      boolean atSite) {
+    this.atSite = atSite;
+    this.memory = memory;
+    mapping = Mapping.of(options.mapping());
+    this.asWords = asWords;
+    this.options = options;
+    this.request = request;
+    notes = new Notes(request.file(), heldBack::add);
+    testNotes = new Notes(request.testFile().orElse(request.file()), heldBack::add);
+    notes.hold();
+    testNotes.hold();
+  }
+
+  void warn(String text) {
+    notes.warn(text);
+  }
+
+  void add(TableNote note) {
+    notes.add(note);
+  }
+
+  /** Logs the notes, which are held back until it is known that this reading counts. */
+  void log() {
+    loggingCalls().forEach(Runnable::run);
+  }
+
+  private List<Runnable> loggingCalls() {
+    notes.flush();
+    testNotes.flush();
+    List<Runnable> calls = new ArrayList<>(heldBack);
+    overview.ifPresent(text -> calls.add(() -> LOG.info(text)));
+    return calls;
+  }
+
+  /** The first mistake of each column that has any, by its name. */
+  Map<String, TableNote> mistakes() {
+    Map<String, TableNote> mistakes = new LinkedHashMap<>();
+    used.stream()
+        .filter(field -> !field.isComputed())
+        .forEach(
+            field ->
+                field
+                    .mistake()
+                    .ifPresent(first -> mistakes.putIfAbsent(field.name(), first.note())));
+    return mistakes;
+  }
+
+  /** Lets the unreadable cells of these columns count as missing. */
+  void skipMistakesIn(Set<String> columns) {
+    lenient = columns;
+  }
+
+  /**
+   * Returns the columns of numbers or dates in which only a minority of the sources has mistakes.
+   */
+  Set<String> spoiltByFewSources() {
+    int sources = guesses.orElseThrow().file().sources().count();
+    Set<String> columns = new HashSet<>(lenient);
+    for (Field field : used) {
+      Set<String> blamed = field.blamedSources();
+      boolean attributed = !blamed.isEmpty() && !blamed.contains("");
+      if (field.kind().isQuantity() && attributed && 2 * blamed.size() < sources) {
+        columns.add(field.name());
+      }
+    }
+    return columns;
+  }
+
+  /** The columns that do not fit the schema. */
+  ColumnMisfits misfits() {
+    return misfits;
+  }
+
+  /** Empty until the columns' kinds have been guessed. */
+  Optional<OtherReadings> guesses() {
+    return guesses;
+  }
+
+  /** Reads the table. The annotations are those of an imposed schema. */
+  Table load(SchemaAnnotations annotations) {
+    if (atSite || options.choosesTestRows()) {
+      checkRequest(request, options, notes);
+    }
+    checkFile(request, notes);
+    if (request.schema().isEmpty()) {
+      notes.findings().addSharedChoice(SharedChoice.SCHEMA, 0);
+    }
+    if (!options.readsBySource()) {
+      notes.findings().addSharedChoice(SharedChoice.NOTATION, 0);
+    }
+    return request.schema().isPresent() ? imposed(annotations) : learnt();
+  }
+
+  /** Like {@link #load}, with the notes that were held back. */
+  UnloggedTable unlogged(SchemaAnnotations annotations) {
+    Table table = load(annotations);
+    return new UnloggedTable(table, loggingCalls());
+  }
+
+  static void checkRequest(TableRequest request, TableOptions options, Notes notes) {
+    checkFile(request, notes);
+    if (request.testFile().isPresent()
+        && (options.choosesTestRows() || options.splitBy().isPresent())) {
+      throw notes.refusal("test-file has the test rows; leave split and split-by out");
+    }
+  }
+
+  private static void checkFile(TableRequest request, Notes notes) {
+    Path path = request.file();
+    if (Files.exists(path) && !Files.isRegularFile(path) && FileFormat.of(path).isEmpty()) {
+      throw notes.refusal(
+          "is a pipe, or a folder without Parquet files; save the table as one file");
+    }
+  }
+
+  /** Summarizes all rows of the file, which may be of one class. */
+  TableSummary summary(int minCount) {
+    checkFile(request, notes);
+    Fields fields;
+    try (TableFile file = open()) {
+      fields = new Inference(file, request, options, asWords).ofSummary().fields();
+    }
+    try (TableFile file = open()) {
+      Rows rows = read(file, fields, request.missing());
+      file.warnOfUnusedValues();
+      review(fields).ofColumns(rows);
+      Outliers.check(fields, rows, notes);
+      return Summarizer.of(file, fields, rows, request, minCount);
+    }
+  }
+
+  private Table imposed(SchemaAnnotations given) {
+    Schema schema = ImposedSchema.of(request, options, notes);
+    try (TableFile file = Matching.open(request.file(), format(given), schema, mapping, notes)) {
+      source = SourceColumn.of(file, options, row -> false);
+      SchemaAnnotations annotations = withSource(given);
+      Fields fields = new Matching(file, schema, annotations).fields(true);
+      ImposedSchema.checkColumns(request, file, fields);
+      noteSourceInput(file, fields);
+      TableSplit split = new TableSplit(request, options, file, fields);
+      Rows rows = read(file, fields, Matching.table(schema, notes).missing(), source, split::add);
+      fields.compareUnits(annotations);
+      file.warnOfUnusedValues();
+      Outliers.check(fields, rows, notes);
+      misfits.add(schema, annotations, fields, rows, notes);
+      ConstantColumns.warnOfVarying(Matching.table(schema, notes).columns(), rows, notes);
+      // These rows, or those of other sites, may have other words to learn from
+      return table(
+          schema,
+          annotations
+              .withConstantWords(Set.of())
+              .withFillsMerged(annotations.fillsMerged() || file.fillsMerged()),
+          split(split, fields, rows));
+    }
+  }
+
+  private Table learnt() {
+    Fields fields;
+    try (TableFile file = open()) {
+      Inference inference = new Inference(file, request, options, asWords);
+      fields = inference.fields();
+      guesses = Optional.of(new OtherReadings(request, file, inference, fields));
+    }
+    try (TableFile file = open()) {
+      noteSourceInput(file, fields);
+      TableSplit split = new TableSplit(request, options, file, fields);
+      source = SourceColumn.of(file, options, guesses.orElseThrow().inference()::hasStrayLabel);
+      Rows rows = read(file, fields, request.missing(), source, split::add);
+      guesses.orElseThrow().warnOfTask(rows);
+      options
+          .mapping()
+          .ifPresent(
+              path ->
+                  notes.warn(
+                      "to predict from a file like this one, give garrison predict --table "
+                          + Notes.argument("mapping", path.toString())));
+      file.warnOfUnusedValues();
+      Parts parts = withoutOutliers(fields, split(split, fields, rows));
+      boolean dropsConstants = !request.format().literal();
+      SchemaFit fit =
+          new SchemaFit(
+              file, fields, request, parts.train().values(), rows.values(), dropsConstants);
+      parts.train().sources().ifPresent(fit::bySource);
+      Schema schema = fit.schema();
+      return table(schema, withSource(fit.annotations()), parts);
+    }
+  }
+
+  private void noteSourceInput(TableFile file, Fields fields) {
+    notes.findings().setSourceInput(SourceColumn.inputIn(fields, file, options).map(Field::name));
+  }
+
+  /** Records the sources' column, so that test files and predictions are read by source too. */
+  private SchemaAnnotations withSource(SchemaAnnotations annotations) {
+    Optional<String> column = source.map(SourceColumn::name).or(annotations::sourceColumn);
+    return annotations.withSourceColumn(column.filter(name -> options.readsBySource()));
+  }
+
+  private TableReview review(Fields fields) {
+    return new TableReview(options, fields, guesses.map(OtherReadings::inference), notes);
+  }
+
+  /**
+   * Test rows all stay, since new rows will have such cells too. So do rows with sources: they are
+   * evidence, and no source may decide about another's rows.
+   */
+  private Parts withoutOutliers(Fields fields, Parts parts) {
+    Inference inference = guesses.orElseThrow().inference();
+    Rows train =
+        Outliers.without(
+            fields,
+            parts.train(),
+            field ->
+                !options.isolated()
+                    && source.isEmpty()
+                    && inference.guessed(field.position()).isPresent(),
+            notes);
+    Outliers.check(fields, parts.test(), notes);
+    return new Parts(train, parts.test());
+  }
+
+  private TableFormat format(SchemaAnnotations annotations) {
+    return request.format().fillingMerged(!options.isolated() || annotations.fillsMerged());
+  }
+
+  private TableFile open() {
+    List<String> label =
+        Stream.of(request.label())
+            .filter(name -> request.format().literal() || !name.equals("last"))
+            .toList();
+    return TableFile.open(
+        request.file(),
+        format(SchemaAnnotations.NONE),
+        label,
+        !request.format().literal(),
+        mapping,
+        notes);
+  }
+
+  private Rows read(TableFile file, Fields fields, TableInputs.Missing missing) {
+    return read(file, fields, missing, source.flatMap(column -> column.in(file)), row -> {});
+  }
+
+  private Rows read(
+      TableFile file,
+      Fields fields,
+      TableInputs.Missing missing,
+      Optional<SourceColumn> sources,
+      Consumer<Row> examples) {
+    file.checkConversions(fields);
+    used.addAll(fields.all());
+    fields.skipMistakesIn(lenient);
+    Optional<SplitKeys> keys =
+        (options.hashes() || memory.isPresent()) && !isTestFileWithoutGroups(file)
+            ? Optional.of(new SplitKeys(file, fields, options.splitBy()))
+            : Optional.empty();
+    if (!options.isolated()) {
+      keys.ifPresent(SplitKeys::allowBlanks);
+    }
+    return RawRows.read(file, fields, missing, keys, sources, examples);
+  }
+
+  private boolean isTestFileWithoutGroups(TableFile file) {
+    return file.notes() == testNotes
+        && options.splitBy().filter(name -> file.names().find(name).isEmpty()).isPresent();
+  }
+
+  /** Takes the test rows out; both parts keep the file's order. */
+  private Parts split(TableSplit split, Fields fields, Rows read) {
+    Rows rows = split.keyed(read);
+    if (request.testFile().isPresent()) {
+      review(fields).ofColumns(rows);
+      return new Parts(rows, rows.only(new int[0]));
+    }
+    HeldOut division = split.divide(rows, memory);
+    review(fields).ofSplit(rows, division, split.times(rows));
+    review(fields).ofColumns(rows);
+    Rows plain =
+        memory.isPresent()
+            ? new Rows(rows.values(), rows.lines(), ImmutableLongArray.of())
+                .withSparse(rows.sparse())
+            : rows;
+    return new Parts(plain.only(division.kept()), plain.only(division.held()));
+  }
+
+  static Seed splitSeed(TableRequest request) {
+    return new Seed(request.dataSeed()).derive("test rows");
+  }
+
+  static void checkParts(HeldOut division, boolean grouped, Notes notes) {
+    int[] test = division.held();
+    if (test.length == 0 || division.kept().length == 0) {
+      throw notes.refusal(
+          "the split by hash leaves no %s row, since there are too few different %s; choose another data-seed or test-share"
+              .formatted(test.length == 0 ? "test" : "training", grouped ? "groups" : "rows"));
+    }
+  }
+
+  private Table table(Schema schema, SchemaAnnotations annotations, Parts parts) {
+    TableInputs inputs = Matching.table(schema, notes);
+    notes.findings().sourceInput().ifPresent(column -> checkOtherInputs(inputs, column));
+    Rows test = parts.test();
+    if (request.testFile().isPresent()) {
+      try (TableFile file =
+          Matching.open(
+              request.testFile().get(), format(annotations), schema, mapping, testNotes)) {
+        Fields fields = new Matching(file, schema, annotations).fields(true);
+        fields.allowAnyWord(annotations.constantWords());
+        test = read(file, fields, inputs.missing());
+        // To score all of a table's rows, it is named as its own test file
+        if (!request.testFile().get().equals(request.file())) {
+          review(fields).ofTestFile(parts.train(), test);
+        }
+        misfits.add(schema, annotations, fields, test, testNotes);
+        fields.compareUnits(annotations);
+      }
+    }
+    if (!atSite) {
+      misfits.warnExceptOf(Set.of());
+    }
+    String summary =
+        notes.about(
+            "%d training and %d test rows; %d inputs from %d columns; label: column %s, %s"
+                .formatted(
+                    parts.train().size(),
+                    test.size(),
+                    inputs.width(),
+                    inputs.columns().size(),
+                    schema.label().name(),
+                    describe(schema.label())));
+    overview = Optional.of(summary);
+    return new Table(
+        schema,
+        new EncodedRows(parts.train(), schema, annotations, notes),
+        new EncodedRows(test, schema, annotations, testNotes),
+        ImmutableList.copyOf(Iterables.concat(notes.all(), testNotes.all())));
+  }
+
+  private void checkOtherInputs(TableInputs inputs, String source) {
+    if (inputs.columns().stream()
+        .allMatch(input -> input.name().equals(source) || input.width() == 0)) {
+      throw notes.refusal(
+          "column %s names the sources, and is the only input; add one by which they can be judged, or leave --source out"
+              .formatted(Escape.excerpt(source)));
+    }
+  }
+
+  private static String describe(Label label) {
+    if (label instanceof Label.Value value) {
+      return "a real value%s; task:classification makes classes of it"
+          .formatted(
+              value.scaling().equals(Scaling.NONE)
+                  ? ""
+                  : " with mean %s and deviation %s"
+                      .formatted(
+                          Notes.rounded(value.scaling().mean()),
+                          Notes.rounded(value.scaling().deviation())));
+    }
+    return "classes " + Notes.some(((Label.Classes) label).names());
+  }
+}

@@ -1,0 +1,108 @@
+package dev.garrison.data.tables;
+
+import com.google.common.collect.Lists;
+import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.data.leaks.LeakReview;
+import dev.garrison.data.leaks.RawColumn;
+import dev.garrison.data.leaks.RawTable;
+import dev.garrison.data.leaks.TestSplit;
+import dev.garrison.data.leaks.TimeColumn;
+import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.data.splits.HeldOut;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Hands a table's rows to its {@link LeakReview}, and logs what that finds. */
+record TableReview(TableOptions options, Fields fields, Optional<Inference> guesses, Notes notes) {
+  /** Comes before {@link #ofColumns}. */
+  void ofSplit(Rows rows, HeldOut division, List<TimeColumn> times) {
+    TestSplit split =
+        new TestSplit(
+            division,
+            options.split().map(method -> method.name().toLowerCase(Locale.ROOT)),
+            options.splitBy(),
+            rows.keys());
+    review().checkSplit(raw(rows), split, times, notes.findings().key().isPresent());
+    tell();
+  }
+
+  void ofColumns(Rows rows) {
+    Set<String> keys =
+        Stream.concat(
+                notes.findings().key().map(TableFindings.Key::column).stream(),
+                options.splitBy().stream())
+            .collect(Collectors.toSet());
+    RawTable table = raw(rows);
+    review().checkColumns(table, keys);
+    ImmutableLongArray groups =
+        options.groupedBy().isPresent() ? rows.keys() : ImmutableLongArray.of();
+    review().checkItems(table, groups, rows.sources());
+    tell();
+  }
+
+  void ofTestFile(Rows train, Rows test) {
+    review().checkTestFile(raw(train), test.values());
+    tell();
+  }
+
+  private LeakReview review() {
+    return notes.findings().review();
+  }
+
+  private void tell() {
+    review().doubts().forEach(notes::doubt);
+    review().warnings().forEach(notes::add);
+  }
+
+  private RawTable raw(Rows rows) {
+    int inputs = fields.inputs().size();
+    return new RawTable(
+        rows.values(),
+        rows.lines(),
+        IntStream.range(0, inputs)
+            .filter(k -> !fields.all().get(k).isComputed())
+            .filter(k -> !notes.findings().isSourceInput(fields.all().get(k)))
+            .mapToObj(k -> column(k, rows))
+            .toList(),
+        column(inputs, rows));
+  }
+
+  private RawColumn column(int index, Rows rows) {
+    Field field = fields.all().get(index);
+    return new RawColumn(
+        field.name(),
+        index,
+        RawColumn.Type.valueOf(field.kind().name()),
+        field.vocabulary().words(),
+        !field.learns()
+            ? RawColumn.Origin.SCHEMA
+            : guesses.flatMap(all -> all.guessed(field.position())).isPresent()
+                ? RawColumn.Origin.GUESS
+                : RawColumn.Origin.ARGUMENT,
+        TableFindings.isNamedAsCode(field.name()),
+        placeholders(field),
+        field.kind() == Kind.TEXT ? texts(field, rows) : List.of());
+  }
+
+  private List<SparseCell> texts(Field field, Rows rows) {
+    int position =
+        fields.all().stream().filter(other -> other.kind() == Kind.TEXT).toList().indexOf(field);
+    return Lists.transform(rows.sparse(), cells -> cells.get(position));
+  }
+
+  private Set<Double> placeholders(Field field) {
+    List<String> words = field.vocabulary().words();
+    return field.kind() == Kind.CATEGORY
+        ? IntStream.range(0, words.size())
+            .filter(k -> MissingValues.amongNumbers(words.get(k)))
+            .asDoubleStream()
+            .boxed()
+            .collect(Collectors.toSet())
+        : notes.findings().placeholders(field.name());
+  }
+}

@@ -1,0 +1,119 @@
+package dev.garrison.data.tables;
+
+import com.google.common.primitives.ImmutableDoubleArray;
+import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.core.Seed;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.leaks.TimeColumn;
+import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.splits.InputKeys;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** Divides one table's rows as its arguments say. Used once. */
+final class TableSplit {
+  private final TableRequest request;
+  private final TableOptions options;
+  private final Fields fields;
+  private final Notes notes;
+  private final List<TimeCells> times;
+
+  TableSplit(TableRequest request, TableOptions options, TableFile file, Fields fields) {
+    this.request = request;
+    this.options = options;
+    this.fields = fields;
+    notes = file.notes();
+    if (options.is(TableOptions.Method.LATEST) && options.splitBy().isPresent()) {
+      int position = SplitKeys.position(file, fields, options.splitBy().get());
+      times = List.of(new TimeCells(file, fields, position));
+    } else {
+      times = request.testFile().isPresent() ? List.of() : TimeCells.likely(file, fields);
+    }
+  }
+
+  /** Is to see each row that becomes an example. */
+  void add(Row row) {
+    for (TimeCells column : times) {
+      column.add(row);
+    }
+  }
+
+  List<TimeColumn> times(Rows rows) {
+    return times.stream().map(cells -> cells.column(rows)).toList();
+  }
+
+  /** The rows with what this split and later ones, such as that for validation, go by. */
+  Rows keyed(Rows rows) {
+    if (options.is(TableOptions.Method.LATEST)) {
+      return rows.splitBy(ImmutableLongArray.of(), order(rows));
+    } else if (!options.is(TableOptions.Method.INPUTS)) {
+      return rows;
+    }
+    if (options.groupedBy().isPresent()) {
+      notes.findings().addSharedChoice(SharedChoice.MERGED_GROUPS, 0);
+    }
+    InputKeys keys = new InputKeys(rows.values());
+    for (int k = 0; k < fields.inputs().size(); k++) {
+      Field input = fields.inputs().get(k);
+      if (!input.isComputed() && !notes.findings().isSourceInput(input)) {
+        keys.add(input.name(), k, input.vocabulary().words());
+      }
+    }
+    return rows.splitBy(keys.within(rows.keys()), ImmutableDoubleArray.of());
+  }
+
+  private ImmutableDoubleArray order(Rows rows) {
+    List<TimeColumn> all = times(rows);
+    Optional<TimeColumn> chosen =
+        options.splitBy().isPresent() ? Optional.of(all.get(0)) : TimeColumn.usual(all);
+    if (chosen.isEmpty()) {
+      List<String> dates = all.stream().filter(TimeColumn::dates).map(TimeColumn::name).toList();
+      if (!dates.isEmpty()) {
+        throw notes.refusal(
+            "split:latest could follow the columns %s; name one, as with %s"
+                .formatted(Notes.some(dates), Notes.argument("split-by", dates.get(0))));
+      }
+      notes.info(
+          "the test rows are the file's last ones; if a column has the time, name it with split-by");
+      return ImmutableDoubleArray.copyOf(IntStream.range(0, rows.size()).asDoubleStream());
+    }
+    Optional<String> problem = times.get(all.indexOf(chosen.get())).problem(rows);
+    if (problem.isPresent()) {
+      throw notes.refusal(problem.get());
+    }
+    String column = "column " + Escape.excerpt(chosen.get().name());
+    notes.info("the test rows are the latest by " + column);
+    ImmutableDoubleArray values = chosen.get().values();
+    long unknown = values.stream().filter(Double::isNaN).count();
+    if (unknown > 0) {
+      notes.warn(
+          "%s has no time in %s; such rows count as the earliest"
+              .formatted(column, Notes.count(unknown, "row")));
+    }
+    return ImmutableDoubleArray.copyOf(
+        values.stream().map(time -> Double.isNaN(time) ? Double.NEGATIVE_INFINITY : time));
+  }
+
+  /** Takes the {@link #keyed} rows. A site's memory may overrule the split. */
+  HeldOut divide(Rows rows, Optional<SplitMemory> memory) {
+    int size = rows.size();
+    if (size < 2) {
+      throw notes.refusal("has one row, at least 2 are needed: one is for tests; add some");
+    } else if (options.is(TableOptions.Method.LATEST)) {
+      return HeldOut.latest(rows.times().toArray(), request.testShare());
+    }
+    Seed seed = TableLoader.splitSeed(request);
+    HeldOut division =
+        options.hashes() || options.is(TableOptions.Method.INPUTS)
+            ? HeldOut.byKey(size, rows.keys()::get, request.testShare(), seed)
+            : rows.sources()
+                .map(sources -> HeldOut.perSource(sources, request.testShare(), seed))
+                .orElseGet(() -> HeldOut.atRandom(size, request.testShare(), seed));
+    if (memory.isPresent()) {
+      return memory.get().divide(rows.keys(), division, seed, notes);
+    }
+    TableLoader.checkParts(division, options.splitBy().isPresent(), notes);
+    return division;
+  }
+}

@@ -1,0 +1,164 @@
+package dev.garrison.data.tables;
+
+import com.google.common.primitives.ImmutableDoubleArray;
+import com.google.common.primitives.ImmutableIntArray;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.leaks.TimeColumn;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+
+/** Reads a column's cells as times, whether or not the column is an input. One thread. */
+final class TimeCells {
+  private static final int MOST_COLUMNS = 4;
+  private static final int SAMPLED = 50;
+
+  /** A month, week or quarter, like 2024-01 or 2024Q1. */
+  private static final Pattern PERIOD =
+      Pattern.compile("((?:19|20)\\d\\d)(?:[-/]|[- ]?[MQW])(\\d\\d?)");
+
+  private final TableFile file;
+  private final int position;
+  private final boolean dates;
+
+  /** Where a row's values have it already. */
+  private final OptionalInt input;
+
+  private final ImmutableDoubleArray.Builder first = ImmutableDoubleArray.builder();
+  private final ImmutableDoubleArray.Builder second = ImmutableDoubleArray.builder();
+  private Convention proven = Convention.OPEN;
+  private boolean ambiguous;
+
+  /** What each source's cells prove, and the source of each row. */
+  private final NotationEvidence evidence = new NotationEvidence();
+
+  private final ImmutableIntArray.Builder sources = ImmutableIntArray.builder();
+
+  TimeCells(TableFile file, Fields fields, int position) {
+    this.file = file;
+    this.position = position;
+    List<Field> all = fields.all();
+    input =
+        IntStream.range(0, all.size())
+            .filter(k -> all.get(k).position() == position && all.get(k).kind().isQuantity())
+            .findFirst();
+    dates =
+        input.isPresent()
+            ? all.get(input.getAsInt()).kind() == Kind.DATE
+            : sample().stream().anyMatch(cell -> !Numbers.read(cell).isValid())
+                && 2 * sample().stream().filter(cell -> Dates.read(cell).isValid()).count()
+                    > sample().size();
+  }
+
+  /** The columns of dates, and those that are named like a time. */
+  static List<TimeCells> likely(TableFile file, Fields fields) {
+    return IntStream.range(0, file.names().size())
+        .filter(k -> k != fields.label().position() && !file.isNested(k))
+        .filter(k -> !TimeColumn.isNamedAsBirth(file.names().get(k)))
+        .mapToObj(k -> new TimeCells(file, fields, k))
+        .filter(cells -> cells.dates || TimeColumn.isNamedAsTime(cells.name()))
+        .limit(MOST_COLUMNS)
+        .toList();
+  }
+
+  private List<String> sample() {
+    return file.sample().stream()
+        .map(row -> row.cell(position))
+        .filter(cell -> !MissingValues.amongNumbers(cell))
+        .limit(SAMPLED)
+        .toList();
+  }
+
+  private String name() {
+    return file.names().get(position);
+  }
+
+  /** Is to see each row that becomes an example. */
+  void add(Row row) {
+    if (input.isEmpty()) {
+      Readings readings = read(row.cell(position));
+      proven = proven.and(Convention.of(readings));
+      ambiguous |= readings.isAmbiguous();
+      first.add(readings.first());
+      second.add(readings.second());
+      if (file.sources().areKnown()) {
+        int source = file.sources().number(row);
+        sources.add(source);
+        evidence.add(source, row.line(), readings);
+      }
+    }
+  }
+
+  private Readings read(String cell) {
+    if (dates) {
+      return Dates.read(cell);
+    }
+    Matcher period = PERIOD.matcher(cell);
+    return period.matches()
+        ? Readings.of(100 * Integer.parseInt(period.group(1)) + Integer.parseInt(period.group(2)))
+        : Numbers.read(cell);
+  }
+
+  private Convention convention() {
+    if (!file.sources().areKnown()) {
+      return ordered().or(proven);
+    }
+    NotationVote vote =
+        NotationVote.of(IntStream.range(0, file.sources().count()).mapToObj(evidence::prevailing));
+    return ordered()
+        .or(
+            dates
+                ? vote.leader()
+                : vote.settle(
+                    new NotationVote.Presumption(
+                        Convention.FIRST, false, NotationVote.Fit.DOUBTFUL)));
+  }
+
+  private Convention ordered() {
+    return Convention.of(dates, file.format().decimal(), file.format().dates());
+  }
+
+  private ImmutableDoubleArray times() {
+    Convention usual = convention();
+    if (!file.sources().areKnown() || ordered().isDecided()) {
+      return (usual == Convention.SECOND ? second : first).build();
+    }
+    double[] times = first.build().toArray();
+    ImmutableDoubleArray others = second.build();
+    ImmutableIntArray byRow = sources.build();
+    for (int row = 0; row < times.length; row++) {
+      Readings cell = new Readings(times[row], others.get(row), "");
+      Convention own = evidence.prevailing(byRow.get(row)).or(usual).or(Convention.FIRST);
+      times[row] = cell.isAmbiguous() ? own.pick(cell) : cell.any();
+    }
+    return ImmutableDoubleArray.copyOf(times);
+  }
+
+  TimeColumn column(Rows rows) {
+    return new TimeColumn(
+        name(),
+        dates,
+        input.isPresent()
+            ? ImmutableDoubleArray.copyOf(
+                rows.values().stream().mapToDouble(row -> row[input.getAsInt()]))
+            : times());
+  }
+
+  /** Why the rows cannot be ordered by it, if they cannot. */
+  Optional<String> problem(Rows rows) {
+    String column = "column " + Escape.excerpt(name());
+    if (dates && ambiguous && !convention().isDecided()) {
+      return Optional.of(
+          "%s may begin with the day or with the month; say %s or %s"
+              .formatted(
+                  column, Convention.FIRST.argument(true), Convention.SECOND.argument(true)));
+    }
+    return column(rows).varies()
+        ? Optional.empty()
+        : Optional.of(
+            column + " has no different dates or numbers for split:latest; give split-by another");
+  }
+}

@@ -1,0 +1,82 @@
+package dev.garrison.data.tables;
+
+import dev.garrison.data.notes.Harm;
+import dev.garrison.data.notes.TableNote;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** The column that a privacy budget names. No schema has a say in how it is read. One thread. */
+final class UnitColumn {
+  private static final Pattern ROUNDED =
+      Pattern.compile("-?(\\d[.,]\\d+[eE]\\+?\\d\\d|(9\\d{15}|\\d{17,})[.,]0+)");
+
+  private final String name;
+  private final int position;
+  private final Notes notes;
+  private final Map<String, String> spellings = new HashMap<>();
+  private final Map<String, Integer> numbers = new HashMap<>();
+  private boolean warned;
+
+  UnitColumn(TableFile file, String name, Notes notes) {
+    this.name = name;
+    this.notes = notes;
+    position =
+        file.names().find(Words.tidy(name)).orElseThrow(() -> notes.refusal(missing(file, name)));
+  }
+
+  static String missing(TableFile file, String name) {
+    return "lacks the column %s, which is the privacy budget's unit (%s); correct unit: in the budget, add the column, or rename one with mapping:FILE"
+        .formatted(Notes.quoted(name), file.names().describe());
+  }
+
+  int position() {
+    return position;
+  }
+
+  /**
+   * The number of a row's group.
+   *
+   * @throws Mistake if the row has no key, since it could then be anybody's
+   */
+  long of(Row row) throws Mistake {
+    Optional<String> key = PersonKeys.of(row.cell(position));
+    if (key.isEmpty()) {
+      throw new Mistake(
+          row, () -> "column " + name + ": the privacy budget needs each row's key; fill it in");
+    }
+    checkSpelling(row);
+    return numbers.computeIfAbsent(key.get(), unused -> numbers.size());
+  }
+
+  /** Warns of the first key that resembles an earlier one. */
+  void checkSpelling(Row row) {
+    Optional<String> key = PersonKeys.of(row.cell(position));
+    if (warned || key.isEmpty()) {
+      return;
+    }
+    if (ROUNDED.matcher(key.get()).matches()) {
+      warned = true;
+      notes.add(
+          TableNote.ofColumn(
+              Harm.PRIVACY,
+              name,
+              "column %s: keys like %s may have lost digits, so that several persons share one; export the keys as text",
+              name,
+              Notes.quoted(key.get())));
+    }
+    String first = spellings.computeIfAbsent(PersonKeys.alike(key.get()), unused -> key.get());
+    if (!first.equals(key.get())) {
+      warned = true;
+      notes.add(
+          TableNote.ofColumn(
+              Harm.PRIVACY,
+              name,
+              "column %s: keys like %s and %s are different units of the privacy budget; if they mean the same, spell them alike",
+              name,
+              Notes.quoted(first),
+              Notes.quoted(key.get())));
+    }
+  }
+}

@@ -1,0 +1,62 @@
+package dev.garrison.data.tables;
+
+import dev.garrison.core.UserException;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Checks a privacy budget's unit against a table. It needs no schema, and so no server. */
+public final class UnitWarnings {
+  private UnitWarnings() {}
+
+  /**
+   * Lines for the member.
+   *
+   * @throws UserException if the file cannot be read as a table
+   */
+  public static List<String> of(TableRequest request, TableOptions options, String unit) {
+    Notes found = new Notes(request.file(), unlogged -> {});
+    try (TableFile file = open(request, options, Optional.of(unit))) {
+      if (file.names().find(Words.tidy(unit)).isEmpty()) {
+        found.warn(UnitColumn.missing(file, unit));
+      } else {
+        forEachRow(file, new UnitColumn(file, unit, found)::checkSpelling);
+      }
+    }
+    return found.lines();
+  }
+
+  /**
+   * Returns the most rows of one person, for each column that seems to name persons with several.
+   *
+   * @throws UserException if the file cannot be read as a table
+   */
+  public static Map<String, Integer> repeatedKeys(TableRequest request, TableOptions options) {
+    try (TableFile file = open(request, options, Optional.empty())) {
+      PersonKeys persons = new PersonKeys(file.names(), Optional.empty());
+      forEachRow(file, persons::add);
+      return persons.repeated();
+    }
+  }
+
+  private static TableFile open(TableRequest request, TableOptions options, Optional<String> unit) {
+    // The reading for a task logs the notes on the file's layout
+    return PrivateRecords.open(
+        request.file(),
+        unit.isPresent() ? request.format().orHeader(true) : request.format(),
+        true,
+        unit.filter(name -> options.mapping().isEmpty()),
+        true,
+        Mapping.of(options.mapping()),
+        new Notes(request.file(), unlogged -> {}));
+  }
+
+  private static void forEachRow(TableFile file, Consumer<Row> action) {
+    for (Row row = file.next(); row != null; row = file.next()) {
+      if (row.width() == file.names().size()) {
+        action.accept(row);
+      }
+    }
+  }
+}

@@ -1,0 +1,97 @@
+package dev.garrison.data.tables;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+
+/** Numbers the categories or classes of a column. One thread. */
+final class Vocabulary {
+  static final int UNKNOWN = -1;
+
+  private final boolean literal;
+  private final List<String> words = new ArrayList<>();
+  private final Map<String, Integer> spellings = new HashMap<>();
+  private final Map<String, Integer> same = new HashMap<>();
+  private final Map<String, Integer> alike = new HashMap<>();
+  private UnaryOperator<String> key = UnaryOperator.identity();
+
+  /** Starts empty, for {@link #learn}. */
+  Vocabulary(boolean literal) {
+    this.literal = literal;
+  }
+
+  /** A schema's words, for {@link #find}. */
+  Vocabulary(List<String> known, boolean literal) {
+    this(literal);
+    for (String word : known) {
+      spellings.put(word, words.size());
+      same.putIfAbsent(Words.same(word), words.size());
+      alike.merge(Words.alike(word), words.size(), (first, second) -> UNKNOWN);
+      words.add(word);
+    }
+  }
+
+  /** A schema's words, of which lookups see only the keys. The first word with a key has it. */
+  static Vocabulary byKey(List<String> known, UnaryOperator<String> key) {
+    Vocabulary all = new Vocabulary(false);
+    all.key = key;
+    for (String word : known) {
+      String own = key.apply(word);
+      if (all.spellings.putIfAbsent(own, all.words.size()) == null) {
+        all.alike.merge(Words.alike(own), all.words.size(), (first, second) -> UNKNOWN);
+      }
+      all.words.add(word);
+    }
+    return all;
+  }
+
+  /** A word's number; a new one gets the next. Its shortest spelling names it. */
+  int learn(String word) {
+    Integer known = spellings.get(word);
+    if (known != null) {
+      return known;
+    }
+    int number = same.computeIfAbsent(literal ? word : Words.same(word), unused -> words.size());
+    spellings.put(word, number);
+    if (number == words.size()) {
+      words.add(word);
+    } else if (word.length() < words.get(number).length()) {
+      words.set(number, word);
+    }
+    return number;
+  }
+
+  /** The number of this word, or of the only one that is spelt alike; else {@link #UNKNOWN}. */
+  int find(String spelling) {
+    String word = key.apply(spelling);
+    int exact = spellings.getOrDefault(word, UNKNOWN);
+    return exact != UNKNOWN || literal
+        ? exact
+        : same.getOrDefault(Words.same(word), alike.getOrDefault(Words.alike(word), UNKNOWN));
+  }
+
+  /** Returns what lookups see of a spelling. */
+  String key(String spelling) {
+    return key.apply(spelling);
+  }
+
+  boolean has(String spelling) {
+    return spellings.containsKey(key.apply(spelling));
+  }
+
+  List<String> words() {
+    return Collections.unmodifiableList(words);
+  }
+
+  /** For each spelling that was merged into another, {@code 1.0 as 1}. */
+  List<String> merged() {
+    return spellings.keySet().stream()
+        .filter(word -> !word.equals(words.get(find(word))))
+        .sorted()
+        .map(word -> word + " as " + words.get(find(word)))
+        .toList();
+  }
+}

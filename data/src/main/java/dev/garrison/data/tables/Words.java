@@ -1,0 +1,67 @@
+package dev.garrison.data.tables;
+
+import com.google.common.base.CharMatcher;
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Spellings of one word. */
+final class Words {
+  private static final CharMatcher PADDING =
+      CharMatcher.whitespace().or(CharMatcher.anyOf("\0\ufeff\u200b"));
+
+  /** Without leading zeros, which make a code. */
+  private static final Pattern WHOLE =
+      Pattern.compile("[-+]?(?:0|[1-9]\\d*+)(?:[.,]0*+)?|[-+]?\\d\\.\\d++[eE][-+]?\\d++");
+
+  /** Larger whole numbers are not all doubles. */
+  private static final double EXACT = 1e15;
+
+  private Words() {}
+
+  /** Without blanks around it, and with accents composed. */
+  static String tidy(String cell) {
+    if (isPlain(cell)) {
+      return cell;
+    }
+    String text = PADDING.trimFrom(cell);
+    return CharMatcher.ascii().matchesAllOf(text)
+        ? text
+        : Normalizer.normalize(text, Normalizer.Form.NFC);
+  }
+
+  static String trim(String cell) {
+    return PADDING.trimFrom(cell);
+  }
+
+  /** Whether it is ASCII without blanks around it, as nearly all cells are. */
+  private static boolean isPlain(String cell) {
+    int length = cell.length();
+    int bits = 0;
+    for (int k = 0; k < length; k++) {
+      bits |= cell.charAt(k);
+    }
+    return length > 0 && bits < 0x80 && cell.charAt(0) > ' ' && cell.charAt(length - 1) > ' ';
+  }
+
+  /** Equal for spellings that surely mean the same: 1 and 1.0, true and TRUE. */
+  static String same(String word) {
+    if (word.equalsIgnoreCase("true") || word.equalsIgnoreCase("false")) {
+      return word.toLowerCase(Locale.ROOT);
+    }
+    double value = WHOLE.matcher(word).matches() ? Numbers.read(word).any() : Double.NaN;
+    return value == Math.rint(value) && Math.abs(value) < EXACT
+        ? Long.toString((long) value)
+        : word;
+  }
+
+  /** Equal also for spellings that probably mean the same: Yes and yes, 0.5 and 0.50, 01 and 1. */
+  static String alike(String word) {
+    String text = tidy(word);
+    Readings number = Numbers.read(text);
+    // Adding 0 turns -0 into 0
+    return Math.abs(number.any()) < EXACT
+        ? (number.any() + 0.0) + number.unit()
+        : text.toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,2 @@
+/** Reads the parts of a workbook that the library does not. */
+package dev.garrison.data.workbooks;

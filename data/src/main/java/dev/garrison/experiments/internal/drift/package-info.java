@@ -1,2 +1,0 @@
-/** Compares new rows with what a schema says about the training rows. Not an API. */
-package dev.garrison.experiments.internal.drift;

@@ -1,5 +1,0 @@
-/**
- * Finds out which files of a folder belong to a table, by their names and by commit logs. Not an
- * API.
- */
-package dev.garrison.experiments.internal.folders;

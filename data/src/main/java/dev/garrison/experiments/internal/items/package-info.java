@@ -1,2 +1,0 @@
-/** Items that several rows of a table describe, such as a text with each rater's answer. */
-package dev.garrison.experiments.internal.items;

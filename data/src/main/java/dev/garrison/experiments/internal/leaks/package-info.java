@@ -1,2 +1,0 @@
-/** Finds the reasons why a table's test scores may not hold for new rows. Not API. */
-package dev.garrison.experiments.internal.leaks;

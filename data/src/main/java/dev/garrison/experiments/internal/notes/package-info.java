@@ -1,2 +1,0 @@
-/** Findings about a table, and their grouping into one line for each cause. */
-package dev.garrison.experiments.internal.notes;

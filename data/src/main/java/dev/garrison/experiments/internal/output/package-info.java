@@ -1,2 +1,0 @@
-/** Writes tables, such as predictions, as CSV or Parquet. Not an API. */
-package dev.garrison.experiments.internal.output;

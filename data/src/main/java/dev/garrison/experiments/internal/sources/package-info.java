@@ -1,2 +1,0 @@
-/** Packs the sources of rows into workers, and judges them. Not API. */
-package dev.garrison.experiments.internal.sources;

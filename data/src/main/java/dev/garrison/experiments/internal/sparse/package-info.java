@@ -1,2 +1,0 @@
-/** Columns of which most inputs are zero, such as the hashed words of a text. */
-package dev.garrison.experiments.internal.sparse;

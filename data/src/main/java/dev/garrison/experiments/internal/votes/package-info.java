@@ -1,2 +1,0 @@
-/** Bounds what a few suppliers of data can do to a schema or a count. */
-package dev.garrison.experiments.internal.votes;

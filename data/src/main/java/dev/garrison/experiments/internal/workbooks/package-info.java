@@ -1,2 +1,0 @@
-/** Reads the parts of a workbook that the library does not. */
-package dev.garrison.experiments.internal.workbooks;

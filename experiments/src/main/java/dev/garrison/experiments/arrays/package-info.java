@@ -1,0 +1,2 @@
+/** Splits and scales the examples that a Java program supplies. Not API. */
+package dev.garrison.experiments.arrays;

@@ -1,0 +1,2 @@
+/** Building blocks of TensorFlow's graphs and tensors. */
+package dev.garrison.experiments.graphs;

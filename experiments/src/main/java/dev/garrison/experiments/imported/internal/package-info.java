@@ -1,2 +1,0 @@
-/** Inspects graphs that come from files. Not a supported API. */
-package dev.garrison.experiments.imported.internal;

@@ -1,4 +1,0 @@
-package dev.garrison.experiments.internal;
-
-/** Marks a model whose whole graph comes from the bundled layers. */
-public interface Layered {}

@@ -1,2 +1,0 @@
-/** Splits and scales the examples that a Java program supplies. Not API. */
-package dev.garrison.experiments.internal.arrays;

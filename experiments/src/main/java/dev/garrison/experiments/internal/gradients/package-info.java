@@ -1,2 +1,0 @@
-/** Differentiates graphs, and corrects the gradients that TensorFlow gets wrong. Not API. */
-package dev.garrison.experiments.internal.gradients;

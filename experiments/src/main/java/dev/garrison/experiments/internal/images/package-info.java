@@ -1,2 +1,0 @@
-/** Reads users' pictures, alike for training and prediction. Not an API. */
-package dev.garrison.experiments.internal.images;

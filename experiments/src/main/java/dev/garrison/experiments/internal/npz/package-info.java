@@ -1,2 +1,0 @@
-/** Reads the array files of NumPy. Not an API. */
-package dev.garrison.experiments.internal.npz;

@@ -1,2 +1,0 @@
-/** A model and its examples that stay in the Python program that started this process. */
-package dev.garrison.experiments.internal.python;

@@ -1,2 +1,0 @@
-/** Rewrites a model's graph so that a processor computes its gradient faster. */
-package dev.garrison.experiments.internal.tuning;

@@ -1,2 +1,0 @@
-/** The examples and the losses by which a model is chosen: validation and cross-validation. */
-package dev.garrison.experiments.internal.validation;

@@ -1,0 +1,138 @@
+package dev.garrison.experiments.npz;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.math.StatsAccumulator;
+import dev.garrison.core.Batch;
+import dev.garrison.core.UserException;
+import dev.garrison.data.tables.ConstantColumns;
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.datasets.Split;
+import dev.garrison.experiments.schema.ArrayInputs;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.ImageInputs;
+import dev.garrison.experiments.schema.Inputs;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.Notation;
+import dev.garrison.experiments.schema.Scaling;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/**
+ * Standardizes arrays by their training examples: each column of vectors, each channel of images
+ * with pixels from 0 to 255, and a real target. Other inputs stay as they are. The schema then
+ * describes a table or images, so that predictions take raw examples too.
+ */
+public final class Standardization {
+  private static final Logger LOG = LogManager.getLogger();
+  private static final int WHITE = 255;
+
+  private Standardization() {}
+
+  /** The standardized examples, which know their schema. */
+  public static NpzData of(NpzData raw) {
+    Dataset train = raw.split().train();
+    if (train.shape().targets() > 1) {
+      throw new UserException(
+          "npz: scale:true does not go with sequences of tokens, or other arrays of targets; leave it out");
+    }
+    Inputs inputs = new ArrayInputs(train.shape().input());
+    List<Integer> shape = inputs.shape();
+    List<Scaling> scalings = List.of(Scaling.NONE);
+    int channels = shape.size() == 3 ? shape.get(2) : 1;
+    if (shape.size() == 1) {
+      scalings = scalings(train, shape.get(0));
+      inputs = table(scalings);
+    } else if (shape.size() <= 3
+        && (channels == 1 || channels == 3)
+        && hasPixels(train)
+        && hasPixels(raw.split().test())) {
+      scalings = scalings(train, channels);
+      inputs =
+          new ImageInputs(
+              shape.get(0),
+              shape.get(1),
+              scalings.stream()
+                  .map(own -> new Scaling(own.mean() / WHITE, own.deviation() / WHITE))
+                  .collect(ImmutableList.toImmutableList()),
+              ImageInputs.Resize.NONE,
+              false);
+    } else {
+      LOG.warn(
+          "npz: the inputs stay unscaled, as they are neither vectors nor pixels from 0 to 255; scale them yourself unless they are near 1 in size");
+    }
+    Schema schema = new Schema(inputs, label(raw));
+    return new NpzData(
+        new Split(
+            new ScaledArrays(train, schema, scalings),
+            new ScaledArrays(raw.split().test(), schema, scalings),
+            raw.split().place()),
+        raw.classes());
+  }
+
+  private static Label label(NpzData raw) {
+    Dataset train = raw.split().train();
+    if (train.shape().isClassification()) {
+      return new Label.Classes("label", raw.classes());
+    }
+    StatsAccumulator targets = new StatsAccumulator();
+    targets.addAll(IntStream.range(0, train.size()).mapToDouble(train::target));
+    return new Label.Value("label", scaling(targets).orElse(new Scaling(targets.mean(), 1)));
+  }
+
+  private static Inputs table(List<Scaling> scalings) {
+    return new TableInputs(
+        IntStream.range(0, scalings.size())
+            .<Column>mapToObj(
+                k ->
+                    new Column.Numeric(
+                        Integer.toString(k), false, scalings.get(k), scalings.get(k).mean()))
+            .collect(ImmutableList.toImmutableList()),
+        ImmutableList.of(),
+        TableInputs.Missing.REFUSE,
+        Notation.USUAL);
+  }
+
+  /** One for each position along the last axis, which has this length. */
+  private static List<Scaling> scalings(Dataset data, int length) {
+    List<StatsAccumulator> all = Stream.generate(StatsAccumulator::new).limit(length).toList();
+    Batch example = new Batch(data.shape(), 1);
+    for (int index = 0; index < data.size(); index++) {
+      data.read(index, example, 0);
+      for (int k = 0; k < example.inputs().length; k++) {
+        all.get(k % length).add(example.inputs()[k]);
+      }
+    }
+    return all.stream().map(Standardization::columnScaling).toList();
+  }
+
+  /** Returns the scaling of a column of floats. A constant column is scaled to zero. */
+  public static Scaling columnScaling(StatsAccumulator values) {
+    return scaling(values).orElse(ConstantColumns.scaling(values.mean()));
+  }
+
+  /** Empty if the values differ by no more than rounding. */
+  private static Optional<Scaling> scaling(StatsAccumulator values) {
+    return values.max() - values.min() > 2 * Math.ulp((float) values.mean())
+        ? Optional.of(new Scaling(values.mean(), values.populationStandardDeviation()))
+        : Optional.empty();
+  }
+
+  private static boolean hasPixels(Dataset data) {
+    Batch example = new Batch(data.shape(), 1);
+    for (int index = 0; index < data.size(); index++) {
+      data.read(index, example, 0);
+      for (float value : example.inputs()) {
+        if (value < 0 || value > WHITE || value != Math.rint(value)) {
+          return false;
+        }
+      }
+    }
+    return true;
+  }
+}

@@ -1,0 +1,37 @@
+package dev.garrison.experiments.sites;
+
+import dev.garrison.core.UserException;
+
+/**
+ * Differential privacy bounds what one example adds to a gradient. That bound is void if adding a
+ * row can move other rows across the test split, or change how their cells are read.
+ */
+public final class IndependentRows {
+
+  private IndependentRows() {}
+
+  /**
+   * The same data, read so that no row affects another.
+   *
+   * @throws UserException if they cannot be
+   */
+  public static SiteData of(SiteData data) {
+    return data.format()
+        .orElseThrow(
+            () ->
+                refusal(
+                    data.kind()
+                        + " may scale or split its examples by each other; use csv, npz or imagenet"))
+        .independent(data);
+  }
+
+  static void require(boolean holds, String otherwise) {
+    if (!holds) {
+      throw refusal(otherwise);
+    }
+  }
+
+  private static UserException refusal(String why) {
+    return new UserException("a privacy budget does not cover these data: " + why);
+  }
+}

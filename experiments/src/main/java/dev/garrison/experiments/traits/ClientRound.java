@@ -1,0 +1,10 @@
+package dev.garrison.experiments.traits;
+
+/**
+ * What a user's own client is told about a round, as a site would be.
+ *
+ * @param step number of the server's step, from 0
+ * @param localSteps the run's number of local steps, which the client need not follow
+ * @param rate the run's local learning rate at this step, likewise
+ */
+public record ClientRound(long step, int localSteps, float rate) {}

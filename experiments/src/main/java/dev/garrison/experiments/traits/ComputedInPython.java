@@ -1,0 +1,41 @@
+package dev.garrison.experiments.traits;
+
+import dev.garrison.core.Seed;
+import dev.garrison.experiments.Model;
+import java.util.Map;
+import java.util.Optional;
+
+/** A model whose gradients and outputs come from the Python program that started this process. */
+public interface ComputedInPython extends Graphless {
+  /** Why no other process can compute with it. */
+  String NOT_HERE =
+      "only its Python program has this model's code; use the model that garrison.simulate returns";
+
+  /** Whether a function of the user's trains this model in place of Garrison's local steps. */
+  static boolean hasClient(Model model) {
+    return model instanceof ComputedInPython python && python.hasClient();
+  }
+
+  /** Whether a function of the user's scores this model. */
+  static boolean hasOwnScores(Model model) {
+    return model instanceof ComputedInPython python && python.hasOwnScores();
+  }
+
+  /** Whether the program gave {@code client}. */
+  boolean hasClient();
+
+  /** Whether the program gave {@code evaluate}. */
+  boolean hasOwnScores();
+
+  /** Whether it gives class scores or one value for each example, and not only a loss. */
+  boolean hasOutputs();
+
+  /** Whether its loss takes the parameters that a round of local steps began with. */
+  boolean usesRoundStart();
+
+  /** Returns the initial weights of a seed; empty if all seeds have those of the model's file. */
+  Optional<float[]> drawWeights(Seed seed, int dimension);
+
+  /** Returns a hash for each of the user's functions and objects, by its name in messages. */
+  Map<String, String> codeHashes();
+}

@@ -1,0 +1,72 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.garrison</groupId>
+    <artifactId>garrison</artifactId>
+    <version>0.9.0</version>
+  </parent>
+
+  <artifactId>garrison-results</artifactId>
+  <name>Garrison results</name>
+  <description>What a run leaves behind: records, scores, suspects, votes and figures</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-core</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-aggregators</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-data</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-experiments</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-cluster</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-sites</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.guava</groupId>
+      <artifactId>guava</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.logging.log4j</groupId>
+      <artifactId>log4j-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tensorflow</groupId>
+      <artifactId>tensorflow-core-api</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>me.tongfei</groupId>
+      <artifactId>progressbar</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jfree</groupId>
+      <artifactId>jfreechart</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.xmlgraphics</groupId>
+      <artifactId>batik-svggen</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-test-fixtures</artifactId>
+    </dependency>
+  </dependencies>
+</project>

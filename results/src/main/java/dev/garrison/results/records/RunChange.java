@@ -1,0 +1,64 @@
+package dev.garrison.results.records;
+
+import static com.google.common.collect.ImmutableList.toImmutableList;
+
+import com.google.common.collect.ImmutableList;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import java.util.List;
+import java.util.stream.StreamSupport;
+
+/**
+ * A step at which a run was resumed with other settings. Immutable.
+ *
+ * @param step updates made before the change
+ * @param what a line for each change: the option and both values
+ */
+public record RunChange(long step, ImmutableList<String> what) {
+  private static final int MOST_LINES = 5;
+  private static final int LONGEST_LINE = 100;
+
+  /**
+   * The changes of a run, by increasing steps.
+   *
+   * @param run the content of {@code run.json}; that of an earlier version has no changes
+   */
+  public static ImmutableList<RunChange> all(JsonObject run) {
+    return run.has("changes")
+        ? elements(run.get("changes")).stream()
+            .map(JsonElement::getAsJsonObject)
+            .map(
+                change ->
+                    new RunChange(
+                        change.get("step").getAsLong(),
+                        elements(change.get("what")).stream()
+                            .map(JsonElement::getAsString)
+                            .collect(toImmutableList())))
+            .collect(toImmutableList())
+        : ImmutableList.of();
+  }
+
+  private static List<JsonElement> elements(JsonElement array) {
+    return StreamSupport.stream(array.getAsJsonArray().spliterator(), false).toList();
+  }
+
+  /**
+   * The note on the change below a figure, limited in the number and length of its lines.
+   *
+   * @param run subject of the sentence, like {@code The run}
+   */
+  public ImmutableList<String> note(String run) {
+    ImmutableList.Builder<String> lines = ImmutableList.builder();
+    lines.add("%s changed after step %d (dashed line):".formatted(run, step));
+    int shown = what.size() > MOST_LINES ? MOST_LINES - 1 : what.size();
+    what.stream().limit(shown).map(RunChange::shortened).forEach(lines::add);
+    if (shown < what.size()) {
+      lines.add("and %d more, see changes in run.json".formatted(what.size() - shown));
+    }
+    return lines.build();
+  }
+
+  private static String shortened(String line) {
+    return line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE - 1) + "…" : line;
+  }
+}

@@ -1,2 +1,0 @@
-/** The short form of the command line, and the names in its errors. Not API. */
-package dev.garrison.runner.cli.internal;

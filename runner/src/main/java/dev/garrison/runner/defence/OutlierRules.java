@@ -1,0 +1,47 @@
+package dev.garrison.runner.defence;
+
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.KeepsOutliers;
+import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.gossip.PeerAlgorithm;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.runner.stored.PluginTree;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** Finds the parts of a defence that may reject or shrink an unusual proposal. */
+public final class OutlierRules {
+  private OutlierRules() {}
+
+  /**
+   * The names of the rules, nested ones too, that do not declare {@link KeepsOutliers}.
+   *
+   * @param plugins by the option that names them
+   * @param f the declared number of Byzantine workers
+   */
+  public static List<String> among(
+      PluginRegistry registry, Map<String, List<PluginSpec>> plugins, int f) {
+    Set<String> names = new LinkedHashSet<>();
+    PluginTree.Rewrite collect =
+        (plugin, spec, nested) -> {
+          if (rejects(plugin.type(), f)) {
+            names.add(plugin.name());
+          }
+          return spec;
+        };
+    PluginTree tree = new PluginTree(registry);
+    plugins.forEach((option, specs) -> specs.forEach(spec -> tree.rewrite(option, spec, collect)));
+    return List.copyOf(names);
+  }
+
+  private static boolean rejects(Class<?> type, int f) {
+    KeepsOutliers promise = type.getAnnotation(KeepsOutliers.class);
+    return Stream.of(Aggregator.class, PreAggregator.class, PeerAlgorithm.class)
+            .anyMatch(kind -> kind.isAssignableFrom(type))
+        && (promise == null || (promise.onlyAtZeroF() && f > 0));
+  }
+}

@@ -1,2 +1,0 @@
-/** Tables and progress on a terminal, for all programs. Not an API. */
-package dev.garrison.runner.internal.console;

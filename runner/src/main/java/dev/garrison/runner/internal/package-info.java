@@ -1,2 +1,0 @@
-/** Code that several packages of the runner share. Not an API. */
-package dev.garrison.runner.internal;

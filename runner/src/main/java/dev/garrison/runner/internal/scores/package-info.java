@@ -1,2 +1,0 @@
-/** A model's scores, those of a constant answer, and the verdict that compares them. Not API. */
-package dev.garrison.runner.internal.scores;

@@ -1,2 +1,0 @@
-/** What a run says about the sources of its rows. Not API. */
-package dev.garrison.runner.internal.sources;

@@ -1,2 +1,0 @@
-/** Compares a run's models with its best one, at the server or at the sites. */
-package dev.garrison.runner.internal.validation;

@@ -1,2 +1,0 @@
-/** Votes among separately trained models, and their certificates. */
-package dev.garrison.runner.internal.vote;

@@ -1,0 +1,2 @@
+/** What the parts of a run add to its outcome. */
+package dev.garrison.runner.notes;

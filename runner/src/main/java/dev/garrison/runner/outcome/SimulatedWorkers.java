@@ -1,0 +1,60 @@
+package dev.garrison.runner.outcome;
+
+import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
+import dev.garrison.experiments.partitions.AllExamples;
+import dev.garrison.experiments.partitions.BySource;
+import dev.garrison.experiments.shards.ShardNotes;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.stored.SavedRun;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/**
+ * Recognizes runs whose workers stand for nobody, so that a finding about one would mean nothing.
+ */
+public final class SimulatedWorkers {
+  private SimulatedWorkers() {}
+
+  /** Returns whether all workers are in one process, and nobody attacks. */
+  public static boolean areUndisturbed(JsonObject identity, OptionValues options) {
+    return Stream.of(HostFlags.SERVER, HostFlags.PEERS, HostFlags.SITES, HostFlags.MPI)
+            .noneMatch(option -> option.isGiven(options))
+        && HostFlags.TRANSPORT.get(options).name().equals("in-process")
+        && !identity.has(Flags.ATTACK.key())
+        && !identity.has(Flags.LOCAL_ATTACK.key())
+        && !(identity.get("experiment") instanceof JsonObject experiment
+            && new JsonPrimitive("mnistAttack").equals(experiment.get("name")));
+  }
+
+  /** Returns the name of the partition within any layers, or an empty string if it is unknown. */
+  public static String partition(JsonObject identity) {
+    if (!(identity.get("experiment") instanceof JsonObject experiment
+        && experiment.get("args") instanceof JsonObject args
+        && args.get("partition") instanceof JsonPrimitive text)) {
+      return "";
+    }
+    return text.getAsString().replaceFirst("^.*,of:\\(?", "").replaceFirst("[,)].*", "");
+  }
+
+  /** Returns whether Spark's estimator has dealt the shards, and they are not a user's files. */
+  public static boolean hasDealtShards(JsonObject identity) {
+    return identity.get("experiment") instanceof JsonObject experiment
+        && experiment.get("args") instanceof JsonObject args
+        && args.get(ShardNotes.ARGUMENT) instanceof JsonPrimitive file
+        && !file.getAsString().equals("unset");
+  }
+
+  /** Returns whether such workers have the same rows, rows that Spark dealt, or whole sources. */
+  public static boolean areNotJudged(Path dir, JsonObject identity, boolean hasSources) {
+    boolean alike =
+        hasSources || PluginSpec.of(partition(identity)).isOneOf(AllExamples.class, BySource.class);
+    return (alike || hasDealtShards(identity))
+        && SavedRun.findIntact(dir)
+            .filter(run -> areUndisturbed(identity, run.options()))
+            .isPresent();
+  }
+}

@@ -1,0 +1,65 @@
+package dev.garrison.runner.process;
+
+import dev.garrison.core.Reason;
+import dev.garrison.core.files.ProcessLock;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/**
+ * Locks a folder for one user at a time, until the lock is closed or the process ends in any way.
+ * The lock's file stays in the folder: if it were deleted, two processes could each lock a file of
+ * their own. Any thread.
+ */
+public final class FolderLock implements AutoCloseable {
+  /** The name of the lock's file. */
+  public static final String FILE = ".lock";
+
+  private static final Logger LOG = LogManager.getLogger();
+
+  /** A sweep locks thousands of folders; one warning of local locks is enough. */
+  private static final AtomicBoolean WARNED = new AtomicBoolean();
+
+  private final ProcessLock lock;
+
+  private FolderLock(ProcessLock lock) {
+    this.lock = lock;
+  }
+
+  /**
+   * Locks an existing folder. If the file system has no locks, excludes only other users in this
+   * process, and logs a warning.
+   *
+   * @return empty if the folder is already locked
+   * @throws IOException if the lock's file cannot be opened
+   */
+  public static Optional<FolderLock> tryLock(Path folder) throws IOException {
+    Path real = folder.toRealPath();
+    if (!WARNED.get()) {
+      LocalLocks.option(real)
+          .ifPresent(
+              option -> {
+                WARNED.set(true);
+                LOG.warn(
+                    "{}: is mounted with {}, so its locks hold on this machine only; let no other machine use it",
+                    folder,
+                    option);
+              });
+    }
+    return ProcessLock.tryAcquire(
+            real.resolve(FILE),
+            ProcessLock.Mode.EXCLUSIVE,
+            e ->
+                LOG.warn(
+                    "{}: cannot be locked ({}); let no other run use it", folder, Reason.of(e)))
+        .map(FolderLock::new);
+  }
+
+  @Override
+  public void close() throws IOException {
+    lock.close();
+  }
+}

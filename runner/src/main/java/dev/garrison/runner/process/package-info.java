@@ -1,0 +1,2 @@
+/** This process and its machine: signals, locks, logs, memory and child JVMs. */
+package dev.garrison.runner.process;

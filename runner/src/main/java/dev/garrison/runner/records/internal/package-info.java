@@ -1,2 +1,0 @@
-/** Records of a run whose types are not part of the API. */
-package dev.garrison.runner.records.internal;

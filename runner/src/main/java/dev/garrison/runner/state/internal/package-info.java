@@ -1,2 +1,0 @@
-/** Reads the trained model of a run folder or an export. Not a supported API. */
-package dev.garrison.runner.state.internal;

@@ -1,0 +1,62 @@
+package dev.garrison.runner.stored;
+
+import com.google.gson.JsonObject;
+import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.text.UserJson;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.results.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+
+/**
+ * Marks a subfolder of a run or an export as the model that answers where text or the source is
+ * missing. It is written once that model is complete.
+ *
+ * @param schemaDigest of the model with that input
+ * @param takesEmptyRows whether it also answers rows whose text is empty, or whose source is
+ *     unknown
+ * @param omitsSource whether it does without the source, instead of text
+ */
+public record FallbackFile(String schemaDigest, boolean takesEmptyRows, boolean omitsSource) {
+  /** The subfolder, which is an ordinary run or export. */
+  public static final String FOLDER = "text-fallback";
+
+  /** The file, relative to the folder of the model with text. */
+  public static final String PATH = FOLDER + "/fallback.json";
+
+  /** Returns the subfolder of a run or an export, if it is marked. */
+  public static Optional<Path> folderIn(Path dir) {
+    return Files.exists(dir.resolve(PATH)) ? Optional.of(dir.resolve(FOLDER)) : Optional.empty();
+  }
+
+  /** Reads the file of a run or an export; empty if there is none for a model of this schema. */
+  public static Optional<FallbackFile> read(Path dir, Schema schema) {
+    return read(dir).filter(found -> found.schemaDigest.equals(schema.digest()));
+  }
+
+  /** Reads the file of a run or an export, if there is any. */
+  public static Optional<FallbackFile> read(Path dir) {
+    Path file = dir.resolve(PATH);
+    if (!Files.exists(file)) {
+      return Optional.empty();
+    }
+    UserJson json = UserJson.read(file);
+    StoredFormat.TEXT_FALLBACK.check(file, json.get(StoredFormat.KEY).word());
+    return Optional.of(
+        new FallbackFile(
+            json.get("for-schema").text(),
+            json.get("empty-rows").bool(),
+            json.find("omits-source").map(UserJson::bool).orElse(false)));
+  }
+
+  /** Writes the file of a run or an export. */
+  public void write(Path dir) throws IOException {
+    JsonObject json = StoredFormat.TEXT_FALLBACK.newObject();
+    json.addProperty("for-schema", schemaDigest);
+    json.addProperty("empty-rows", takesEmptyRows);
+    json.addProperty("omits-source", omitsSource);
+    DurableFiles.write(dir.resolve(PATH), json + "\n");
+  }
+}

@@ -1,0 +1,36 @@
+package dev.garrison.runner.stored;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
+/**
+ * A derived schema in a temporary file. Readers and nodes need a file before the run has a folder.
+ */
+public final class TemporarySchema implements AutoCloseable {
+  private final Path file;
+
+  /** Writes the file. */
+  public TemporarySchema(String json) {
+    try {
+      file = Files.writeString(Files.createTempFile("garrison-schema-", ".json"), json);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns the file, which exists until this is closed. */
+  public Path file() {
+    return file;
+  }
+
+  @Override
+  public void close() {
+    try {
+      Files.deleteIfExists(file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

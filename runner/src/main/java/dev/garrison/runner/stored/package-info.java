@@ -1,0 +1,2 @@
+/** Reads a run's stored identity, and migrates that of an earlier release. */
+package dev.garrison.runner.stored;

@@ -1,2 +1,0 @@
-/** The parts that all bundled trainers share. */
-package dev.garrison.runner.trainers.internal;

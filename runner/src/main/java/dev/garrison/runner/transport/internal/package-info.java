@@ -1,2 +1,0 @@
-/** Trains with sites, or rehearses that in one process. */
-package dev.garrison.runner.transport.internal;

@@ -1,0 +1,200 @@
+package dev.garrison.runner.weights;
+
+import com.google.common.hash.Hasher;
+import com.google.common.hash.Hashing;
+import com.google.common.primitives.Floats;
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.ModelFile;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.ProbabilityNote;
+import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.inference.InferenceGraph;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.results.votes.EnsembleFile;
+import dev.garrison.results.votes.PackedModels;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.stored.SavedRun;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.stream.IntStream;
+
+/** The weights of an export, or of a run's latest checkpoint, with their graph. Immutable. */
+public final class StoredModel {
+  /** The file of a run's folder with the model's graph. */
+  public static final String GRAPH = "model.pb";
+
+  /** Why an ensemble is refused in the place of a model. */
+  public static final String SEVERAL =
+      "holds an ensemble, not one model; give it alone to garrison predict, or name one worker's folder in its export";
+
+  private static final String EXPORTED_GRAPH = "saved_model.pb";
+
+  private final Optional<InferenceGraph> graph;
+  private final float[] values;
+  private final OptionalLong step;
+  private final boolean best;
+  private final boolean balanced;
+
+  private StoredModel(
+      Optional<InferenceGraph> graph,
+      float[] values,
+      OptionalLong step,
+      boolean best,
+      boolean balanced) {
+    if (graph.isPresent() && graph.get().size() != values.length) {
+      throw new UserException(
+          "its graph has %d weights, but %d are saved; copy the whole folder again"
+              .formatted(graph.get().size(), values.length));
+    }
+    this.graph = graph;
+    this.values = values;
+    this.step = step;
+    this.best = best;
+    this.balanced = balanced;
+  }
+
+  /**
+   * Reads a run's folder or an export, and writes nothing.
+   *
+   * @param threads TensorFlow's threads for one operation, the same for all sessions of the process
+   * @throws UserException if it is neither, or has no weights
+   */
+  public static StoredModel read(Path dir, int threads) {
+    if (EnsembleFile.isIn(dir)) {
+      throw new UserException(dir + ": " + SEVERAL);
+    }
+    try {
+      if (Files.isRegularFile(dir.resolve(EXPORTED_GRAPH))) {
+        InferenceGraph graph = graph(dir.resolve(EXPORTED_GRAPH));
+        return new StoredModel(
+            Optional.of(graph),
+            graph.readValues(dir, new ReplicaOptions(threads, false, 0, 0)),
+            OptionalLong.empty(),
+            false,
+            ProbabilityNote.BALANCED.isIn(dir));
+      }
+      return ofRun(dir, threads);
+    } catch (IOException e) {
+      throw new UserException(dir + ": cannot be read: " + Reason.of(e), e);
+    } catch (UserException e) {
+      throw e.getMessage().startsWith(dir + ":") || e.getMessage().startsWith(dir + "/")
+          ? e
+          : new UserException(dir + ": " + e.getMessage(), e);
+    }
+  }
+
+  private static StoredModel ofRun(Path dir, int threads) throws IOException {
+    if (SavedRun.find(dir).isEmpty()) {
+      throw new UserException(Files.exists(dir) ? "neither a run nor an export" : "no such folder")
+          .withRemedy("name a folder that has run.json or " + EXPORTED_GRAPH);
+    }
+    Path graph = dir.resolve(GRAPH);
+    try (Checkpoint checkpoint = latest(dir, threads)) {
+      Optional<BestModel> kept = BestModel.in(checkpoint).filter(BestModel::isKept);
+      try (Parameters model = kept.map(BestModel::model).orElseGet(checkpoint::model)) {
+        return new StoredModel(
+            Files.exists(graph) ? Optional.of(graph(graph)) : Optional.empty(),
+            StoredShift.in(checkpoint).addedTo(flatten(model)),
+            OptionalLong.of(kept.map(BestModel::step).orElse(checkpoint.step())),
+            kept.isPresent(),
+            StoredShift.isMissing(SavedRun.read(dir), checkpoint));
+      }
+    }
+  }
+
+  private static Checkpoint latest(Path dir, int threads) throws IOException {
+    return new CheckpointStore(dir, 1, threads)
+        .latest()
+        .orElseThrow(
+            () ->
+                new UserException(
+                    "the run has no checkpoint; name its export, or train with checkpoints on"));
+  }
+
+  /** Reads each worker's model from the run of an ensemble; empty for one that has failed. */
+  public static List<Optional<StoredModel>> readEnsemble(Path dir, int workers) throws IOException {
+    // Refuses a later format
+    SavedRun run = SavedRun.read(dir);
+    Optional<InferenceGraph> graph = Optional.of(graph(dir.resolve(GRAPH)));
+    try (Checkpoint checkpoint = latest(dir, 1);
+        Parameters packed = StoredShift.in(checkpoint).applyTo(checkpoint.parameters())) {
+      if (checkpoint.parameters().dimension() != workers * (graph.get().size() + 1)) {
+        throw new UserException(
+            "%s: its checkpoint does not hold %d such models; copy the whole folder again"
+                .formatted(dir, workers));
+      }
+      boolean balanced = StoredShift.isMissing(run, checkpoint);
+      return IntStream.range(0, workers)
+          .mapToObj(
+              id ->
+                  PackedModels.read(packed, id, workers)
+                      .map(
+                          values ->
+                              new StoredModel(
+                                  graph,
+                                  values,
+                                  OptionalLong.of(checkpoint.step()),
+                                  false,
+                                  balanced)))
+          .toList();
+    }
+  }
+
+  private static InferenceGraph graph(Path file) throws IOException {
+    return InferenceGraph.parse(ModelFile.HERE.read(file).read());
+  }
+
+  /** The schema in a run's folder or an export; empty for those of version 0.1. */
+  public static Optional<Schema> schema(Path dir) {
+    return Optional.of(dir.resolve(Schema.FILE_NAME)).filter(Files::exists).map(Schema::read);
+  }
+
+  /** A copy of a model's parameters, followed by its running averages. */
+  public static float[] flatten(Parameters model) {
+    float[] parameters = new float[model.dimension()];
+    model.copyTo(parameters);
+    return model.state().map(state -> Floats.concat(parameters, flatten(state))).orElse(parameters);
+  }
+
+  /** The graph; empty for a run of version 0.1, and for a model without outputs. */
+  public Optional<InferenceGraph> graph() {
+    return graph;
+  }
+
+  /** The parameters, then the running averages; not to be modified. */
+  public float[] values() {
+    return values;
+  }
+
+  /**
+   * The step that made the weights, which {@code --keep-best} may have chosen; empty for an export.
+   */
+  public OptionalLong step() {
+    return step;
+  }
+
+  /** Whether {@code --keep-best} chose these weights among those of a run. */
+  public boolean isBest() {
+    return best;
+  }
+
+  /** Returns whether its probabilities are known to be those of equally common classes. */
+  public boolean isBalanced() {
+    return balanced;
+  }
+
+  /** A hash of the values: the same for a run and its export, wherever they lie. */
+  public String hash() {
+    Hasher hasher = Hashing.murmur3_128().newHasher();
+    for (float value : values) {
+      hasher.putFloat(value);
+    }
+    return hasher.hash().toString();
+  }
+}

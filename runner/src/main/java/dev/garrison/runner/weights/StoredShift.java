@@ -1,0 +1,67 @@
+package dev.garrison.runner.weights;
+
+import com.google.common.primitives.Floats;
+import com.google.common.primitives.Ints;
+import com.google.gson.JsonObject;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.calibration.BiasShift;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.stored.SavedRun;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Keeps the shift that undoes class balancing in a checkpoint. It lies beside the parameters, which
+ * a resumed run needs as they were trained.
+ */
+public final class StoredShift {
+  private static final String PREFIX = "bias-shift";
+
+  /** Matches an experiment's argument in JSON. Other partitions may wrap the balanced one. */
+  private static final Pattern BALANCED_PARTITION =
+      Pattern.compile("\"partition\":\"[^\"]*class-balanced");
+
+  private StoredShift() {}
+
+  /** Returns a run's state with the arrays that hold a shift. */
+  public static Map<String, float[]> addTo(Map<String, float[]> state, BiasShift shift) {
+    Map<String, float[]> all = new HashMap<>(state);
+    shift
+        .byStart()
+        .forEach((start, amounts) -> all.put(PREFIX + "/" + start, Floats.toArray(amounts)));
+    return all;
+  }
+
+  /** Returns a checkpoint's shift, which is empty for most runs. */
+  public static BiasShift in(Checkpoint checkpoint) {
+    Map<Integer, List<Float>> byStart = new HashMap<>();
+    checkpoint
+        .arraysUnder(PREFIX)
+        .forEach(
+            (name, amounts) -> {
+              Integer start = Ints.tryParse(name);
+              if (start == null
+                  || start < 0
+                  || start > checkpoint.parameters().dimension() - amounts.length) {
+                throw new UserException(
+                    "the checkpoint's bias shift does not fit its model; copy the whole folder again");
+              }
+              byStart.put(start, Floats.asList(amounts));
+            });
+    return new BiasShift(byStart);
+  }
+
+  /** Returns whether a run balanced its classes, and its checkpoint does not undo that. */
+  static boolean isMissing(SavedRun run, Checkpoint checkpoint) {
+    JsonObject identity = run.identity();
+    return in(checkpoint).isEmpty()
+        && (identity.has(Flags.CLASS_WEIGHTS.key())
+            || identity.has(Flags.LOGIT_OFFSET.key())
+            || BALANCED_PARTITION
+                .matcher(String.valueOf(identity.get(Flags.EXPERIMENT.key())))
+                .find());
+  }
+}

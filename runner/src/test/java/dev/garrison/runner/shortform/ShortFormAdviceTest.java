@@ -1,0 +1,222 @@
+package dev.garrison.runner.shortform;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.data.leaks.InventedTables;
+import dev.garrison.data.leaks.InventedTables.Invented;
+import dev.garrison.runner.scenarios.Runs;
+import dev.garrison.testing.Outcome;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Follows the remedies that the short form prints, in the words that it prints. */
+@Tag("gate")
+class ShortFormAdviceTest {
+  private static final String BRIEFLY = "--max-step 1";
+
+  @TempDir private Path folder;
+  private final Random random = new Random(1);
+  private Path file;
+
+  private void write(Invented table) throws IOException {
+    file = table.write(folder);
+  }
+
+  private void write(String header, int rows, IntFunction<String> row) throws IOException {
+    write(new Invented("t", "", header, IntStream.range(0, rows).mapToObj(row).toList()));
+  }
+
+  private Outcome train(String options) {
+    List<String> words = new ArrayList<>(List.of(file.toString(), "--label", "y"));
+    Stream.of(options.split(" ")).filter(word -> !word.isEmpty()).forEach(words::add);
+    if (!words.contains("--checkpoint-dir")) {
+      words.addAll(List.of("--checkpoint-dir", "-"));
+    }
+    words.add("--no-progress");
+    Outcome outcome = Runs.run(words);
+    assertEquals(0, outcome.status(), outcome.err());
+    return outcome;
+  }
+
+  /** What the pattern's group matches in the output. */
+  private static String printed(Outcome outcome, String pattern) {
+    Matcher matcher = Pattern.compile(pattern).matcher(outcome.out());
+    assertTrue(matcher.find(), () -> pattern + " in " + outcome.out());
+    return matcher.group(1);
+  }
+
+  private static String command(Outcome outcome) {
+    return printed(outcome, "command: (.*)");
+  }
+
+  @Test
+  void copiesOfCoinTossesScoreAsChanceAndTheSameCommandResumes() throws IOException {
+    write(InventedTables.named("numbered copies"));
+    String options = "--max-step 200 --checkpoint-dir " + folder.resolve("run");
+    Outcome first = train(options);
+    assertTrue(command(first).contains("split:inputs"), first.out());
+    // Three deviations for 60 different test rows
+    assertEquals(0.5, first.result("top1-X-acc"), 0.2);
+    assertFalse(first.err().contains("too good"), first.err());
+    assertEquals(201, train(options.replace("200 ", "1 ")).result("step"));
+
+    Outcome undone = train(printed(first, "(\\S+) undoes") + " --model logistic " + BRIEFLY);
+    printed(undone, "note: (600 of 900) rows repeat");
+  }
+
+  @Test
+  void aSplitByAKeyCanBeUndone() throws IOException {
+    write(InventedTables.named("patients"));
+    String options = " --model logistic " + BRIEFLY;
+    Outcome undone = train(printed(train(options), "(\\S+) undoes") + options);
+    assertFalse(command(undone).contains("split-by"), undone.out());
+  }
+
+  @Test
+  @Tag("long")
+  void randomWalksGetTheScoreOfTheLatestRows() throws IOException {
+    write(InventedTables.named("walks"));
+    Outcome first = train("");
+    assertTrue(first.result("r2") > 0.8, first.out());
+    assertFalse(first.out().contains("drop:day"), first.out());
+    double promised = Double.parseDouble(printed(first, "note: rows .* has an r2 of (\\S+)"));
+    Outcome latest = train(printed(first, "test on the latest ones with ([^;]+);"));
+    assertTrue(promised < 0.2 && latest.result("r2") < 0.2, promised + latest.out());
+    assertFalse(latest.out().contains("too good"), latest.out());
+  }
+
+  @Test
+  void aTimeOrderThatDoesNoHarmGetsNoWarning() throws IOException {
+    write(
+        "week,x,y",
+        200,
+        k -> {
+          double x = StrictMath.sin(k / 6.0) + random.nextDouble() / 2;
+          return k + "," + x + "," + (x + random.nextDouble() / 5);
+        });
+    Outcome untried = train("--model linear-regression " + BRIEFLY);
+    assertTrue(untried.out().contains("split:latest") && untried.err().contains("split:latest"));
+    Outcome tried = train(BRIEFLY);
+    assertFalse((tried.out() + tried.err()).contains("split:latest"), tried.out() + tried.err());
+  }
+
+  @Test
+  void aStoresNumberBecomesCategoriesAlsoWhenTheRunResumes() throws IOException {
+    write(new InventedTables(1).stores("store_id"));
+    String options = "--max-step 200 --checkpoint-dir " + folder.resolve("run");
+    Outcome first = train(options);
+    assertTrue(first.result("r2") > 0.95, first.out());
+    assertEquals(201, train(options.replace("200 ", "1 ")).result("step"));
+
+    Outcome undone = train(printed(first, "(\\S+) undoes") + " " + BRIEFLY);
+    assertFalse(command(undone).contains("category"), undone.out());
+  }
+
+  @Test
+  @Tag("long")
+  void aStoresNumberThatStaysAQuantityIsNamed() throws IOException {
+    write("store_id,x,y", 120, k -> "%d,%d,%d".formatted(k % 4, k % 17, k % 17 * 9 + k % 7));
+    String advice = printed(train(BRIEFLY), "quantities for the numbers in store_id.* with (\\S+)");
+    assertTrue(command(train(advice + " " + BRIEFLY)).contains("category:store_id"));
+  }
+
+  @Test
+  @Tag("long")
+  void aRateKeepsTheNetAndTheSameCommandResumes() throws IOException {
+    write(InventedTables.named("bent"));
+    String options = "--lr 0.05 --until-step 600 --checkpoint-dir " + folder.resolve("run");
+    Outcome first = train(options);
+    assertTrue(first.result("r2") > 0.9, first.out());
+    assertFalse(first.out().contains("larger --lr"), first.out());
+    assertEquals(601, train(options.replace("600 ", "601 ")).result("step"));
+
+    String constant = printed(first, "--lr (\\S+) keeps it constant");
+    String command = command(train("--lr " + constant + " " + BRIEFLY));
+    assertTrue(command.contains("--model mlp") && command.contains(constant), command);
+  }
+
+  @Test
+  @Tag("long")
+  void moreStepsHelpWhereTheyAreAdvised() throws IOException {
+    write(
+        "a,b,y",
+        1500,
+        k -> {
+          double a = random.nextDouble();
+          double b = random.nextDouble();
+          return a + "," + b + "," + Math.sin(15 * a) * Math.sin(15 * b);
+        });
+    Outcome first = train("");
+    printed(first, "; (more steps) may give");
+    Outcome longer = train("--max-step 3000");
+    assertTrue(longer.result("r2") > first.result("r2"), first.out() + longer.out());
+  }
+
+  @Test
+  void skippedTrialsAreReportedWithTheWayToANet() throws IOException {
+    write(InventedTables.named("bent"));
+    String options = "--optimizer adagrad --max-step 300";
+    Outcome first = train(options);
+    String net = printed(first, "chosen: no trials, since --optimizer is given.* and (.*) gives");
+    assertTrue(train(options + " " + net).result("r2") > first.result("r2") + 0.3);
+  }
+
+  @Test
+  void aSumOfTwoColumnsGetsANoteOnItsPerfectScore() throws IOException {
+    write(
+        "a,b,y",
+        300,
+        k -> {
+          int a = random.nextInt(900);
+          int b = random.nextInt(900);
+          return a + "," + b + "," + (a + b);
+        });
+    printed(train("--model linear-regression --max-step 400"), "note: the r2 of (.*) is nearly");
+  }
+
+  @Test
+  @Tag("long")
+  void classWeightsFindAClassThatWasNeverPredicted() throws IOException {
+    write("x,y", 1500, k -> random.nextGaussian() + (k % 25 == 0 ? 1 : 0) + "," + (k % 25 == 0));
+    Outcome first = train("--max-step 200");
+    String weights = printed(first, "rare classes, try (.*)");
+    printed(first, "no class weights: (" + weights + ") would take");
+    assertEquals(0.5, first.result("balanced-accuracy"));
+    assertTrue(train(weights + " --max-step 200").result("balanced-accuracy") > 0.55);
+  }
+
+  static List<Invented> unpredictable() {
+    return new InventedTables(11).unpredictable();
+  }
+
+  @ParameterizedTest
+  @MethodSource("unpredictable")
+  @Tag("long")
+  void anUnpredictableLabelScoresAsChanceOrHasItsCauseNamed(Invented table) throws IOException {
+    write(table);
+    Outcome outcome = train("");
+    boolean named =
+        outcome.out().lines().anyMatch(line -> line.matches("note: .*" + table.cause() + ".*"));
+    // An AUC of 0.8 is about two deviations above chance for the 16 persons of a test set
+    boolean chance =
+        outcome.lastLine().contains("auc=")
+            ? outcome.result("auc") < 0.8
+            : outcome.result("r2") < 0.2;
+    assertTrue(named || chance, outcome.out());
+  }
+}

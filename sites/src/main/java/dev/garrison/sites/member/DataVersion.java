@@ -1,0 +1,70 @@
+package dev.garrison.sites.member;
+
+import com.google.gson.JsonObject;
+import dev.garrison.cluster.tls.PrivateFolder;
+import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.text.UserJson;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.sites.federation.SiteFiles;
+import java.io.IOException;
+import java.util.Optional;
+
+/**
+ * What a site's examples were when it last read them. It stays in the home.
+ *
+ * @param schema digest of the schema that they were read by
+ * @param contents hash of the examples as that schema encodes them
+ */
+record DataVersion(int train, int test, String schema, String contents) {
+  private static final String FILE = "data.json";
+
+  static DataVersion of(Experiment experiment) {
+    return of(experiment, experiment.train().size(), experiment.test().size());
+  }
+
+  /** The same with the numbers of usable examples. */
+  static DataVersion of(Experiment experiment, int train, int test) {
+    return new DataVersion(
+        train,
+        test,
+        experiment.schema().digest(),
+        SiteFiles.hash(experiment.fingerprint().toJson().toString()));
+  }
+
+  static DataVersion parse(UserJson json) {
+    return new DataVersion(
+        json.get("train").integer(),
+        json.get("test").integer(),
+        json.get("schema").text(),
+        json.get("contents").text());
+  }
+
+  JsonObject toJson() {
+    JsonObject json = StoredFormat.HOME_RECORDS.newObject();
+    json.addProperty("train", train);
+    json.addProperty("test", test);
+    json.addProperty("schema", schema);
+    json.addProperty("contents", contents);
+    return json;
+  }
+
+  /** Stores this version, and describes how it differs from the one before. */
+  Optional<String> replace(PrivateFolder home) throws IOException {
+    Optional<DataVersion> before =
+        home.readText(FILE).map(text -> parse(HomeFiles.parse(home.path().resolve(FILE), text)));
+    home.writeText(FILE, SiteFiles.text(toJson()));
+    return before.flatMap(this::changeSince);
+  }
+
+  /** Under another schema, only the numbers of examples can be compared. */
+  Optional<String> changeSince(DataVersion before) {
+    String now = "the data have changed: %s training and %s test examples".formatted(train, test);
+    if (train != before.train || test != before.test) {
+      return Optional.of(
+          "%s, where there were %s and %s".formatted(now, before.train, before.test));
+    }
+    return schema.equals(before.schema) && !contents.equals(before.contents)
+        ? Optional.of(now + " as before, but with other values or in another order")
+        : Optional.empty();
+  }
+}

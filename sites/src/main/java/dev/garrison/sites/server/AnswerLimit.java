@@ -1,0 +1,63 @@
+package dev.garrison.sites.server;
+
+import com.google.common.primitives.Longs;
+import dev.garrison.cluster.FixedTimeout;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/**
+ * How long sites may take to score or confirm a model, apart from its transfer. The server cannot
+ * tell a slow site from one that stalls, so the faster half sets the pace. One thread.
+ */
+final class AnswerLimit {
+  /** The least time for work that half of the sites have done too. */
+  static final Duration LIKE_OTHERS = Duration.ofSeconds(10);
+
+  /** The least time for work about which the others' answers say little. */
+  static final Duration UNLIKE_OTHERS = Duration.ofSeconds(60);
+
+  private static final Duration MOST = Duration.ofMinutes(10);
+  private static final int FACTOR = 10;
+
+  private final BooleanSupplier stopAsked;
+  private final long stepTimeout;
+  private long nanos;
+
+  AnswerLimit(SitePool.Patience patience) {
+    stopAsked = patience.stopAsked();
+    stepTimeout = patience.timeout() instanceof FixedTimeout fixed ? fixed.length().toNanos() : 0;
+    long most =
+        patience.timeout().equals(FixedTimeout.none())
+            ? MOST.toNanos()
+            : Math.max(MOST.toNanos(), stepTimeout);
+    nanos = patience.longestWait().map(Duration::toNanos).orElse(most);
+  }
+
+  /** At least half of the sites are done, after so many nanoseconds. */
+  void halfDone(long elapsed, Duration least) {
+    nanos = Math.min(nanos, Longs.max(least.toNanos(), stepTimeout, FACTOR * elapsed));
+  }
+
+  /** Whether a site's time is up; see {@link TransferAllowance#unexplained}. */
+  boolean isOver(long elapsed, long unexplained) {
+    return unexplained > nanos || (stopAsked.getAsBoolean() && elapsed > LIKE_OTHERS.toNanos());
+  }
+
+  /** Says what a site has failed to do, and which option would give it more time. */
+  String exceeded(String what) {
+    return stopAsked.getAsBoolean()
+        ? "did not " + what + " before the server was stopped"
+        : "did not %s within %d s; a longer --step-timeout at the server would wait for it, up to any --max-wait"
+            .formatted(what, Duration.ofNanos(nanos).toSeconds());
+  }
+
+  /** Waits until all answers are there, or it is time to look at the limits again. */
+  static void pause(Stream<CompletableFuture<?>> answers) {
+    CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
+        .completeOnTimeout(null, 50, TimeUnit.MILLISECONDS)
+        .join();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.garrison.sites.server;
+
+import com.google.common.collect.ImmutableMap;
+import dev.garrison.experiments.Parameters;
+import dev.garrison.sites.federation.Member;
+import dev.garrison.sites.federation.SiteScores;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Asks the sites for their scores of one model, and waits for them. One thread at a time. */
+final class ScoreCollector implements AutoCloseable {
+  private final long step;
+  private final boolean validation;
+  private final Parameters model;
+  private final Map<SiteSession, ScoreRequests.Request> requests = new LinkedHashMap<>();
+  private int connected;
+
+  ScoreCollector(long step, Parameters model, boolean validation) {
+    this.validation = validation;
+    this.step = step;
+    this.model = model.retain();
+  }
+
+  /** Asks those of the connected sites that report scores, unless they were asked before. */
+  void ask(List<SiteSession> sites) {
+    connected = sites.size();
+    for (SiteSession site : sites) {
+      // A model from before a change of the task does not fit a site that has joined since
+      boolean fits =
+          site.negotiation.task().getStateSize()
+              <= model.state().map(Parameters::dimension).orElse(0);
+      if (fits
+          && (validation ? site.negotiation.validates() : site.reportsScores)
+          && !requests.containsKey(site)) {
+        requests.put(site, site.call.scores().add(step, model, validation));
+      }
+    }
+  }
+
+  /**
+   * The scores that come in time, one for each member. Does not wait for a site that is overdue.
+   */
+  Map<SiteSession, SiteScores> await(AnswerLimit limit, long modelBytes, SiteLog log) {
+    long start = System.nanoTime();
+    Map<SiteSession, TransferAllowance> open = new HashMap<>();
+    requests.keySet().stream()
+        .filter(site -> !site.call.scores().isOverdue())
+        .forEach(site -> open.put(site, new TransferAllowance(modelBytes, site.call.moved())));
+    while (!open.isEmpty()) {
+      AnswerLimit.pause(open.keySet().stream().map(site -> requests.get(site).answer()));
+      open.keySet().removeIf(site -> requests.get(site).answer().isDone());
+      long elapsed = System.nanoTime() - start;
+      if (2 * open.size() <= connected) {
+        limit.halfDone(
+            elapsed,
+            scores().size() >= open.size() ? AnswerLimit.LIKE_OTHERS : AnswerLimit.UNLIKE_OTHERS);
+      }
+      for (SiteSession site : List.copyOf(open.keySet())) {
+        if (limit.isOver(elapsed, open.get(site).unexplained(elapsed, site.call.moved()))) {
+          open.remove(site);
+          String late = limit.exceeded((validation ? "validate step " : "score step ") + step);
+          log.warn(site.member, late);
+          site.tell("this site " + late);
+        }
+      }
+    }
+    return scores();
+  }
+
+  private Map<SiteSession, SiteScores> scores() {
+    Map<Member, Map.Entry<SiteSession, SiteScores>> byMember = new LinkedHashMap<>();
+    requests.forEach(
+        (site, request) ->
+            request
+                .answer()
+                .getNow(Optional.empty())
+                .ifPresent(scores -> byMember.put(site.member, Map.entry(site, scores))));
+    return ImmutableMap.copyOf(byMember.values());
+  }
+
+  @Override
+  public void close() {
+    requests.forEach((site, request) -> site.call.scores().abandon(request));
+    model.close();
+  }
+}

@@ -1,0 +1,89 @@
+package dev.garrison.sites.server;
+
+import com.google.common.collect.Lists;
+import com.google.common.util.concurrent.Uninterruptibles;
+import dev.garrison.cluster.Waiting;
+import dev.garrison.cluster.wire.PeerText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.Logger;
+
+/** Waits for sites to take their seats. One thread. */
+final class SiteArrivals {
+  private static final Logger LOG = LogManager.getLogger();
+  private static final Duration GLANCE = Duration.ofMillis(50);
+  private static final Duration REJOIN_WITHIN = Duration.ofSeconds(30);
+
+  private final SitePool.Patience patience;
+  private final int count;
+  private final Seats seats;
+  private final SiteRegistry registry;
+  private final SiteBudgets budgets;
+
+  SiteArrivals(
+      SitePool.Patience patience,
+      int count,
+      Seats seats,
+      SiteRegistry registry,
+      SiteBudgets budgets) {
+    this.patience = patience;
+    this.count = count;
+    this.seats = seats;
+    this.registry = registry;
+    this.budgets = budgets;
+  }
+
+  /** Waits for the sites that a run begins with, and a while for the other invited ones. */
+  void awaitFirst(Duration forTheRest) {
+    Waiting waiting = new Waiting(patience.longestWait());
+    long tooFew = System.nanoTime();
+    registry.refresh();
+    LOG.info(awaited());
+    while (!patience.stopAsked().getAsBoolean()) {
+      List<String> done = seats.step() > 0 ? budgets.spentNames() : List.of();
+      if (seats.present() + done.size() < patience.atFirst()
+          && (done.isEmpty() || !budgets.leaveTooFew())) {
+        tooFew = System.nanoTime();
+        waiting.look(this::awaited);
+      } else if (done.containsAll(seats.absent())) {
+        break;
+      } else if (System.nanoTime() - tooFew > forTheRest.toNanos()) {
+        LOG.warn(
+            "beginning without {}; --min-sites waits for more",
+            PeerText.clean(String.join(", ", seats.absent())));
+        break;
+      }
+      Uninterruptibles.sleepUninterruptibly(GLANCE);
+    }
+    // The last site has its seat a moment before the pool has its call
+    registry.thread().await(() -> {});
+  }
+
+  /** Waits a while for as many sites as were connected before their task was replaced. */
+  void awaitReturn(int connected) {
+    long end = System.nanoTime() + REJOIN_WITHIN.toNanos();
+    while (registry.joined().size() < connected
+        && end - System.nanoTime() > 0
+        && !patience.stopAsked().getAsBoolean()) {
+      Uninterruptibles.sleepUninterruptibly(GLANCE);
+    }
+  }
+
+  private String awaited() {
+    Map<String, String> notes = seats.notes();
+    List<String> absent =
+        Lists.transform(
+            seats.absent(),
+            name -> notes.containsKey(name) ? name + " (" + notes.get(name) + ")" : name);
+    return "waiting for %s: %d of %d seats are taken, and the run needs %d"
+        .formatted(
+            absent.isEmpty()
+                ? "more sites to be invited"
+                : PeerText.clean(String.join(", ", absent)),
+            seats.present(),
+            count,
+            patience.atFirst());
+  }
+}

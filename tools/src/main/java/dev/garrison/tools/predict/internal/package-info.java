@@ -1,2 +1,0 @@
-/** {@code garrison predict}. Not a supported API. */
-package dev.garrison.tools.predict.internal;

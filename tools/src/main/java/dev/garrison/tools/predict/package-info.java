@@ -1,0 +1,2 @@
+/** {@code garrison predict}. Not a supported API. */
+package dev.garrison.tools.predict;
