@@ -134,7 +134,7 @@ class OneReadingTest {
     assertEquals(1200, Manifest.read(manifest).rows());
     Outcome outcome =
         train(
-            "--dataset shards,file:%s,test-file:%s --model jvm-logistic --nb-workers 5 --f 1 --max-step 100 --checkpoint-dir -"
+            "--dataset shards,file:%s,test-file:%s --model jvm-logistic --nb-workers 4 --f 1 --max-step 100 --checkpoint-dir -"
                 .formatted(manifest, test));
     assertTrue(outcome.result("top1-X-acc") > 0.9, outcome.out());
   }
