@@ -13,9 +13,6 @@ public record Release(String commit, String version) {
   /** The {@code @MethodSource} of a test for each release. */
   public static final String EACH = "dev.garrison.testing.Release#all";
 
-  /** The {@code @MethodSource} of a test for each release but the latest. */
-  public static final String EARLIER = "dev.garrison.testing.Release#earlier";
-
   /** Those of release/releases.txt, oldest first. */
   public static List<Release> all() {
     try {
@@ -32,12 +29,6 @@ public record Release(String commit, String version) {
   public static Release latest() {
     List<Release> all = all();
     return all.get(all.size() - 1);
-  }
-
-  /** All but the latest, oldest first. */
-  public static List<Release> earlier() {
-    List<Release> all = all();
-    return all.subList(0, all.size() - 1);
   }
 
   public static Release of(String version) {
