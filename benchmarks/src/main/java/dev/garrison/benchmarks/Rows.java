@@ -1,7 +1,7 @@
 package dev.garrison.benchmarks;
 
 import com.google.common.io.MoreFiles;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class Rows {
   /** Writes row after row, as big-endian floats. */
   static void write(float[][] rows, Path file) throws IOException {
     MoreFiles.createParentDirectories(file);
-    Path temporary = DurableFiles.temporary(file);
+    Path temporary = Durable.temporary(file);
     try {
       try (DataOutputStream out =
           new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(temporary)))) {
@@ -44,7 +44,7 @@ final class Rows {
           }
         }
       }
-      DurableFiles.publish(temporary, file);
+      Durable.publish(temporary, file);
     } finally {
       Files.deleteIfExists(temporary);
     }

@@ -13,7 +13,7 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import dev.garrison.runner.pages.Html;
 import dev.garrison.runner.process.ConsoleLog;
 import java.io.IOException;
@@ -226,6 +226,6 @@ public final class RuleBenchmark {
     for (Timing timing : timings) {
       text.append(timing.csv()).append('\n');
     }
-    DurableFiles.write(file, text.toString());
+    Durable.write(file, text.toString());
   }
 }

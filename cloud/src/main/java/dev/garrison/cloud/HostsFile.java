@@ -2,7 +2,7 @@ package dev.garrison.cloud;
 
 import com.google.common.base.Joiner;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -30,7 +30,7 @@ final class HostsFile {
               + launch);
     }
     List<String> lines = running.stream().map(addresses::of).toList();
-    DurableFiles.write(file, Joiner.on('\n').join(lines) + "\n");
+    Durable.write(file, Joiner.on('\n').join(lines) + "\n");
     System.out.printf(
         "%s: %s, the master's address first; for bin/deploy --cluster @%s%n",
         file, plan.there(), file);

@@ -6,8 +6,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,7 +77,7 @@ final class Orders {
             listed.stream().map(Machine::id).toList(),
             count);
     try {
-      DurableFiles.write(file, new Gson().toJson(note));
+      Durable.write(file, new Gson().toJson(note));
     } catch (IOException e) {
       System.err.println(
           "warn: " + Reason.withFile(e) + "; a shutdown in the next minutes may miss machines");

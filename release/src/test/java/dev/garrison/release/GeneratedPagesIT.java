@@ -17,8 +17,8 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.marks.Caution;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.runner.options.Abilities;
 import dev.garrison.runner.options.Circumstance;
 import dev.garrison.runner.options.Feature;
@@ -57,7 +57,7 @@ class GeneratedPagesIT {
     Path page = Desk.ROOT.resolve("docs/" + name);
     Path fresh =
         Boolean.getBoolean("garrison.regenerate") ? page : Path.of("target", name).toAbsolutePath();
-    DurableFiles.write(fresh, text);
+    Durable.write(fresh, text);
     assertEquals(-1, Files.mismatch(fresh, page), "out of date; copy " + fresh + " into docs");
   }
 

@@ -10,7 +10,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.results.files.NamedFileStream;
+import dev.garrison.results.records.NamedFileStream;
 import dev.garrison.runner.cli.ClientRequest;
 import dev.garrison.runner.cli.HelpPage;
 import dev.garrison.runner.cli.Request;

@@ -3,7 +3,7 @@ package dev.garrison.compare.batch;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.garrison.compare.sweep.store.StoredRun;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -102,7 +102,7 @@ public final class RunWarnings {
     if (text.isEmpty()) {
       Files.deleteIfExists(file);
     } else {
-      DurableFiles.write(file, text);
+      Durable.write(file, text);
     }
   }
 }

@@ -3,8 +3,8 @@ package dev.garrison.compare.leaderboard;
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.experiments.datasets.SpambaseFile;
-import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ final class LeaderboardCommand {
     List<Challenge.Duel> duels = challenge.duels(results.measurements());
     TextTable table = Challenge.table(duels);
     Path file = options.folder().resolve("attack.csv");
-    DurableFiles.write(file, table.in(TextTable.Format.CSV));
+    Durable.write(file, table.in(TextTable.Format.CSV));
     output.print(
         table,
         List.of(

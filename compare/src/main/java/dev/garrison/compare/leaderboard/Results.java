@@ -12,8 +12,8 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.runner.process.Processor;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -96,7 +96,7 @@ record Results(
     header.remove("measurements");
     String opening = header.toString().replaceFirst("}$", ",\"measurements\":[\n");
     String lines = measurements.stream().map(GSON::toJson).collect(joining(",\n"));
-    DurableFiles.write(folder.resolve(FILE), opening + lines + "\n]}\n");
+    Durable.write(folder.resolve(FILE), opening + lines + "\n]}\n");
   }
 
   String origin() {

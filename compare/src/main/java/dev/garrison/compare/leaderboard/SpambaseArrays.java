@@ -6,7 +6,7 @@ import static java.util.stream.Collectors.partitioningBy;
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
 import com.google.common.io.LittleEndianDataOutputStream;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ final class SpambaseArrays {
       addPart(zip, "test", isTest.get(true));
     }
     Path file = folder.toAbsolutePath().resolve("spambase.npz");
-    DurableFiles.write(file, bytes.toByteArray());
+    Durable.write(file, bytes.toByteArray());
     return file;
   }
 

@@ -3,9 +3,9 @@ package dev.garrison.compare.output;
 import com.google.common.collect.ImmutableList;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.results.figures.Figure;
 import dev.garrison.results.figures.FigureFile;
-import dev.garrison.results.files.DurableFiles;
 import java.awt.Rectangle;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -41,12 +41,12 @@ public record Chart(String title, Supplier<Figure> figure, TextTable numbers) {
 
   /** Writes all formats, for a paper if a width is given. */
   public void write(Path name, Optional<PrintWidth> width) throws IOException {
-    DurableFiles.write(Path.of(name + ".csv"), numbers.in(TextTable.Format.CSV));
+    Durable.write(Path.of(name + ".csv"), numbers.in(TextTable.Format.CSV));
     if (width.isPresent()) {
       width.get().write(name, figure);
     } else {
       FigureFile.write(name, figure);
-      DurableFiles.write(Path.of(name + ".pdf"), pdf(figure.get(), 1));
+      Durable.write(Path.of(name + ".pdf"), pdf(figure.get(), 1));
     }
   }
 

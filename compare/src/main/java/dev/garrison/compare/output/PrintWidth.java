@@ -5,10 +5,10 @@ import com.google.common.io.MoreFiles;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.core.files.Durable;
 import dev.garrison.results.figures.Figure;
 import dev.garrison.results.figures.FigureFile;
 import dev.garrison.results.figures.PrintLayout;
-import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -84,7 +84,7 @@ public record PrintWidth(double points) {
     }
     if (!ending.equals("png") && !ending.equals("svg")) {
       Path pdf = ending.equals("pdf") ? name : Path.of(name + ".pdf");
-      DurableFiles.write(pdf, Chart.pdf(printed, (float) (points / printed.width())));
+      Durable.write(pdf, Chart.pdf(printed, (float) (points / printed.width())));
       files.add(pdf);
     }
     if (!layout.caption().isEmpty()) {

@@ -9,7 +9,7 @@ import dev.garrison.compare.sweep.results.SeedTables;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.OptionSet;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.shortform.TypedNames;
 import java.io.IOException;
@@ -81,18 +81,18 @@ public final class CompareDefences {
   }
 
   static void writeSummary(Path dir, EstimateTable data, EstimateTable table) throws IOException {
-    DurableFiles.write(dir.resolve("summary.csv"), data.in(TextTable.Format.CSV));
-    DurableFiles.write(dir.resolve("summary.tex"), table.in(TextTable.Format.LATEX));
+    Durable.write(dir.resolve("summary.csv"), data.in(TextTable.Format.CSV));
+    Durable.write(dir.resolve("summary.tex"), table.in(TextTable.Format.LATEX));
     String legend = table.legend().isEmpty() ? "" : "\n" + table.legend() + "\n";
-    DurableFiles.write(dir.resolve("summary.txt"), table.in(TextTable.Format.TEXT) + legend);
+    Durable.write(dir.resolve("summary.txt"), table.in(TextTable.Format.TEXT) + legend);
   }
 
   private static void write(Path dir, String name, TextTable data, TextTable table)
       throws IOException {
     TextTable shown = table.withoutEmpty(table.rows().isEmpty() ? List.of() : table.columns());
-    DurableFiles.write(dir.resolve(name + ".csv"), data.in(TextTable.Format.CSV));
-    DurableFiles.write(dir.resolve(name + ".tex"), shown.in(TextTable.Format.LATEX));
-    DurableFiles.write(dir.resolve(name + ".txt"), shown.in(TextTable.Format.TEXT));
+    Durable.write(dir.resolve(name + ".csv"), data.in(TextTable.Format.CSV));
+    Durable.write(dir.resolve(name + ".tex"), shown.in(TextTable.Format.LATEX));
+    Durable.write(dir.resolve(name + ".txt"), shown.in(TextTable.Format.TEXT));
   }
 
   /** Reads what the runs of a red team warned of, and puts the red team's name before theirs. */

@@ -6,7 +6,7 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -61,7 +61,7 @@ final class DetailsFile {
       }
     }
     if (!lines.isEmpty()) {
-      DurableFiles.write(
+      Durable.write(
           dir.resolve(NAME),
           String.join(",", HEADER)
               + (chosen ? "," + CHOSEN : "")

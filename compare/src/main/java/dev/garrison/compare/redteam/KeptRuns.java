@@ -13,7 +13,7 @@ import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.compare.sweep.store.SweepFile;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,7 +55,7 @@ public final class KeptRuns {
   /** Copies a finished run's files into a report's folder, in place of an earlier attempt's. */
   static void keep(Path report, String rule, TrialKey key, StoredRun run) throws IOException {
     Label label = new Label(rule, key.attack(), key.seed());
-    DurableFiles.write(run.folder().resolve(LABEL_FILE), new Gson().toJson(label) + "\n");
+    Durable.write(run.folder().resolve(LABEL_FILE), new Gson().toJson(label) + "\n");
     Path target = Files.createDirectories(report.resolve(FOLDER)).resolve(label.folderName());
     if (Files.exists(target)) {
       delete(target);

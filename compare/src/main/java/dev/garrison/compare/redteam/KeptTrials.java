@@ -13,7 +13,6 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.DurableLog;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.runner.process.FolderLock;
 import dev.garrison.runner.process.Quietly;
 import java.io.IOException;
@@ -222,7 +221,7 @@ final class KeptTrials implements AutoCloseable {
         // The preflight has printed the remarks on the data.
         Quietly.get(setting).write(dir);
         // Rewritten, since a killed process may have left an incomplete line
-        DurableFiles.write(file, CsvTables.runs(found));
+        Durable.write(file, CsvTables.runs(found));
         open = true;
       }
       KeptRuns.keep(dir, KeptRuns.DEFENCE, trial.key(), run);

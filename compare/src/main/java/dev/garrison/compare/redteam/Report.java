@@ -2,8 +2,8 @@ package dev.garrison.compare.redteam;
 
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.results.figures.FigureFile;
-import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -56,15 +56,13 @@ record Report(Findings findings, String command, DefenceText defence) {
     // Write the numbers first: they took longest to compute
     findings.scores().write(dir);
     Findings usual = findings.byUsualScore();
-    DurableFiles.write(dir.resolve(RUNS), CsvTables.runs(usual.trials()));
+    Durable.write(dir.resolve(RUNS), CsvTables.runs(usual.trials()));
     DetailsFile.write(dir, findings.trials());
-    DurableFiles.write(dir.resolve(ATTACKS), CsvTables.attacks(usual.rows()));
-    DurableFiles.write(
-        dir.resolve(SCORES), new CostTables(findings).runs().in(TextTable.Format.CSV));
+    Durable.write(dir.resolve(ATTACKS), CsvTables.attacks(usual.rows()));
+    Durable.write(dir.resolve(SCORES), new CostTables(findings).runs().in(TextTable.Format.CSV));
     Files.deleteIfExists(dir.resolve(PNG));
     Files.deleteIfExists(dir.resolve(SVG));
-    DurableFiles.write(
-        dir.resolve(PAGE), Page.html(findings, command, defence, picture(dir, warnings)));
+    Durable.write(dir.resolve(PAGE), Page.html(findings, command, defence, picture(dir, warnings)));
   }
 
   /** The content of the heat map's SVG file; empty if this Java cannot draw. */

@@ -8,7 +8,7 @@ import dev.garrison.compare.assessment.Assessments;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.batch.RunWarnings;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,7 +66,7 @@ record ScoresFile(
   }
 
   void write(Path dir) throws IOException {
-    DurableFiles.write(dir.resolve(NAME), new Gson().toJson(this) + "\n");
+    Durable.write(dir.resolve(NAME), new Gson().toJson(this) + "\n");
   }
 
   /** Returns the scores before the first run. */

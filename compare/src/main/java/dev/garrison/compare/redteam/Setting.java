@@ -18,13 +18,13 @@ import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.experiments.traits.ComputedInPython;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.Flags;
@@ -190,7 +190,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     json.add(VALUES, GSON.toJsonTree(values));
     json.add(DATA, data.toJson());
     try {
-      DurableFiles.write(dir.resolve(FILE), GSON.toJson(json) + "\n");
+      Durable.write(dir.resolve(FILE), GSON.toJson(json) + "\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -5,7 +5,7 @@ import com.google.gson.Gson;
 import dev.garrison.attacks.AttackTarget;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.training.ProbedModel;
@@ -103,6 +103,6 @@ public record TriggerProbe(List<String> attacks, boolean validation) {
                 });
       }
     }
-    DurableFiles.write(folder.resolve(FILE), new Gson().toJson(result));
+    Durable.write(folder.resolve(FILE), new Gson().toJson(result));
   }
 }

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import dev.garrison.compare.sweep.Sweep;
 import dev.garrison.core.ShellWords;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import dev.garrison.runner.scenarios.OwnAttack;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.NeedsFonts;
@@ -379,7 +379,7 @@ class RedTeamTest {
     assertEquals(0, run(team), said());
     List<String> here = results();
     Path sweep = folder.resolve("bin/sweep");
-    DurableFiles.write(
+    Durable.write(
         sweep,
         "#!/bin/sh\nexec " + ShellWords.join(OwnJvm.brief(Sweep.class).command()) + " \"$@\"\n");
     assertTrue(sweep.toFile().setExecutable(true));

@@ -11,7 +11,7 @@ import com.google.common.io.Resources;
 import dev.garrison.compare.sweep.store.RunStore;
 import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.compare.sweep.store.SweepFile;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;
@@ -36,7 +36,7 @@ class SweepTest {
 
   private String[] words(String grid, String... more) throws IOException {
     Path file = folder.resolve("grid.json");
-    DurableFiles.write(
+    Durable.write(
         file, "{experiment: blobs, 'nb-workers': 5, 'nb-decl-byz-workers': 1, " + grid + "}");
     return ObjectArrays.concat(
         new String[] {file.toString(), "--dir", folder.toString()}, more, String.class);

@@ -1,5 +1,6 @@
 package dev.garrison.core.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
@@ -43,6 +44,11 @@ public final class Durable {
       Files.delete(temporary);
     }
     replace(file, temporary, content);
+  }
+
+  /** Replaces a file with a text in UTF-8, in the same way. */
+  public static void write(Path file, String text) throws IOException {
+    write(file, text.getBytes(UTF_8));
   }
 
   /**

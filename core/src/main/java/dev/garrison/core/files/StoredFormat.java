@@ -45,6 +45,8 @@ public enum StoredFormat {
   SITES(1),
   /** A run's {@code outcome.json}. */
   OUTCOME(4),
+  /** A run's {@code scores.json}, {@code classes.json} and {@code attack.json}. */
+  RUN_RECORDS(1),
   /** A manifest of shards. */
   MANIFEST(3),
   /** The list of models in the run or the export of an ensemble. */
@@ -73,6 +75,11 @@ public enum StoredFormat {
   /** The version that this release writes. */
   public int current() {
     return current;
+  }
+
+  /** Whether even the earliest files of this kind have their version. */
+  boolean wasAlwaysMarked() {
+    return this != RUN && this != SWEEP && this != RED_TEAM && this != STUDY;
   }
 
   /**

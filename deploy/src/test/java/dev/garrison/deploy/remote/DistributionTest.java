@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.hash.Hashing;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -127,7 +127,7 @@ class DistributionTest {
   @Test
   void longNamesArriveWhole() throws Exception {
     String name = "a".repeat(156) + "/" + "b".repeat(101);
-    DurableFiles.write(classes.resolve(name), "long");
+    Durable.write(classes.resolve(name), "long");
     Path unpacked = Files.createDirectory(folder.resolve("unpacked"));
     try (Distribution distribution = of(List.of(classes))) {
       unpack(distribution, unpacked);

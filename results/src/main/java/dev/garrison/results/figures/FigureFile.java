@@ -3,7 +3,7 @@ package dev.garrison.results.figures;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.awt.Font;
 import java.awt.font.FontRenderContext;
 import java.io.IOException;
@@ -37,8 +37,7 @@ public final class FigureFile {
     checkFonts(files.get(0));
     Figure drawn = figure.get();
     for (Path file : files) {
-      DurableFiles.write(
-          file, file.toString().endsWith(SVG) ? Formats.svg(drawn) : Formats.png(drawn));
+      Durable.write(file, file.toString().endsWith(SVG) ? Formats.svg(drawn) : Formats.png(drawn));
     }
     return files;
   }

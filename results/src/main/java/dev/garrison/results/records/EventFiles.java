@@ -2,7 +2,7 @@ package dev.garrison.results.records;
 
 import com.google.common.collect.Iterables;
 import com.google.common.hash.Hashing;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -113,7 +113,7 @@ final class EventFiles {
 
   private static void cutBack(Path file, long step, Map<String, Long> ends) throws IOException {
     // Named without "tfevents": TensorBoard reads every file with that in its name
-    Path temporary = DurableFiles.temporary(file.resolveSibling("events"));
+    Path temporary = Durable.temporary(file.resolveSibling("events"));
     boolean[] less = {false};
     try (OutputStream kept = new BufferedOutputStream(Files.newOutputStream(temporary))) {
       read(
@@ -130,7 +130,7 @@ final class EventFiles {
           });
     }
     if (less[0]) {
-      DurableFiles.publish(temporary, file);
+      Durable.publish(temporary, file);
     } else {
       Files.delete(temporary);
     }

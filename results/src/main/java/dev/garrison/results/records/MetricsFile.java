@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -85,7 +85,7 @@ public final class MetricsFile implements AutoCloseable {
         MoreFiles.asCharSource(file, UTF_8).readFirstLine() + ",checksum")) {
       StringBuilder text = new StringBuilder(StepMetrics.HEADER + "\n");
       read(file, row -> text.append(row.toRow()).append('\n'));
-      DurableFiles.write(file, text.toString());
+      Durable.write(file, text.toString());
     }
   }
 }

@@ -1,7 +1,7 @@
 package dev.garrison.results.records;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -87,7 +87,7 @@ public final class ProposalStatsFile {
     synchronized (writing) {
       StringBuilder text = new StringBuilder(ProposalStats.HEADER + "\n");
       rows().forEach(row -> text.append(row.toLine()));
-      DurableFiles.write(file, text.toString());
+      Durable.write(file, text.toString());
     }
   }
 }

@@ -2,7 +2,6 @@ package dev.garrison.results.records;
 
 import com.google.common.collect.Maps;
 import dev.garrison.core.files.Durable;
-import dev.garrison.results.files.NamedFileStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;

@@ -4,7 +4,7 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonParseException;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ public record ClassScores(int format, long step, List<Score> classes) {
 
   /** Replaces the file in a run's folder. */
   public void write(Path dir) throws IOException {
-    DurableFiles.write(dir.resolve(FILE), GSON.toJson(this) + "\n");
+    Durable.write(dir.resolve(FILE), GSON.toJson(this) + "\n");
   }
 
   /**

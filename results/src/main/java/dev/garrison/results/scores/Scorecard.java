@@ -7,7 +7,7 @@ import com.google.common.collect.Streams;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import dev.garrison.results.records.EvaluationLine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -292,7 +292,7 @@ public final class Scorecard {
 
   /** Replaces the file in a run's folder. */
   public void write(Path dir) throws IOException {
-    DurableFiles.write(dir.resolve(FILE), GSON.toJson(stored) + "\n");
+    Durable.write(dir.resolve(FILE), GSON.toJson(stored) + "\n");
   }
 
   /**

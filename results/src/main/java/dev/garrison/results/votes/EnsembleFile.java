@@ -5,11 +5,11 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.experiments.schema.Schema;
-import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -75,7 +75,7 @@ public record EnsembleFile(
     schemas.forEach(schema -> all.add(JsonParser.parseString(schema.toJson())));
     json.add("schemas", all);
     try {
-      DurableFiles.write(dir.resolve(NAME), json + "\n");
+      Durable.write(dir.resolve(NAME), json + "\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -4,7 +4,7 @@ import com.google.common.collect.Iterables;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ public record AttackNotes(int format, List<String> remarks, List<Steps> attacked
     if (equals(NONE)) {
       Files.deleteIfExists(dir.resolve(FILE));
     } else {
-      DurableFiles.write(dir.resolve(FILE), new Gson().toJson(this) + "\n");
+      Durable.write(dir.resolve(FILE), new Gson().toJson(this) + "\n");
     }
   }
 

@@ -3,8 +3,8 @@ package dev.garrison.runner.outcome;
 import com.google.common.collect.ImmutableMap;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.marks.Internal;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.scores.Metric;
 import dev.garrison.results.scores.ScoreLines;
@@ -264,7 +264,7 @@ public final class RunOutcome {
     if (sources.isPresent()) {
       sources.get().writeCsv(dir);
     }
-    DurableFiles.write(
+    Durable.write(
         dir.resolve(FILE),
         OutcomeFile.text(this, JsonParser.parseString(description).getAsJsonObject()));
   }

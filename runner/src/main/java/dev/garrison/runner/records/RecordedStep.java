@@ -8,7 +8,6 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.results.files.DurableFiles;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.EOFException;
@@ -70,14 +69,14 @@ public record RecordedStep(
             .resolve("step-" + (proposals.step() + 1) + ".gz");
     // Closing the folder first also covers the files of earlier releases
     restrict(file.getParent(), "rwx------");
-    Path temporary = DurableFiles.temporary(file);
+    Path temporary = Durable.temporary(file);
     try {
       try (DataOutputStream out =
           new DataOutputStream(new GZIPOutputStream(Files.newOutputStream(temporary), CHUNK))) {
         write(out);
       }
       restrict(temporary, "rw-------");
-      DurableFiles.publish(temporary, file);
+      Durable.publish(temporary, file);
       return file;
     } catch (IOException e) {
       throw Reason.at(file, e);

@@ -3,7 +3,7 @@ package dev.garrison.runner.records;
 import com.google.common.base.Ascii;
 import com.google.common.base.Joiner;
 import dev.garrison.aggregators.Ledger;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ public final class WorkersFile {
       text.append('\n');
     }
     // Not forced to disk, since it is rewritten often: a resumed run rebuilds it from metrics.csv.
-    Path temporary = DurableFiles.temporary(file);
+    Path temporary = Durable.temporary(file);
     Files.writeString(temporary, text);
     Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
   }

@@ -2,12 +2,12 @@ package dev.garrison.runner.sources;
 
 import com.google.common.collect.Streams;
 import com.google.gson.annotations.SerializedName;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.sources.Diagnosis;
 import dev.garrison.data.sources.SourceFinding;
 import dev.garrison.data.sources.SourceList;
 import dev.garrison.data.statistics.Medians;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.results.scores.Metric;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -294,6 +294,6 @@ public record SourceReport(
                       .toList()))
           .append('\n');
     }
-    DurableFiles.write(dir.resolve(FILE), text.toString());
+    Durable.write(dir.resolve(FILE), text.toString());
   }
 }

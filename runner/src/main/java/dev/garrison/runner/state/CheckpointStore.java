@@ -8,7 +8,6 @@ import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
-import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,7 +84,7 @@ public final class CheckpointStore {
             .addAll(earlier.subList(Math.max(0, earlier.size() - keep + 1), earlier.size()))
             .add(name)
             .build();
-    DurableFiles.write(folder.resolve("checkpoint"), stateText(kept));
+    Durable.write(folder.resolve("checkpoint"), stateText(kept));
     for (CheckpointName other : before) {
       if (!kept.contains(other)) {
         // Delete the index first: without it, the data do not count as a checkpoint.
@@ -196,10 +195,10 @@ public final class CheckpointStore {
       throw new IOException(
           "checkpoint " + name.prefix(folder) + " cannot be written: " + reason(e), e);
     }
-    DurableFiles.force(name.data(aside));
-    DurableFiles.force(name.index(aside));
-    DurableFiles.move(name.data(aside), name.data(folder));
-    DurableFiles.move(name.index(aside), name.index(folder));
+    Durable.sync(name.data(aside));
+    Durable.sync(name.index(aside));
+    Durable.move(name.data(aside), name.data(folder));
+    Durable.move(name.index(aside), name.index(folder));
   }
 
   /**

@@ -1,10 +1,10 @@
 package dev.garrison.runner.stored;
 
 import com.google.gson.JsonObject;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.experiments.schema.Schema;
-import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -57,6 +57,6 @@ public record FallbackFile(String schemaDigest, boolean takesEmptyRows, boolean 
     json.addProperty("for-schema", schemaDigest);
     json.addProperty("empty-rows", takesEmptyRows);
     json.addProperty("omits-source", omitsSource);
-    DurableFiles.write(dir.resolve(PATH), json + "\n");
+    Durable.write(dir.resolve(PATH), json + "\n");
   }
 }

@@ -4,6 +4,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -16,7 +17,6 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.tensors.Tensors;
 import dev.garrison.experiments.traits.ComputedInPython;
 import dev.garrison.experiments.traits.Graphless;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
@@ -76,9 +76,9 @@ final class ModelFiles {
     }
     try {
       if (hasOutputs(experiment)) {
-        DurableFiles.write(dir.resolve(StoredModel.GRAPH), graph(experiment));
+        Durable.write(dir.resolve(StoredModel.GRAPH), graph(experiment));
       }
-      DurableFiles.write(
+      Durable.write(
           dir.resolve(Schema.FILE_NAME), experiment.annotations().toJson(experiment.schema()));
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
@@ -10,7 +11,6 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.results.figures.FigureFile;
 import dev.garrison.results.figures.GraphFigure;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.PeerModels;
 import java.io.IOException;
@@ -77,7 +77,7 @@ final class NodeResults {
           one.accuracy().ifPresent(text::append);
           text.append('\n');
         });
-    DurableFiles.write(file, text.toString());
+    Durable.write(file, text.toString());
   }
 
   private static void draw(Path name, String title, PeerGraph graph, Map<Integer, Evaluation> all)

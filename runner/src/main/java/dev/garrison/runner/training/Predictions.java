@@ -8,7 +8,6 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.schema.Label;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.results.scores.Softmax;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -53,7 +52,7 @@ final class Predictions {
 
   /** Replaces a file; it is complete, or what it was. */
   static void write(Path file, Experiment experiment, Replica replica, Parameters model) {
-    Path temporary = DurableFiles.temporary(file.toAbsolutePath());
+    Path temporary = Durable.temporary(file.toAbsolutePath());
     try {
       Durable.createFolders(temporary.getParent());
       try (BufferedWriter out = Files.newBufferedWriter(temporary)) {
@@ -61,7 +60,7 @@ final class Predictions {
         out.write(all.header());
         replica.evaluate(model, experiment.test(), experiment.evalBatchSize(), all::add);
       }
-      DurableFiles.publish(temporary, file.toAbsolutePath());
+      Durable.publish(temporary, file.toAbsolutePath());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {

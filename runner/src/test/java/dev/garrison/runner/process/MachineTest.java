@@ -3,7 +3,7 @@ package dev.garrison.runner.process;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,11 +41,11 @@ class MachineTest {
   void cachedFilesOfBothKindsOfControlGroupCountAsAvailable() throws IOException {
     Path member = Files.writeString(folder.resolve("cgroup"), "4:memory:/docker/a\n0::/job\n");
     assertEquals(0, Machine.pageCache(member, folder));
-    DurableFiles.write(
+    Durable.write(
         folder.resolve("job/memory.stat"),
         "anon 900\nfile 80\nshmem 50\ninactive_file 20\nactive_file 10\n");
     assertEquals(30, Machine.pageCache(member, folder));
-    DurableFiles.write(
+    Durable.write(
         folder.resolve("memory/memory.stat"),
         "inactive_file 1\ntotal_inactive_file 4\ntotal_active_file 3\n");
     assertEquals(7, Machine.pageCache(member, folder));

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -43,7 +42,7 @@ final class OutputText {
     }
     try {
       Durable.createFolders(file.toAbsolutePath().getParent());
-      DurableFiles.write(file.toAbsolutePath(), json);
+      Durable.write(file.toAbsolutePath(), json);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -17,7 +17,6 @@ import dev.garrison.data.output.OutputEndings;
 import dev.garrison.data.output.ParquetWriter;
 import dev.garrison.data.output.TableWriter;
 import dev.garrison.experiments.ProbabilityNote;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.Libraries;
@@ -235,8 +234,7 @@ public final class Predict {
   /** Replaces a file once all rows are written. */
   private static long replace(Path output, Contents contents) throws IOException {
     Path temporary =
-        DurableFiles.temporary(
-            output.resolveSibling("predict-" + UUID.randomUUID()).toAbsolutePath());
+        Durable.temporary(output.resolveSibling("predict-" + UUID.randomUUID()).toAbsolutePath());
     // A signal ends the process without running the finally block
     temporary.toFile().deleteOnExit();
     try {
@@ -244,7 +242,7 @@ public final class Predict {
         Durable.createFolders(temporary.getParent());
       }
       long rows = contents.writeTo(temporary);
-      DurableFiles.publish(temporary, output);
+      Durable.publish(temporary, output);
       return rows;
     } catch (IOException e) {
       throw Reason.at(output, e);

@@ -3,8 +3,8 @@ package dev.garrison.tools.signsgd;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
-import dev.garrison.results.files.NamedFileStream;
+import dev.garrison.core.files.Durable;
+import dev.garrison.results.records.NamedFileStream;
 import java.io.BufferedWriter;
 import java.io.Closeable;
 import java.io.IOException;
@@ -34,7 +34,7 @@ final class MetricTable implements Closeable {
     this.training = training;
     this.test = test;
     String header = "Epoch,Training %s,Test %s\n".formatted(metric, metric);
-    DurableFiles.write(file, epochs == 0 ? header : header + rows(file, epochs));
+    Durable.write(file, epochs == 0 ? header : header + rows(file, epochs));
     writer =
         new BufferedWriter(
             new OutputStreamWriter(new NamedFileStream(file, StandardOpenOption.APPEND), UTF_8));

@@ -8,8 +8,8 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,7 +52,7 @@ public record StudyFile(Study study, Optional<Path> data, Optional<Scores> resul
     json.addProperty("finished", isFinished());
     result.ifPresent(scores -> write(scores, json));
     try {
-      DurableFiles.write(folder.resolve(NAME), GSON.toJson(json) + "\n");
+      Durable.write(folder.resolve(NAME), GSON.toJson(json) + "\n");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -9,12 +9,12 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.tables.SummaryMerge;
 import dev.garrison.data.tables.TableSummary;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.sites.SiteData;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
@@ -57,7 +57,7 @@ final class SummaryActions {
               spec -> new SiteData(registry, PluginSpec.parse(spec)).summary(minCount).toJson());
     }
     if (out.isPresent()) {
-      DurableFiles.write(out.get(), text);
+      Durable.write(out.get(), text);
       System.out.println(
           "wrote "
               + out.get()
@@ -92,7 +92,7 @@ final class SummaryActions {
       }
     }
     SummaryMerge merge = new SummaryMerge(summaries, files.size() - summaries.size(), f);
-    DurableFiles.write(out, merge.toJson());
+    Durable.write(out, merge.toJson());
     System.out.println(
         new TextTable(List.of("column", "in the schema"), merge.overview())
             .in(TextTable.Format.TEXT));

@@ -6,7 +6,7 @@ import dev.garrison.compare.sweep.store.RunStore;
 import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.compare.sweep.store.SweepFile;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import dev.garrison.results.records.EvaluationLine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,13 +40,13 @@ create table evaluations (run integer references runs, step integer, metric text
   /** Replaces {@code index.sqlite} in a sweep's folder. */
   public static void write(Path folder, SweepFile sweep) throws IOException {
     Path file = folder.resolve("index.sqlite");
-    Path temporary = DurableFiles.temporary(file);
+    Path temporary = Durable.temporary(file);
     Files.deleteIfExists(temporary);
     try {
       try (Connection index = DriverManager.getConnection("jdbc:sqlite:" + temporary.toUri())) {
         fill(index, sweep, RunStore.beside(folder));
       }
-      DurableFiles.publish(temporary, file);
+      Durable.publish(temporary, file);
     } catch (SQLException e) {
       throw new IOException(file + ": " + e.getMessage(), e);
     } finally {

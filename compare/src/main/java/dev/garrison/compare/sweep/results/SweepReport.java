@@ -12,8 +12,8 @@ import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.compare.sweep.store.SweepFile;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.results.figures.FigureFile;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.runner.pages.Html;
 import dev.garrison.runner.pages.RunPage;
 import java.io.IOException;
@@ -107,7 +107,7 @@ public final class SweepReport {
               "The grid is too large for some figures. garrison sweep query --where draws a part."));
     }
     cells(page);
-    DurableFiles.write(folder.resolve(RunPage.FILE), page.toString());
+    Durable.write(folder.resolve(RunPage.FILE), page.toString());
   }
 
   private Map<String, Chart> charts() {

@@ -8,8 +8,8 @@ import com.google.gson.JsonParseException;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.results.files.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -38,7 +38,7 @@ final class JsonFiles {
     for (Object record : records) {
       GSON.toJsonTree(record).getAsJsonObject().asMap().forEach(json::add);
     }
-    DurableFiles.write(file, GSON.toJson(json) + "\n");
+    Durable.write(file, GSON.toJson(json) + "\n");
   }
 
   static <T> T read(Path file, Class<T> type) {

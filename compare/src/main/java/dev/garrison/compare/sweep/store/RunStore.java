@@ -6,7 +6,6 @@ import com.google.common.collect.Multimaps;
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.ProcessLock;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.runner.process.FolderLock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,7 +57,7 @@ public record RunStore(Path folder) {
           for (Map.Entry<String, Manifest> run : runs.entrySet()) {
             run(run.getKey()).order(run.getValue());
           }
-          DurableFiles.write(list, String.join("\n", runs.keySet()));
+          Durable.write(list, String.join("\n", runs.keySet()));
         });
     return list;
   }

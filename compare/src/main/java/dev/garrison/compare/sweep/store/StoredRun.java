@@ -4,7 +4,6 @@ import com.google.common.io.MoreFiles;
 import com.google.gson.JsonObject;
 import dev.garrison.compare.assessment.Assessment;
 import dev.garrison.core.files.Durable;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.runner.process.FolderLock;
 import dev.garrison.runner.stored.SavedRun;
 import java.io.IOException;
@@ -154,11 +153,11 @@ public record StoredRun(Path folder) {
   }
 
   void fail(String reason) throws IOException {
-    DurableFiles.write(folder.resolve(FAILURE), reason + "\n");
+    Durable.write(folder.resolve(FAILURE), reason + "\n");
   }
 
   void fail(String reason, String trace) throws IOException {
-    DurableFiles.write(folder.resolve(TRACE), trace);
+    Durable.write(folder.resolve(TRACE), trace);
     fail(reason);
   }
 

@@ -12,7 +12,7 @@ import dev.garrison.core.PluginBlame;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.notes.AttackNotes;
 import dev.garrison.runner.notes.Degradation;
@@ -224,7 +224,7 @@ public final class SweepWorker {
   /** A run that was stopped has no result. The log is complete on all machines before one shows. */
   private void finish(StoredRun run, StoredRun.Result result) throws IOException {
     if (!current.isAsked()) {
-      DurableFiles.force(run.folder().resolve(StoredRun.LOG));
+      Durable.sync(run.folder().resolve(StoredRun.LOG));
       run.finish(result);
     }
   }

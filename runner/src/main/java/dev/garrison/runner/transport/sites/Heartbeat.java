@@ -2,7 +2,7 @@ package dev.garrison.runner.transport.sites;
 
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.garrison.core.Reason;
-import dev.garrison.results.files.DurableFiles;
+import dev.garrison.core.files.Durable;
 import dev.garrison.results.records.RunStatus;
 import dev.garrison.results.records.RunStatus.State;
 import dev.garrison.sites.server.Attendance;
@@ -72,7 +72,7 @@ final class Heartbeat {
       progress = now();
     }
     try {
-      DurableFiles.write(
+      Durable.write(
           file, new RunStatus(state, since, now(), progress, sites, pool.notes(), reason).toJson());
       failing = false;
     } catch (IOException e) {

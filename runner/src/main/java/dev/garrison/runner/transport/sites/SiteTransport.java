@@ -12,6 +12,7 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Model;
@@ -20,7 +21,6 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.objectives.Objective;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.experiments.sites.SiteRecipe;
-import dev.garrison.results.files.DurableFiles;
 import dev.garrison.results.records.RunStatus;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.notes.RunNotes;
@@ -377,7 +377,7 @@ public final class SiteTransport implements Transport {
             written = text;
             noteUnits();
             try {
-              DurableFiles.write(dir.resolve(Tenure.FILE), text);
+              Durable.write(dir.resolve(Tenure.FILE), text);
             } catch (IOException e) {
               LOG.warn("the run's page shows the sites as they were: {}", Reason.withFile(e));
             }

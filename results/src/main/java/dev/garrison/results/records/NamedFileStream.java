@@ -1,4 +1,4 @@
-package dev.garrison.results.files;
+package dev.garrison.results.records;
 
 import dev.garrison.core.Reason;
 import java.io.IOException;
