@@ -11,8 +11,8 @@ steps=${1:-300}
   --nb-decl-byz-workers 2 --learning-rate-args initial-rate:0.1
 run=runs/slurm-$SLURM_JOB_ID
 
-"${GARRISON_HOME:-.}/bin/deploy" --cluster slurm:0 --deploy --id ps:0 --omit --require quorum \
-  --runner "$(printf '%q ' "${@:2}") --until-step $steps --checkpoint-dir $run" &
+"${GARRISON_HOME:-.}/bin/deploy" slurm:0 --require quorum \
+  "${@:2}" --until-step "$steps" --checkpoint-dir "$run" &
 deploy=$!
 warned=
 trap 'warned=yes; kill $deploy' USR1

@@ -7,15 +7,16 @@ import dev.garrison.core.ClusterSource;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.runner.cli.CommandLineOptions;
+import dev.garrison.runner.cli.ResumedRun;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.shortform.TypedNames;
-import dev.garrison.runner.stored.SavedRun;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -61,11 +62,14 @@ final class DeployWords {
     if (given.has("help") || given.operands().isEmpty()) {
       return withoutCluster(given, own);
     }
-    List<String> run = runWords(given, given.without(own));
+    String first = given.operands().get(0);
+    boolean resumes = ResumedRun.isFolder(first);
+    List<String> files = given.operands().subList(resumes ? 0 : 1, given.operands().size());
+    List<String> run = runWords(files, given, given.without(own));
     OptionValues deployer =
         given
             .without(Sets.difference(given.given(), own))
-            .with(CLUSTER, cluster(given.operands().get(0)));
+            .with(CLUSTER, resumes ? storedCluster(first) : cluster(first));
     return arguments(withRoles(run.isEmpty() ? deployer : withRun(deployer, run)));
   }
 
@@ -95,6 +99,17 @@ final class DeployWords {
     return arguments(given);
   }
 
+  private static String storedCluster(String folder) {
+    return new ResumedRun(UserPath.parse(folder))
+        .cluster()
+        .orElseThrow(
+            () ->
+                new UserException(
+                    "%s: that run had no cluster; name one first, as in garrison deploy cluster.json %s"
+                        .formatted(folder, ShellWords.quoted(folder))))
+        .canonical();
+  }
+
   /** A word that is none of the other forms of a cluster names a file. */
   private static String cluster(String word) {
     if (word.matches("(?s)(@|hostfile:).*|slurm(:\\d+)?|G5k|TF_CONFIG")
@@ -109,23 +124,27 @@ final class DeployWords {
   }
 
   /** The runner's words, from the second file, from {@code --runner}, and from ordinary options. */
-  private static List<String> runWords(Arguments given, OptionValues training) {
+  private static List<String> runWords(List<String> files, Arguments given, OptionValues training) {
     HostFlags.SERVER.refuseIfGiven(training, "the first word names the cluster; leave it out");
-    List<String> files = given.operands().subList(1, given.operands().size());
     List<String> words = new ArrayList<>();
+    OptionValues options = training;
     if (files.isEmpty() || training.has(CommandLineOptions.LABEL) || isData(files.get(0))) {
       words.addAll(files);
     } else if (files.size() > 1) {
       throw new UserException(
           "\"%s\": expected an option or nothing after CLUSTER RUN; see --help"
               .formatted(files.get(1)));
+    } else if (ResumedRun.isFolder(files.get(0))) {
+      OptionValues plugins =
+          given.without(Sets.difference(given.given(), Flags.names(Flags.PLUGINS)));
+      options = new ResumedRun(UserPath.parse(files.get(0))).options(training.with(plugins));
     } else {
       HostFlags.CONFIG.refuseIfGiven(
           training,
           "\"%s\" names the run already; leave one of the two out".formatted(files.get(0)));
       words.addAll(List.of("--" + ConfigFile.OPTION, files.get(0)));
     }
-    words.addAll(training.words());
+    words.addAll(options.words());
     try {
       given.text(RUNNER).map(CommandWords::split).ifPresent(words::addAll);
     } catch (UserException e) {
@@ -137,7 +156,7 @@ final class DeployWords {
   /** Whether the second word names the data of {@code garrison train FILE}. */
   private static boolean isData(String word) {
     return word.matches("(?is).*\\.(csv|tsv|npz|parquet|xlsx)")
-        || (new File(word).isDirectory() && !new File(word, SavedRun.FILE).exists());
+        || (new File(word).isDirectory() && !ResumedRun.isFolder(word));
   }
 
   private static OptionValues withRun(OptionValues deployer, List<String> words) {

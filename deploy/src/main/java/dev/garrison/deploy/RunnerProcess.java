@@ -40,7 +40,7 @@ public final class RunnerProcess implements AutoCloseable {
     int signal = ended.exitValue() - SIGNALLED;
     if (signal > 0 && signal <= LAST_SIGNAL && !REQUESTS.contains(signal)) {
       System.err.printf(
-          "error: the run was killed by signal %d%s; to resume from its last checkpoint, start it again with its folder as --checkpoint-dir%n",
+          "error: the run was killed by signal %d%s; garrison resume FOLDER goes on from its last checkpoint%n",
           signal, signal == SIGKILL ? " (SIGKILL), perhaps for lack of memory" : "");
     }
     return ended.exitValue();

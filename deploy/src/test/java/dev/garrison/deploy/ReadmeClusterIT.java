@@ -48,24 +48,38 @@ class ReadmeClusterIT {
             .replace("127.0.0.1:7000", "127.0.0.1:" + ports[0])
             .replace("127.0.0.1:7001", "127.0.0.1:" + ports[1])
             .replace("127.0.0.1:7002", "127.0.0.1:" + ports[2])
-            .replace("--ssh local", "--ssh local --install-dir nodes");
+            .replace("deploy cluster.json", "deploy --install-dir nodes cluster.json");
     List<String> commands = commands(section);
-    assertEquals(2, commands.size(), section);
+    assertEquals(3, commands.size(), section);
     Files.writeString(folder.resolve("MyMedian.java"), between(readme, "```java\n", "```"));
     String compile = "javac" + between(readme, "$ javac", "\n");
     assertEquals(0, run(compile.replace("$GARRISON_HOME", root.toString())).status());
     assertEquals(0, run(commands.get(0)).status());
+    assertEquals(0, run(commands.get(1)).status());
 
-    RunningProgram deploy = run(commands.get(1));
+    RunningProgram deploy = run(commands.get(2));
     String across = numbers(deploy);
     assertTrue(deploy.text().contains("cluster is up: 2 nodes"), deploy::text);
 
-    String options = between(commands.get(1), "--runner \"", "\"");
-    assertEquals(numbers(run("garrison train --plugins my-plugins " + options)), across);
+    assertEquals(numbers(run("garrison train --config run.json")), across);
+
+    // The guide's liar is named with its node, in a run that its folder alone resumes
+    String liar = " --nb-local-byz-workers 1 --local-attack blind-inversion,factor:10";
+    numbers(run(commands.get(2) + liar + " --local-attack-ids 3 --checkpoint-dir lied"));
+    RunningProgram down = run("garrison resume lied --max-step 40");
+    assertEquals(2, down.status(), down::text);
+    RunningProgram again = run("garrison deploy lied --max-step 40 --install-dir nodes");
+    assertEquals(0, again.status(), again::text);
+    assertTrue(again.text().contains("result: step=" + (STEPS + 40)), again::text);
+    String node = "workers:1 at 127.0.0.1:" + ports[2];
+    assertTrue(again.text().contains("Worker 3 on node " + node + " is "), again::text);
+    for (String file : List.of("report.html", "outcome.json")) {
+      assertTrue(Files.readString(folder.resolve("lied").resolve(file)).contains(node), file);
+    }
   }
 
   private RunningProgram run(String command) throws IOException {
-    String quicker = command.replace("--max-step 200", "--max-step " + STEPS);
+    String quicker = command.replace("\"max-step\": 200", "\"max-step\": " + STEPS);
     // The shell becomes the program, and signals are the program's
     RunningProgram run =
         DeployContract.start(List.of("bash", "-c", "PATH=$PWD/bin:$PATH; exec " + quicker), folder);

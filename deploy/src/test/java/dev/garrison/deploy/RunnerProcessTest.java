@@ -16,7 +16,7 @@ class RunnerProcessTest {
         RunnerProcess run = RunnerProcess.start(new ProcessBuilder("sh", "-c", script))) {
       assertEquals(status, run.ended().join());
       assertTrue(
-          printed.err().matches(told ? "error: .* signal 9 .*--checkpoint-dir\n" : ""),
+          printed.err().matches(told ? "error: .* signal 9 .*garrison resume FOLDER .*\n" : ""),
           printed.err());
     }
   }

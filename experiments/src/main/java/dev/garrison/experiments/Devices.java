@@ -6,6 +6,7 @@ import static org.tensorflow.internal.c_api.global.tensorflow.TF_DeviceListType;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_SessionListDevices;
 import static org.tensorflow.internal.c_api.global.tensorflow.TF_SetConfig;
 
+import dev.garrison.core.NativeLibrary;
 import dev.garrison.experiments.graphs.TensorAllocator;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.PointerScope;
@@ -23,6 +24,17 @@ public final class Devices {
   /** TensorFlow's version, {@code 2.18.0}. */
   public static String tensorFlowVersion() {
     return TensorFlow.version();
+  }
+
+  /** Says why this process sees no GPU, and what to do. */
+  public static String whyNoGpu() {
+    return whyNoGpu(NativeLibrary.isGpuBuild());
+  }
+
+  static String whyNoGpu(boolean gpuBuild) {
+    return gpuBuild
+        ? "this is a build for GPUs, but CUDA is missing or finds no device; put CUDA 12 and cuDNN 9 on LD_LIBRARY_PATH, and see with TF_CPP_MAX_VLOG_LEVEL=3 which library is missing"
+        : "this is a build for CPUs; GPUs need a clone that is built with mvn -Pgpu, see docs/install.md";
   }
 
   /**

@@ -70,10 +70,14 @@ final class ExportGraph {
 
   private void addSignature(
       String name, Map<String, Operand<?>> inputs, Map<String, Operand<?>> outputs) {
+    meta.putSignatureDef(name, signature(inputs, outputs));
+  }
+
+  static SignatureDef signature(Map<String, Operand<?>> inputs, Map<String, Operand<?>> outputs) {
     SignatureDef.Builder signature = SignatureDef.newBuilder().setMethodName(PREDICT_METHOD);
     inputs.forEach((key, tensor) -> signature.putInputs(key, info(tensor.asOutput())));
     outputs.forEach((key, tensor) -> signature.putOutputs(key, info(tensor.asOutput())));
-    meta.putSignatureDef(name, signature.build());
+    return signature.build();
   }
 
   private static TensorInfo info(Output<?> tensor) {

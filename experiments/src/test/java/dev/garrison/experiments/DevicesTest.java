@@ -8,6 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class DevicesTest {
   @Test
+  void aMissingGpuIsBlamedOnTheBuildOrOnCuda() {
+    assertTrue(Devices.whyNoGpu(false).matches(".*build for CPUs.*clone.*-Pgpu.*"));
+    assertTrue(
+        Devices.whyNoGpu(true).matches(".*CUDA.*LD_LIBRARY_PATH.*TF_CPP_MAX_VLOG_LEVEL=3.*"));
+  }
+
+  @Test
   void aBuildForProcessorsSeesNoGpu() {
     assumeFalse(System.getProperty("java.class.path").contains("-gpu"), "a build for GPUs");
 

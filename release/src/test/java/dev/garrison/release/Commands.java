@@ -28,6 +28,8 @@ final class Commands {
           .put("data", "tools.data.Data")
           .put("site", "tools.site.Site")
           .put("privacy", "tools.privacy.PrivacyCommand")
+          .put("resume", "runner.Resume")
+          .put("export", "tools.export.Export")
           .put("watch", "tools.watch.Watch")
           .put("evaluate", "tools.evaluate.Evaluate")
           .put("predict", "tools.predict.Predict")

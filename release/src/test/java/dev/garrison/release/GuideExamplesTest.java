@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("process")
 class GuideExamplesTest {
   private static final String OPTIONS =
-      "(?m)(?:garrison (?:train|redteam) |--runner \"|OPTIONS=\"?)(--.*?)(?:[\"']| &|' >.*)?$";
+      "(?m)(?:garrison (?:train|redteam|deploy cluster\\.json) |--runner \"|OPTIONS=\"?)(--.*?)(?:[\"']| &|' >.*)?$";
   private static final String MEMBERS =
       "csv,file:"
           + Desk.ROOT.resolve("examples/tables/members.csv")

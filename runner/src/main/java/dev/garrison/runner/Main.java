@@ -7,6 +7,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.Experiment;
@@ -14,6 +15,7 @@ import dev.garrison.results.records.NamedFileStream;
 import dev.garrison.runner.cli.ClientRequest;
 import dev.garrison.runner.cli.HelpPage;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.cli.ResumeWords;
 import dev.garrison.runner.client.RemoteRun;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.process.ConsoleLog;
@@ -79,6 +81,10 @@ public final class Main {
       System.err.println(HelpPage.brief(Terminal.pageWidth()));
     }
     try {
+      Optional<Arguments> resuming = ResumeWords.meantBy(words);
+      if (resuming.isPresent()) {
+        return Resume.resume(stop, resuming.get());
+      }
       List<String> warnings = new ArrayList<>();
       Optional<ShortForm> form = ShortForm.parse(words);
       Optional<List<String>> full = form.map(ShortForm::expand);
@@ -90,6 +96,9 @@ public final class Main {
             all -> System.out.println("command: garrison train " + ShellWords.join(all)));
         form.ifPresent(
             some -> some.choices().forEach(text -> System.out.println("chosen: " + text)));
+      }
+      if (request.action() instanceof Request.Run run && form.isEmpty()) {
+        ResumeWords.warning(run.config(), words).ifPresent(warnings::add);
       }
       warnings.forEach(warning -> System.err.println("warn: " + warning));
       if (request.action() instanceof Request.Client client) {

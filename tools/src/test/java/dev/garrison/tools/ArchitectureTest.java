@@ -12,10 +12,12 @@ import dev.garrison.compare.redteam.RedTeam;
 import dev.garrison.compare.sweep.Sweep;
 import dev.garrison.core.NormalGenerator;
 import dev.garrison.runner.Main;
+import dev.garrison.runner.Resume;
 import dev.garrison.testing.Architecture;
 import dev.garrison.tools.data.Data;
 import dev.garrison.tools.detox.Detox;
 import dev.garrison.tools.evaluate.Evaluate;
+import dev.garrison.tools.export.Export;
 import dev.garrison.tools.peer.Peer;
 import dev.garrison.tools.plot.Plot;
 import dev.garrison.tools.predict.Predict;
@@ -49,6 +51,8 @@ class ArchitectureTest {
     Architecture.assertOnlyProgramsExit(
         CLASSES,
         Main.class,
+        Resume.class,
+        Export.class,
         Advise.class,
         Leaderboard.class,
         RedTeam.class,

@@ -67,7 +67,8 @@ public final class AddressBook {
     };
   }
 
-  private Optional<HostAndPort> find(TaskId slot) {
+  /** Returns the address that a node has noted, if any. */
+  public Optional<HostAndPort> find(TaskId slot) {
     try {
       return folder
           .readText(slot.fileName("address"))

@@ -249,7 +249,7 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
       boolean found = Devices.gpuCount(opening.run().replica().workerThreads()) > 0;
       machine += found ? ", on a GPU" : ", no GPU";
       if (!found) {
-        LOG.warn("--use-gpu: this node sees no GPU; computing on the CPU");
+        LOG.warn("--use-gpu: this node computes on the CPU: {}", Devices.whyNoGpu());
       }
     }
     Ready ready = opening.kernels().toBuilder().setVersion(Version.read()).setHost(machine).build();

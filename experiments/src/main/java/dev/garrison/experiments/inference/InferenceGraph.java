@@ -9,10 +9,14 @@ import dev.garrison.core.ArrayLength;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.ModelExport;
+import dev.garrison.experiments.RawGraft;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.imported.safety.ReachedGraph;
 import dev.garrison.experiments.imported.safety.SafeOperations;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -22,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.tensorflow.Graph;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
@@ -162,6 +167,20 @@ public record InferenceGraph(
   /** Returns the same function with another file for exports, which has the same variables. */
   public InferenceGraph exportedAs(Supplier<byte[]> file) {
     return new InferenceGraph(graph, variables, input, output, isRegression, file);
+  }
+
+  /** Returns the same for a run's stored graph, with the signature {@code raw} in its exports. */
+  public InferenceGraph withRaw(Schema schema, SchemaAnnotations annotations) {
+    Set<String> names = variables.stream().map(Variable::name).collect(Collectors.toSet());
+    RawGraft graft = new RawGraft(graph, names, input, output);
+    return exportedAs(
+        () -> {
+          try {
+            return graft.addTo(savedModel.get(), schema, annotations.constantWords());
+          } catch (IOException e) {
+            throw new UncheckedIOException(e);
+          }
+        });
   }
 
   /** Number of values of all variables. */

@@ -40,6 +40,7 @@ public final class Suspects {
   private final boolean measured;
   private final boolean ensemble;
   private final Map<Integer, String> holdings;
+  private final Map<Integer, String> nodes;
   private final ProposalEvidence proposals;
   private final Exclusions exclusions;
   private final IdentityHashMap<Participant, List<Finding>> findings = new IdentityHashMap<>();
@@ -50,6 +51,7 @@ public final class Suspects {
    *
    * @param judged false if the workers stand for nobody, so that a finding would mean nothing
    * @param holdings the files or sources of each worker that has any
+   * @param nodes the node of each worker, with its address; empty without a cluster
    */
   public static Optional<Suspects> read(
       Path dir,
@@ -57,21 +59,29 @@ public final class Suspects {
       List<Scorecard.Site> rehearsed,
       Inequality inequality,
       boolean judged,
-      Map<Integer, String> holdings)
+      Map<Integer, String> holdings,
+      Map<Integer, String> nodes)
       throws IOException {
     return Files.exists(dir.resolve("workers.csv")) && Files.exists(dir.resolve("metrics.csv"))
         ? Optional.of(
-            new Suspects(new Roster(dir, identity, rehearsed), dir, inequality, judged, holdings))
+            new Suspects(
+                new Roster(dir, identity, rehearsed), dir, inequality, judged, holdings, nodes))
         : Optional.empty();
   }
 
   private Suspects(
-      Roster roster, Path dir, Inequality inequality, boolean judged, Map<Integer, String> holdings)
+      Roster roster,
+      Path dir,
+      Inequality inequality,
+      boolean judged,
+      Map<Integer, String> holdings,
+      Map<Integer, String> nodes)
       throws IOException {
     this.judged = judged;
     this.measured = Files.exists(dir.resolve(ProposalStatsFile.NAME));
     this.ensemble = EnsembleFile.isIn(dir);
     this.holdings = holdings;
+    this.nodes = nodes;
     this.roster = roster;
     this.proposals = new ProposalEvidence(roster.stats(), inequality);
     List<Participant> all = roster.participants();
@@ -125,9 +135,17 @@ public final class Suspects {
     return holdings;
   }
 
+  /** Returns the node of each worker, with its address. */
+  public Map<Integer, String> nodes() {
+    return nodes;
+  }
+
   private String describe(Participant worker) {
     String held = holdings.get(worker.counts().id());
-    return worker.name() + (held == null ? "" : " (" + held + ")");
+    String node = nodes.get(worker.counts().id());
+    return worker.name()
+        + (held == null ? "" : " (" + held + ")")
+        + (node == null ? "" : " on node " + node);
   }
 
   public Roster roster() {

@@ -30,6 +30,7 @@ public final class HelpPage {
           Flags.AGGREGATOR,
           Flags.PRE_AGGREGATORS,
           Flags.ATTACK,
+          Flags.LOCAL_ATTACK,
           Flags.LEARNING_RATE,
           Flags.PLUGINS,
           Flags.MAX_STEP,
@@ -38,6 +39,7 @@ public final class HelpPage {
           Flags.NB_WORKERS,
           Flags.NB_DECL_BYZ_WORKERS,
           Flags.NB_REAL_BYZ_WORKERS,
+          Flags.NB_LOCAL_BYZ_WORKERS,
           Flags.WORKER_MOMENTUM,
           HostFlags.CHECKPOINT_DIR,
           HostFlags.CONFIG,
@@ -51,6 +53,9 @@ public final class HelpPage {
               "gradient aggregation rule (GAR); default with --f: the recommended defence",
           Flags.PRE_AGGREGATORS, "stages before the rule, in order",
           Flags.ATTACK, "attack of the simulated Byzantine workers",
+          Flags.NB_LOCAL_BYZ_WORKERS, "number of workers that run --local-attack",
+          Flags.PLUGINS, "jars or class folders with your own plugins",
+          Flags.LOCAL_ATTACK, "attack inside a worker, on its own node",
           Flags.LEARNING_RATE, "a number, or a schedule",
           HostFlags.SERVER, "cluster to train on, as its server");
 

@@ -34,6 +34,9 @@ public final class ConfigFile {
   /** The property of {@code run.json}. */
   public static final String OPTIONS = "options";
 
+  /** The value of {@code --server} that leaves the file's cluster out. */
+  public static final String NO_SERVER = "-";
+
   /** Each replaces the others: a parameter server's node has a cluster and plugins of its own. */
   static final ImmutableSet<String> HOSTING =
       ImmutableSet.of(HostFlags.CLIENT.name(), HostFlags.SERVER.name(), Flags.PLUGINS.name());
@@ -60,6 +63,10 @@ public final class ConfigFile {
     refuseStoredReading(given);
     if (!given.has(OPTION)) {
       return given;
+    }
+    if (given.all(HostFlags.SERVER.name()).contains(NO_SERVER)) {
+      return complete(
+          given.without(Flags.names(HostFlags.SERVER)), file -> withoutCluster(change.apply(file)));
     }
     String source = given.text(OPTION).orElse("");
     Set<String> replaced = new HashSet<>();
@@ -100,6 +107,10 @@ public final class ConfigFile {
             || HostFlags.CHECKPOINT_DIR.get(given).flatMap(SavedRun::findIntact).isEmpty())) {
       Retired.refuseStoredReading(data.get());
     }
+  }
+
+  private static OptionValues withoutCluster(OptionValues file) {
+    return HostFlags.SERVER.isGiven(file) ? file.without(RunOptions.ELSEWHERE) : file;
   }
 
   private static OptionValues read(String source, OptionValues given) {

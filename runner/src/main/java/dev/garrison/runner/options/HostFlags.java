@@ -123,7 +123,7 @@ public final class HostFlags {
           .text(
               "server",
               ClusterSource.FORMS,
-              "cluster to train on, this process being its parameter server; default: one process")
+              "cluster to train on, this process being its parameter server; default: one process, and with --from that run's cluster, or '-' for none")
           .needs(Feature.REMOTE_WORKERS);
   public static final RunOption<String> PEERS =
       CLUSTER

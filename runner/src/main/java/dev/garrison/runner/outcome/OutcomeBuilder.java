@@ -46,6 +46,7 @@ public final class OutcomeBuilder {
   AttackNotes attack = AttackNotes.NONE;
   Optional<SourceReport> sources = Optional.empty();
   private Map<Integer, String> holdings = Map.of();
+  private Map<Integer, String> nodes = Map.of();
   Optional<Degradation> degradation = Optional.empty();
 
   private interface Reading {
@@ -168,6 +169,11 @@ public final class OutcomeBuilder {
     holdings = byWorker;
   }
 
+  /** Sets the node of each worker, with its address. */
+  public void nodes(Map<Integer, String> byWorker) {
+    nodes = byWorker;
+  }
+
   /** Sets the remarks on the attack. */
   public void attack(AttackNotes remarks) {
     attack = remarks;
@@ -202,6 +208,7 @@ public final class OutcomeBuilder {
       OutcomeBuilder earlier = stored(dir.orElseThrow(), run.get());
       if (earlier.step == step) {
         attack = earlier.attack;
+        nodes = earlier.nodes;
         earlier.sources.ifPresent(this::sources);
         unusedShare = earlier.unusedShare;
         earlier.notes.forEach(notes::putIfAbsent);
@@ -228,7 +235,7 @@ public final class OutcomeBuilder {
   private Optional<Suspects> suspects(Path folder) throws IOException {
     boolean judged = !SimulatedWorkers.areNotJudged(folder, identity, sources.isPresent());
     return Suspects.read(
-        folder, identity, card.sites(), Inequalities.of(identity), judged, holdings);
+        folder, identity, card.sites(), Inequalities.of(identity), judged, holdings, nodes);
   }
 
   private void takeLatestScores(Path folder) throws IOException {

@@ -82,6 +82,11 @@ final class OutcomeFile {
         .map(Suspects::holdings)
         .filter(holdings -> !holdings.isEmpty())
         .ifPresent(holdings -> json.add("holdings", GSON.toJsonTree(holdings)));
+    outcome
+        .findings()
+        .map(Suspects::nodes)
+        .filter(nodes -> !nodes.isEmpty())
+        .ifPresent(nodes -> json.add("nodes", GSON.toJsonTree(nodes)));
     outcome.sources().ifPresent(report -> addSources(json, report));
     return GSON.toJson(json) + "\n";
   }
@@ -163,6 +168,7 @@ final class OutcomeFile {
       stored.notes().forEach(facts::note);
       Optional.ofNullable(stored.sources()).ifPresent(facts::sources);
       Optional.ofNullable(stored.holdings()).ifPresent(facts::holdings);
+      Optional.ofNullable(stored.nodes()).ifPresent(facts::nodes);
       if (stored.scoredStep() != null) {
         facts.scores(stored.scoredStep(), stored.scores());
       }
@@ -180,6 +186,7 @@ final class OutcomeFile {
       Map<String, Double> scores,
       Map<String, String> notes,
       Map<Integer, String> holdings,
+      Map<Integer, String> nodes,
       SourceReport sources) {
     Stored {
       Preconditions.checkArgument(

@@ -78,7 +78,8 @@ public record FallingRate(double peak, double power, List<Long> ends) {
                         : "a positive --max-step"));
   }
 
-  FallingRate extendedTo(long step) {
+  /** The same schedule, which falls once more from its peak if it ends before a step. */
+  public FallingRate extendedTo(long step) {
     return step <= end()
         ? this
         : new FallingRate(

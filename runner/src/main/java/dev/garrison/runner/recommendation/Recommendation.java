@@ -65,6 +65,12 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
     }
   }
 
+  /** Returns the step at which a run ends, or 0 for none. Reads its data if it counts epochs. */
+  public static long lastStep(PluginRegistry registry, RunConfig config, long firstStep) {
+    return new Choices(registry, config, RunKind.FULL_FORM, () -> readQuietly(registry, config))
+        .lastStep(firstStep);
+  }
+
   private static Recommendation of(Choices open) {
     Choices run = resume(open) ? open : SourceBalance.settle(choose(open), Recommendation::choose);
     // One NaN would cost a whole proposal, whereas a lost sign abstains

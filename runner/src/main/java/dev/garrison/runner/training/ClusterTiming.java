@@ -10,12 +10,22 @@ import java.util.Locale;
  * it counts only if it is the only one. Not thread-safe.
  */
 final class ClusterTiming {
-  private record Sum(long steps, long total, long combining, WaitTimes waits, TrafficCounts bytes) {
-    static final Sum NONE = new Sum(0, 0, 0, WaitTimes.NONE, TrafficCounts.NONE);
+  /** A smaller proposal travels in one burst, so its time is the link's delay, not its bytes. */
+  private static final long LARGE_PROPOSAL = 64 << 10;
+
+  private record Sum(
+      long steps,
+      long proposals,
+      long total,
+      long combining,
+      WaitTimes waits,
+      TrafficCounts bytes) {
+    static final Sum NONE = new Sum(0, 0, 0, 0, WaitTimes.NONE, TrafficCounts.NONE);
 
     Sum plus(Sum other) {
       return new Sum(
           steps + other.steps,
+          proposals + other.proposals,
           total + other.total,
           combining + other.combining,
           waits.plus(other.waits),
@@ -28,9 +38,10 @@ final class ClusterTiming {
   private WaitTimes waitsBefore = WaitTimes.NONE;
 
   /** Adds a step, given its own times and traffic, and the sum of all waits including its own. */
-  void add(PhaseTimes times, TrafficCounts bytes, WaitTimes waitsSoFar) {
+  void add(int proposals, PhaseTimes times, TrafficCounts bytes, WaitTimes waitsSoFar) {
     long combining = times.aggregate() + times.apply();
-    Sum step = new Sum(1, times.total(), combining, waitsSoFar.minus(waitsBefore), bytes);
+    Sum step =
+        new Sum(1, proposals, times.total(), combining, waitsSoFar.minus(waitsBefore), bytes);
     waitsBefore = waitsSoFar;
     if (first.steps() == 0) {
       first = step;
@@ -49,7 +60,9 @@ final class ClusterTiming {
     long accounted = waits.computing() + waits.moving() + waits.stragglers() + sum.combining();
     double percent = 100.0 / sum.total();
     double mbitPerSecondPerByte = 8 / 1e6 / (sum.total() / 1e9);
-    boolean movingDominates = 2 * waits.moving() > sum.total();
+    boolean bytesAreTheLimit =
+        2 * waits.moving() > sum.total()
+            && sum.bytes().received() > LARGE_PROPOSAL * sum.proposals();
     return String.format(
         Locale.ROOT,
         "timing, a step of %.1f ms: computing %.0f%%, moving %.0f%%, combining %.0f%%, stragglers %.0f%%, other %.0f%%; on average %.1f Mbit/s out and %.1f Mbit/s in%s%n",
@@ -61,6 +74,6 @@ final class ClusterTiming {
         percent * Math.max(0, sum.total() - accounted),
         mbitPerSecondPerByte * sum.bytes().sent(),
         mbitPerSecondPerByte * sum.bytes().received(),
-        movingDominates ? "; moving dominates, so try a --codec that sends fewer bytes" : "");
+        bytesAreTheLimit ? "; moving dominates, so try a --codec that sends fewer bytes" : "");
   }
 }

@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Sets;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.experiments.Evaluation;
@@ -18,10 +19,12 @@ import dev.garrison.runner.outcome.SimulatedWorkers;
 import dev.garrison.runner.records.WorkerTotals;
 import dev.garrison.runner.stored.PrivacyClaim;
 import dev.garrison.runner.transport.Evaluator;
-import dev.garrison.runner.weights.InitialWeights;
+import dev.garrison.runner.transport.WorkerNodes;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -80,6 +83,7 @@ final class Conclusion {
       facts.scorecard(run.verdict.card());
       facts.attack(attack);
       facts.holdings(RowOwners.byWorker(run.parts.experiment().train(), run.trainer));
+      facts.nodes(WorkerNodes.of(run.config, run.parts.copies()));
       run.sources.ifPresent(review -> facts.sources(review.report(run.verdict.card())));
       facts.unusedShare(unusedShare);
       run.parts.notes().lines().forEach(facts::note);
@@ -101,28 +105,31 @@ final class Conclusion {
     return outcome;
   }
 
-  /**
-   * Says how to make the missing steps. A run that another program started needs that one again.
-   */
+  /** Says how to make the missing steps. A run that another program placed needs that one again. */
   private String resumption(Path folder) {
-    OptionValues rest =
-        OptionValues.none()
-            .with(HostFlags.CHECKPOINT_DIR.name(), folder)
-            .with(Flags.UNTIL_STEP.name(), run.span.lastStep());
-    if (run.config.behaviour().endWithInput() || run.config.peers().isPresent()) {
-      return "give the command again, with "
-          + ShellWords.join(rest.words())
-          + " as its folder and length";
+    boolean hasOwnCluster =
+        run.config.cluster().filter(cluster -> !cluster.spec().hasFreePorts()).isPresent();
+    if ((run.config.behaviour().endWithInput() && !hasOwnCluster)
+        || run.config.peers().isPresent()) {
+      return "give the command again, with %s %s %s %d as its folder and length"
+          .formatted(
+              HostFlags.CHECKPOINT_DIR,
+              ShellWords.quoted(folder.toString()),
+              Flags.UNTIL_STEP,
+              run.span.lastStep());
     }
-    Set<String> spent =
-        Set.of(
-            Flags.MAX_STEP.name(),
-            Flags.MAX_STEPS.name(),
-            Flags.MAX_EPOCH.name(),
-            HostFlags.OVERWRITE.name(),
-            InitialWeights.OPTION);
-    return "garrison train "
-        + ShellWords.join(run.config.options().without(spent).with(rest).words());
+    // The folder does not store where further outputs go
+    Set<String> outputs =
+        Flags.names(
+            HostFlags.EXPORT_DIR,
+            HostFlags.PREDICTIONS,
+            HostFlags.SUMMARY_DIR,
+            HostFlags.EVALUATION_FILE,
+            HostFlags.CREDENTIALS);
+    OptionValues options = run.config.options();
+    List<String> words = new ArrayList<>(List.of(folder.toString()));
+    words.addAll(options.without(Sets.difference(options.given(), outputs)).words());
+    return "garrison resume " + ShellWords.join(words);
   }
 
   /** Returns whether several workers train one model, and are real or under attack. */

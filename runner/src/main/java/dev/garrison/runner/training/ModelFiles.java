@@ -162,10 +162,11 @@ final class ModelFiles {
       if (!trusted) {
         graph.checkSafe();
       }
+      SchemaAnnotations annotations = SchemaAnnotations.read(dir.resolve(Schema.FILE_NAME));
       return new TrainedModel(
               schema.get(),
-              SchemaAnnotations.read(dir.resolve(Schema.FILE_NAME)),
-              graph,
+              annotations,
+              stored.step().isPresent() ? graph.withRaw(schema.get(), annotations) : graph,
               stored.values())
           .markBalanced(stored.isBalanced());
     } catch (UserException e) {

@@ -41,7 +41,7 @@ final class TimingReport {
 
   /** Also splits the step's time, given the sum of the run's waits for its nodes. */
   void addClusterStep(StepReport report, WaitTimes waitsSoFar) {
-    cluster.add(report.times(), report.traffic(), waitsSoFar);
+    cluster.add(report.proposals(), report.times(), report.traffic(), waitsSoFar);
   }
 
   /**

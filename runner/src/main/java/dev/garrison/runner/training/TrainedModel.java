@@ -130,8 +130,7 @@ public final class TrainedModel implements AutoCloseable {
   }
 
   /**
-   * Writes an export, which appears complete or not at all. A model that was loaded from a run's
-   * folder lacks the signature {@code raw}.
+   * Writes an export, which appears complete or not at all.
    *
    * @param dir a new folder in the default file system
    * @throws UserException if it exists, or cannot be written

@@ -102,7 +102,8 @@ class SuspectsSectionTest {
   private SuspectsSection section() throws IOException {
     JsonObject identity = JsonParser.parseString("{\"byzantine-ids\": [1]}").getAsJsonObject();
     return new SuspectsSection(
-        Suspects.read(folder, identity, List.of(), Inequalities.of(identity), true, Map.of())
+        Suspects.read(
+                folder, identity, List.of(), Inequalities.of(identity), true, Map.of(), Map.of())
             .orElseThrow(),
         folder,
         identity);

@@ -134,7 +134,7 @@ class DegradedRunsTest {
     assertFalse(Files.exists(export));
     assertFalse(Files.exists(predictions));
 
-    String prefix = "resume: garrison train ";
+    String prefix = "resume: garrison resume ";
     String command =
         stopped.out().lines().filter(line -> line.startsWith(prefix)).findFirst().orElseThrow();
     Outcome resumed = Runs.run(RunFiles.words(command.substring(prefix.length())));

@@ -347,7 +347,8 @@ class RunTest {
 
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(
-        outcome.err().contains("--use-gpu: this build of TensorFlow sees no GPU"), outcome.err());
+        outcome.err().contains("--use-gpu: computing on the CPU: this is a build for CPUs"),
+        outcome.err());
     assertTrue(outcome.err().contains("--use-tpu: ignored"), outcome.err());
     assertTrue(outcome.err().contains("--reuse-tpu: ignored"), outcome.err());
     assertTrue(

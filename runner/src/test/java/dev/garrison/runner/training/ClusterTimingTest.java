@@ -13,6 +13,7 @@ class ClusterTimingTest {
   private static final long MS = 1_000_000;
 
   private final ClusterTiming timing = new ClusterTiming();
+  private int proposals = 2;
   private WaitTimes waits = WaitTimes.NONE;
 
   /** Adds a step that also has 4 ms each of stragglers and combining, and 2 ms of other work. */
@@ -20,6 +21,7 @@ class ClusterTimingTest {
     waits = waits.plus(new WaitTimes(computing * MS, moving * MS, 4 * MS));
     long waited = (computing + moving + 4) * MS;
     timing.add(
+        proposals,
         new PhaseTimes(waited, 0, 3 * MS, MS, waited + 6 * MS),
         new TrafficCounts(2_000_000, 500_000, 0),
         waits);
@@ -43,6 +45,14 @@ class ClusterTimingTest {
   void givesNoAdviceIfComputingDominates() {
     step(70, 20);
     assertTrue(timing.text().contains("computing 70%, moving 20%"), timing.text());
+    assertFalse(timing.text().contains("--codec"), timing.text());
+  }
+
+  @Test
+  void givesNoAdviceIfSmallProposalsSpendTheTimeOnTheirWay() {
+    proposals = 200;
+    step(10, 170);
+    assertTrue(timing.text().contains("moving 89%"), timing.text());
     assertFalse(timing.text().contains("--codec"), timing.text());
   }
 

@@ -19,7 +19,10 @@ final class EvaluateOptions {
 
   static Options all() {
     OptionSet all = OptionSet.withHelp();
-    all.one("model-dir", "DIR", "the run's folder; default output/models");
+    all.one(
+        "model-dir",
+        "DIR",
+        "in place of RUN: a folder in which a run may begin later; default output/models");
     all.one(
         "eval-freq",
         "N",
@@ -33,7 +36,6 @@ final class EvaluateOptions {
   }
 
   static String help(int width) {
-    return HelpText.of(
-        width, "garrison evaluate [--model-dir DIR] [options]", HEADER, all(), FOOTER);
+    return HelpText.of(width, "garrison evaluate RUN [options]", HEADER, all(), FOOTER);
   }
 }

@@ -3,8 +3,10 @@ package dev.garrison.tools.evaluate;
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.CommandInputs;
+import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.tools.detox.DatasetName;
 import dev.garrison.tools.detox.NetworkName;
 import java.io.IOException;
@@ -12,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -45,14 +48,11 @@ record EvaluateRequest(
    * @throws UserException naming the option, its value and what was expected
    */
   static Optional<EvaluateRequest> parse(String... words) {
-    Arguments arguments = Arguments.parse(EvaluateOptions.all(), words);
+    Arguments arguments = Arguments.parse(EvaluateOptions.all(), List.of("RUN"), words);
     if (arguments.has("help")) {
       return Optional.empty();
     }
-    Path modelDir = arguments.path(MODEL_DIR).orElse(Path.of("output", "models"));
-    if (Files.exists(modelDir) && !Files.isDirectory(modelDir)) {
-      throw UserException.option(MODEL_DIR, modelDir, "is not a folder; name that of a run");
-    }
+    Path modelDir = folder(arguments);
     Optional<Path> csv = arguments.path(CSV);
     csv.ifPresent(
         file -> {
@@ -71,6 +71,21 @@ record EvaluateRequest(
             arguments.text("dataset").map(DatasetName::parse),
             arguments.integer("last-step", Integer.MAX_VALUE, 0),
             csv));
+  }
+
+  /** Only the folder of DETOX's option is waited for, since its run may begin later. */
+  private static Path folder(Arguments arguments) {
+    if (arguments.operands().isEmpty()) {
+      Path dir = arguments.path(MODEL_DIR).orElse(Path.of("output", "models"));
+      if (Files.exists(dir) && !Files.isDirectory(dir)) {
+        throw UserException.option(MODEL_DIR, dir, "is not a folder; name that of a run");
+      }
+      return dir;
+    }
+    if (arguments.has(MODEL_DIR)) {
+      throw UserException.option(MODEL_DIR, "RUN names the folder already; give one of the two");
+    }
+    return SavedRun.read(UserPath.parse(arguments.operands().get(0))).folder();
   }
 
   private static void refuseOtherTable(Path file) {

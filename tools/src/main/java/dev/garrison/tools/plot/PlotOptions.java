@@ -8,7 +8,7 @@ import org.apache.commons.cli.Options;
 /** The options of {@code bin/plot}. */
 final class PlotOptions {
   private static final String USAGE =
-      "garrison plot runs DIR... [--metrics LIST] [--labels LIST] [--out FILE]\n"
+      "garrison plot [runs] DIR... [--metrics LIST] [--labels LIST] [--out FILE]\n"
           + "       garrison plot redteams DIR... [--labels LIST] [--out FILE]\n"
           + "       garrison plot NPROCS DATASET OPTIMIZERS METRICS plot [-i N] [-b N]\n"
           + "       garrison plot NPROCS DATASET OPTIMIZERS METRICS comparison"

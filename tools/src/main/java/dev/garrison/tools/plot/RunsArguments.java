@@ -28,9 +28,7 @@ final class RunsArguments {
 
   private RunsArguments() {}
 
-  static PlotRequest.Runs read(Arguments arguments) {
-    ImmutableList<String> operands = arguments.operands();
-    String what = operands.get(0);
+  static PlotRequest.Runs read(Arguments arguments, String what, List<String> operands) {
     for (String option : Iterables.concat(OF_GRIDS, RunFilter.NAMES)) {
       if (arguments.has(option)) {
         throw UserException.option(option, "not with %s; name the folders".formatted(what));
@@ -43,12 +41,12 @@ final class RunsArguments {
         }
       }
     }
-    if (operands.size() == 1) {
+    if (operands.isEmpty()) {
       throw new UserException(
           "DIR: missing; name folders, like bin/plot %s %s/*".formatted(what, what));
     }
     ImmutableList.Builder<Path> folders = ImmutableList.builder();
-    for (String text : operands.subList(1, operands.size())) {
+    for (String text : operands) {
       Path folder = UserPath.parse(text);
       if (!Files.isDirectory(folder)) {
         throw new UserException("DIR: " + text + " is not a folder");

@@ -68,6 +68,17 @@ class EvaluateTest {
     return Outcome.of(() -> Evaluate.run(new StopSignal(), words.toArray(String[]::new)));
   }
 
+  @Test
+  void theFolderMayBeTheFirstWord() {
+    Outcome outcome = Outcome.of(() -> Evaluate.run(new StopSignal(), done.toString()));
+    assertEquals(0, outcome.status(), outcome.err());
+    assertEquals(4, outcome.out().lines().count(), outcome.out());
+
+    Outcome none = Outcome.of(() -> Evaluate.run(new StopSignal(), folder.toString()));
+    assertEquals(2, none.status());
+    assertTrue(none.err().contains("has no run.json"), none.err());
+  }
+
   /** A copy of the run, as if it was still going on. */
   private Path unfinished() throws IOException {
     Path dir = Files.createDirectories(folder.resolve("run"));

@@ -42,6 +42,9 @@ class RunsPlotTest {
     assertTrue(svg.contains(">run0<") && svg.contains(">run2<"), svg);
     assertTrue(svg.contains(">Test accuracy (%)<") && svg.contains(">three<"), svg);
     assertFalse(svg.contains("Training loss"), "there is none");
+    Outcome alone = plot(dirs.get(1) + " --out " + folder.resolve("one.svg"));
+    assertEquals(0, alone.status(), alone.err());
+    assertTrue(svg("one.svg").contains(">Test accuracy (%)<"));
     Outcome labelled =
         plot(
             "runs %s --labels krum,median,average --out %s/s.svg"

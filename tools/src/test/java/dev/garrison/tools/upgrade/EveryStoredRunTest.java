@@ -9,18 +9,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.results.records.EvaluationFile;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.records.RunChange;
 import dev.garrison.runner.Main;
+import dev.garrison.runner.cli.ResumedRun;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.Release;
 import dev.garrison.tools.evaluate.Evaluate;
+import dev.garrison.tools.export.Export;
 import dev.garrison.tools.predict.Predict;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tensorflow.SavedModelBundle;
 
 /** Walks the stored runs of all releases, so that a new fixture is tested without being named. */
 class EveryStoredRunTest {
@@ -81,6 +85,9 @@ class EveryStoredRunTest {
         String options = config.options().toJson().toString();
         assertFalse(options.matches(".*(solver|generator|fair|retarget):.*"), options);
         assertEquals(List.of(), RunOutcome.read(dir).problems(), dir::toString);
+        ResumedRun resumed = new ResumedRun(dir);
+        assertEquals(config.cluster().isPresent(), resumed.cluster().isPresent(), dir::toString);
+        assertTrue(resumed.options(OptionValues.none()).has("until-step"), dir::toString);
       }
     }
   }
@@ -92,6 +99,13 @@ class EveryStoredRunTest {
     StoredFolder run = StoredFolder.copy(name, folder);
     Path output = folder.resolve("predicted.csv");
     run(0, Predict.class, run.dir(), "--input", input(name), "--output", output);
+    if (!name.endsWith("/ensemble")) {
+      Path export = folder.resolve("exported");
+      run(0, Export.class, run.dir(), export);
+      try (SavedModelBundle bundle = SavedModelBundle.load(export.toString(), "serve")) {
+        assertTrue(bundle.metaGraphDef().containsSignatureDef("raw"));
+      }
+    }
     Splitter cells = Splitter.onPattern("[,\n]");
     List<String> then = cells.splitToList(Files.readString(RELEASES.resolve(name + ".predicted")));
     List<String> now = cells.splitToList(Files.readString(output));
