@@ -11,6 +11,7 @@ import com.google.common.net.HostAndPort;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.garrison.core.text.UserJson;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,6 +24,8 @@ import java.util.Optional;
  */
 public record ClusterSpec(
     ImmutableMap<String, ImmutableList<HostAndPort>> jobs, Optional<String> name) {
+  static final int MAX_NODES = 100_000;
+
   private static final String FORM = "{\"job\": [\"host:port\", ...], ...}";
   private static final String ID = "id";
   private static final int ID_DIGITS = 16;
@@ -32,13 +35,18 @@ public record ClusterSpec(
     this(jobs, Optional.empty());
   }
 
-  /** Refuses a cluster without nodes. */
+  /** Refuses a cluster without nodes, or with too many. */
   public ClusterSpec {
     if (name.isPresent() && jobs.containsKey(ID)) {
       throw new UserException("cluster specification: \"id\" is given twice");
     }
     if (jobs.isEmpty()) {
       throw new UserException("cluster specification: expected " + FORM + ", got no job");
+    }
+    // Jobs may share an address, and the nodes of one job may share the port 0 of their host
+    long addresses = jobs.values().stream().flatMap(List::stream).distinct().count();
+    if (addresses > MAX_NODES || jobs.values().stream().anyMatch(job -> job.size() > MAX_NODES)) {
+      throw new UserException("cluster specification: more nodes than the limit of " + MAX_NODES);
     }
   }
 

@@ -16,8 +16,6 @@ import java.util.regex.Pattern;
  * number is a port, or for MPICH a number of slots. Immutable.
  */
 final class HostLines {
-  private static final int MAX_NODES = 100_000;
-
   /** A number up to this counts slots. A greater one is a port, unless the user says otherwise. */
   private static final int USUAL_SLOTS = 64;
 
@@ -129,8 +127,8 @@ final class HostLines {
       String entry = entry(line);
       try {
         hosts.addAll(entry.isEmpty() ? List.of() : ofLine.apply(entry));
-        if (hosts.size() > MAX_NODES) {
-          throw new UserException("more nodes than the limit of " + MAX_NODES);
+        if (hosts.size() > ClusterSpec.MAX_NODES) {
+          throw new UserException("more nodes than the limit of " + ClusterSpec.MAX_NODES);
         }
       } catch (UserException e) {
         throw new UserException(

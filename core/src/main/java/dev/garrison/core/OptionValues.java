@@ -107,6 +107,15 @@ public class OptionValues {
     return text(option).map(value -> checkInteger(option, value, least)).orElse(fallback);
   }
 
+  /** The same for an integer that is also at most {@code most}. */
+  public int integer(String option, int fallback, int least, int most) {
+    int number = integer(option, fallback, least);
+    if (number > most) {
+      throw UserException.expected(option, "at most " + most, number);
+    }
+    return number;
+  }
+
   /** A word among an option's values as an integer that is at least {@code least}. */
   public int checkInteger(String option, String value, int least) {
     Integer number = Ints.tryParse(WholeNumbers.plain(value));

@@ -3,6 +3,7 @@ package dev.garrison.core;
 import com.google.common.base.CharMatcher;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.marks.Internal;
+import dev.garrison.core.text.Escape;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,6 +22,8 @@ import java.util.stream.Stream;
  */
 public record PluginSpec(String name, ImmutableMap<String, String> args) {
   private static final Pattern KEY = Pattern.compile("[A-Za-z][A-Za-z0-9_-]*");
+
+  private static final int MAX_DEPTH = 64;
 
   /** A plugin with no arguments given. */
   public static PluginSpec of(String name) {
@@ -87,6 +90,11 @@ public record PluginSpec(String name, ImmutableMap<String, String> args) {
     int depth = 0;
     for (int i = 0; i < text.length() && depth >= 0; i++) {
       depth += nesting(text.charAt(i));
+      if (depth > MAX_DEPTH) {
+        throw new UserException(
+            "\"%s\": more than %d levels of parentheses; nest fewer plugins"
+                .formatted(Escape.excerpt(text), MAX_DEPTH));
+      }
     }
     if (depth != 0) {
       throw new UserException(

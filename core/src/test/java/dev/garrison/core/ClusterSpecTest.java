@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.net.HostAndPort;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,6 +131,17 @@ class ClusterSpecTest {
     assertRefused(
         "{\"ps\": [\"a:1\", " + node + "]}",
         "ps[1]: expected \"host:port\", got " + node + " (line 1, column 16)");
+  }
+
+  @Test
+  void moreNodesThanAHostFileMayHaveAreRefused() {
+    String nodes =
+        IntStream.range(0, 100_000)
+            .mapToObj(i -> "\"h" + i + ":7000\"")
+            .collect(Collectors.joining(","));
+    assertEquals(100_000, ClusterSpec.parse("{\"workers\": [" + nodes + "]}").nodes().size());
+    assertRefused(
+        "{\"ps\": [\"a:1\"], \"workers\": [" + nodes + "]}", "more nodes than the limit of 100000");
   }
 
   private static void assertRefused(String json, String message) {

@@ -2,6 +2,7 @@ package dev.garrison.core;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
 import java.util.List;
@@ -127,5 +128,14 @@ class PluginSpecTest {
   private static void assertRefused(String message, PluginSpec spec, String token) {
     UserException refused = assertThrows(UserException.class, () -> spec.with(List.of(token)));
     assertEquals(message, refused.getMessage());
+  }
+
+  @Test
+  void deepNestingIsRefusedInAShortLine() {
+    assertEquals("a", PluginSpec.parse("a,of:(".repeat(64) + "a" + ")".repeat(64)).name());
+    String deep = "a,of:(".repeat(5000) + "a" + ")".repeat(5000);
+    String message = assertThrows(UserException.class, () -> PluginSpec.parse(deep)).getMessage();
+    assertTrue(message.endsWith("more than 64 levels of parentheses; nest fewer plugins"), message);
+    assertTrue(message.length() < 200, message);
   }
 }

@@ -6,6 +6,7 @@ import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.text.Escape;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -73,7 +74,8 @@ record ClusterMembers(
       throw e.inOption(option);
     }
     if (!addresses.containsKey(slot)) {
-      throw UserException.option(option, "no node " + slot + "; nodes: " + addresses.keySet());
+      String nodes = Escape.excerpt(addresses.keySet().toString());
+      throw UserException.option(option, "no node " + slot + "; nodes: " + nodes);
     }
     return slot;
   }

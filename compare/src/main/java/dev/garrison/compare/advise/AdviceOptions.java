@@ -151,10 +151,7 @@ record AdviceOptions(
       throw UserException.expected(
           Flags.MAX_STEP.name(), "an integer >= 1", RunConfig.steps(training));
     }
-    int seeds = given.integer("seeds", 5, 1);
-    if (seeds > MOST_SEEDS) {
-      throw UserException.expected("seeds", "at most " + MOST_SEEDS, seeds);
-    }
+    int seeds = given.integer("seeds", 5, 1, MOST_SEEDS);
     return new AdviceOptions(
         training,
         Criterion.given(given),

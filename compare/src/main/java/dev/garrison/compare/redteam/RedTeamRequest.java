@@ -52,6 +52,8 @@ public record RedTeamRequest(
     Path reportDir,
     boolean overwrite,
     boolean progress) {
+  private static final int MAX_SEEDS = 9999;
+
   /** Stands for no attack. */
   public static final String NONE = "none";
 
@@ -88,7 +90,7 @@ public record RedTeamRequest(
       throw Flags.MAX_STEP.refusal(
           "the runs of a red team must end; expected an integer >= 1, got " + steps);
     }
-    int seeds = arguments.integer("seeds", 1, 1);
+    int seeds = arguments.integer("seeds", 1, 1, MAX_SEEDS);
     Path reportDir = Arguments.path("report-dir", arguments.text("report-dir").orElse("redteam"));
     OutputPlace.checkFolder("report-dir", reportDir);
     CommandInputs.ofRun(arguments)

@@ -128,6 +128,7 @@ class RedTeamRequestTest {
         "--client host:7000 | --client: not for a red team; its runs are made on this machine",
         "--server slurm | --server: not for a red team; its runs are made on this machine",
         "--seeds 0 | --seeds: expected an integer >= 1, got \"0\"",
+        "--seeds 2000000000 | --seeds: expected at most 9999, got",
         "--seeds | --seeds: expected K, got nothing",
         "--seed 1.5 | --seed: expected an integer, got \"1.5\"",
         "--seed 9223372036854775807 | --seed: too large for 1 seeds in a row",

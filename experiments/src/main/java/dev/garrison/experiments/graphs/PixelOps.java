@@ -19,12 +19,16 @@ public record PixelOps(Ops tf, ImageInputs image) {
 
   /** Stretches images to the model's size, or scales them to cover it and cuts out the middle. */
   public Operand<TFloat32> resized(Operand<TFloat32> pixels) {
-    Operand<TInt32> size = tf.slice(tf.shape(pixels), tf.array(1), tf.array(2));
+    return resizedPlanes(tf.linalg.transpose(pixels, tf.array(0, 3, 1, 2)));
+  }
+
+  /** The same for pixels of shape [images, channels, height, width]. The result is as usual. */
+  public Operand<TFloat32> resizedPlanes(Operand<TFloat32> planes) {
+    Operand<TInt32> size = tf.slice(tf.shape(planes), tf.array(2), tf.array(2));
     Operand<TInt32> scaled =
         image.resize() == ImageInputs.Resize.STRETCH
             ? tf.array(image.height(), image.width())
             : tf.math.maximum(covering(size, 0), covering(size, 1));
-    Operand<TFloat32> planes = tf.linalg.transpose(pixels, tf.array(0, 3, 1, 2));
     Operand<TFloat32> narrow = filtered(planes, filter(size, scaled, 1));
     Operand<TFloat32> small =
         filtered(tf.linalg.transpose(narrow, tf.array(0, 1, 3, 2)), filter(size, scaled, 0));

@@ -22,6 +22,7 @@ import org.tensorflow.exceptions.TFInvalidArgumentException;
 import org.tensorflow.exceptions.TensorFlowException;
 import org.tensorflow.ndarray.NdArrays;
 import org.tensorflow.ndarray.Shape;
+import org.tensorflow.ndarray.buffer.DataBuffers;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
 import org.tensorflow.op.image.DecodeJpeg;
@@ -45,7 +46,7 @@ final class ImageEncoder implements AutoCloseable {
   private final Operand<TUint8> opaque;
   private final Operand<TInt32> orientation;
   private final AtomicBoolean warnedOfTags = new AtomicBoolean();
-  private final Operand<TFloat32> pixels;
+  private final Operand<TUint8> pixels;
   private final Operand<TFloat32> plain;
   private final Operand<TFloat32> resized;
   private final AtomicBoolean warned = new AtomicBoolean();
@@ -65,23 +66,23 @@ final class ImageEncoder implements AutoCloseable {
     DisplayOps shown = new DisplayOps(tf);
     opaque = shown.onWhite(decoded, contents, tf.constant(true));
     orientation = tf.placeholder(TInt32.class, Placeholder.shape(Shape.scalar()));
-    pixels =
-        tf.expandDims(
-            tf.dtypes.cast(shown.upright(opaque, orientation), TFloat32.class), tf.constant(0));
-    plain = ops.normalized(pixels);
-    resized = ops.normalized(ops.resized(pixels));
+    pixels = tf.expandDims(shown.upright(opaque, orientation), tf.constant(0));
+    plain = ops.normalized(tf.dtypes.cast(pixels, TFloat32.class));
+    // Transposing bytes spares a second copy of a large image as floats
+    Operand<TUint8> planes = tf.linalg.transpose(pixels, tf.array(0, 3, 1, 2));
+    resized = ops.normalized(ops.resizedPlanes(tf.dtypes.cast(planes, TFloat32.class)));
     session = new Session(graph, ReplicaOptions.defaults().sessionConfig());
   }
 
   float[] encode(Path file) {
     ImageTags tags = applied(file);
+    byte[] encoded = read(file);
+    checkSize(file, ImageSize.statedPixels(encoded));
     try (TInt32 turn = TInt32.scalarOf(tags.orientation());
-        TString bytes = TString.tensorOfBytes(NdArrays.scalarOfObject(read(file)));
+        TString bytes = TString.tensorOfBytes(NdArrays.scalarOfObject(encoded));
         Result result = session.runner().feed(contents, bytes).fetch(decoded).run()) {
       Shape shape = result.get(0).shape();
-      if (shape.get(0) * shape.get(1) > MAX_PIXELS) {
-        throw new UserException(file + ": has more than 64 megapixels; scale it down");
-      }
+      checkSize(file, (double) shape.get(0) * shape.get(1));
       Session.Runner runner =
           session
               .runner()
@@ -93,6 +94,12 @@ final class ImageEncoder implements AutoCloseable {
     } catch (TensorFlowException | TFInvalidArgumentException e) {
       throw new UserException(
           file + ": damaged, or not a JPEG or PNG image; convert it or move it away", e);
+    }
+  }
+
+  private static void checkSize(Path file, double pixels) {
+    if (pixels > MAX_PIXELS) {
+      throw new UserException(file + ": has more than 64 megapixels; scale it down");
     }
   }
 
@@ -114,16 +121,19 @@ final class ImageEncoder implements AutoCloseable {
 
   /** Encodes pixels from 0 to 255, row by row, with channels last. */
   float[] encode(float[] levels, int height, int width) {
-    for (float level : levels) {
+    byte[] bytes = new byte[levels.length];
+    for (int i = 0; i < bytes.length; i++) {
+      float level = levels[i];
       if (!(level >= 0 && level <= 255 && level == Math.rint(level))) {
         throw new UserException(
             "expected pixels as whole numbers from 0 to 255, got "
                 + level
                 + "; leave them unscaled");
       }
+      bytes[i] = (byte) (int) level;
     }
-    try (TFloat32 tensor =
-        Tensors.of(Shape.of(1, height, width, image.channels().size()), levels, 0)) {
+    Shape shape = Shape.of(1, height, width, image.channels().size());
+    try (TUint8 tensor = TUint8.tensorOf(shape, DataBuffers.of(bytes))) {
       return encode(session.runner().feed(pixels, tensor), height, width);
     }
   }

@@ -18,6 +18,9 @@ import java.util.stream.Stream;
  * unless it states another.
  */
 public final class Flags {
+  private static final int MAX_WORKERS = 1_000_000;
+  private static final int MAX_THREADS = 4096;
+
   private static final OptionGroup METHOD =
       new OptionGroup("Model, defence and attack", Scope.RESULT);
   private static final OptionGroup COURSE = new OptionGroup("Length and evaluations", Scope.RESULT);
@@ -400,7 +403,7 @@ public final class Flags {
 
   public static final RunOption<Integer> NB_WORKERS =
       WORKERS
-          .integer("nb-workers", "N", 1, "total number of workers (n)")
+          .integer("nb-workers", "N", 1, MAX_WORKERS, "total number of workers (n)")
           .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> NB_DECL_BYZ_WORKERS =
       WORKERS
@@ -643,7 +646,7 @@ public final class Flags {
           .refusedWith(Circumstance.SHARDS, STREAMED);
   public static final RunOption<Integer> WORKER_THREADS =
       WORKERS
-          .integer("worker-threads", "T", 1, "TensorFlow threads per logical worker")
+          .integer("worker-threads", "T", 1, MAX_THREADS, "TensorFlow threads per logical worker")
           .orElse(1)
           .recorded(Recorded.ALWAYS);
   public static final RunOption<String> ONEDNN =
@@ -656,7 +659,12 @@ public final class Flags {
           .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> AGGREGATION_THREADS =
       WORKERS
-          .integer("aggregation-threads", "T", 1, "threads of the rule; default: one per core")
+          .integer(
+              "aggregation-threads",
+              "T",
+              1,
+              MAX_THREADS,
+              "threads of the rule; default: one per core")
           .in(Scope.PROCESS);
   public static final RunOption<String> STEP_TIMEOUT =
       WORKERS

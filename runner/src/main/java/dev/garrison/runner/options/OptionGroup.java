@@ -51,7 +51,11 @@ public final class OptionGroup {
   }
 
   RunOption<Integer> integer(String name, String value, int least, String help) {
-    return one(name, value, (given, option) -> given.integer(option, 0, least), help);
+    return integer(name, value, least, Integer.MAX_VALUE, help);
+  }
+
+  RunOption<Integer> integer(String name, String value, int least, int most, String help) {
+    return one(name, value, (given, option) -> given.integer(option, 0, least, most), help);
   }
 
   RunOption<Long> whole(String name, String value, String help) {

@@ -31,6 +31,9 @@ class UserErrorsTest {
         "--nb-workers 4 | --aggregator: missing; name a rule",
         "--aggregator krum | --nb-workers: missing; give the total number of workers",
         "--aggregator krum --nb-workers x | --nb-workers: expected an integer >= 1, got \"x\"",
+        "--aggregator krum --nb-workers 2000000000 | --nb-workers: expected at most 1000000, got",
+        "--aggregator median --nb-workers 3 --aggregation-threads 2000000000 | --aggregation-threads: expected at most 4096, got",
+        "--aggregator median --nb-workers 3 --worker-threads 4097 | --worker-threads: expected at most 4096, got",
         "--aggregator krum --nb-workers 0 | --nb-workers: expected an integer >= 1, got \"0\"",
         "--agregator krum | unknown option --agregator; did you mean --aggregator?",
         "--aggregator krum --nb-workers 9 --until-step 5 --checkpoint-dir -"
