@@ -96,6 +96,11 @@ public final class Stale implements LocalAttack, Stateful {
     }
   }
 
+  @Override
+  public long keptVectors(int workers) {
+    return lag + 1L;
+  }
+
   private void keep(long step, float[] proposal) {
     checkLength(proposal.length);
     float[] copy = spare.isEmpty() ? new float[proposal.length] : spare.removeLast();

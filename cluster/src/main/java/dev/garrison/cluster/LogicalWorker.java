@@ -8,6 +8,7 @@ import dev.garrison.cluster.update.GradientRequest;
 import dev.garrison.cluster.update.GradientSource;
 import dev.garrison.cluster.update.LocalMomentum;
 import dev.garrison.cluster.update.Transforms;
+import dev.garrison.cluster.wire.StateKeys;
 import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
@@ -292,7 +293,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
     all.putAll(transforms.state());
     for (int i = 0; i < attacks.size(); i++) {
       if (attacks.get(i) instanceof Stateful attack) {
-        all.putAll(StateNames.prefix("attack" + i, attack.state()));
+        all.putAll(StateNames.prefix(StateKeys.ATTACK + i, attack.state()));
       }
     }
     return all;
@@ -304,7 +305,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
     transforms.restore(state);
     for (int i = 0; i < attacks.size(); i++) {
       if (attacks.get(i) instanceof Stateful attack) {
-        attack.restore(StateNames.unprefix("attack" + i, state));
+        attack.restore(StateNames.unprefix(StateKeys.ATTACK + i, state));
       }
     }
   }

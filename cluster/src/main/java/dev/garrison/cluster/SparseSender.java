@@ -2,6 +2,7 @@ package dev.garrison.cluster;
 
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.codec.SparseCodec;
+import dev.garrison.cluster.wire.StateKeys;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
 import java.util.Arrays;
@@ -9,7 +10,6 @@ import java.util.Map;
 
 /** A worker's side of a sparse codec, with the error feedback. One thread at a time. */
 final class SparseSender implements Stateful {
-  private static final String UNSENT = "unsent";
   private final Seed run;
   private float[] unsent = {};
   private boolean handedOver;
@@ -44,12 +44,12 @@ final class SparseSender implements Stateful {
   @Override
   public Map<String, float[]> state() {
     handedOver = true;
-    return unsent.length == 0 ? Map.of() : Map.of(UNSENT, unsent);
+    return unsent.length == 0 ? Map.of() : Map.of(StateKeys.UNSENT, unsent);
   }
 
   @Override
   public void restore(Map<String, float[]> state) {
-    float[] saved = state.getOrDefault(UNSENT, new float[0]);
+    float[] saved = state.getOrDefault(StateKeys.UNSENT, new float[0]);
     unsent = Vectors.allFinite(saved) ? saved : new float[saved.length];
     handedOver = true;
   }

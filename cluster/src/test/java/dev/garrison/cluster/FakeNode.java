@@ -12,6 +12,8 @@ import dev.garrison.cluster.wire.PieceSource;
 import dev.garrison.cluster.wire.proto.Answered;
 import dev.garrison.cluster.wire.proto.Drifted;
 import dev.garrison.cluster.wire.proto.Ready;
+import dev.garrison.cluster.wire.proto.StateSent;
+import dev.garrison.cluster.wire.proto.StateVector;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.Version;
@@ -112,6 +114,20 @@ final class FakeNode implements AutoCloseable {
               .setAnswered(
                   Answered.newBuilder().setWorker(worker).setStep(step).setSent(sent).setLoss(1))
               .build());
+    }
+
+    void stateVector(int worker, String name, long length, int channel) {
+      StateVector.Builder vector =
+          StateVector.newBuilder()
+              .setWorker(worker)
+              .setName(name)
+              .setLength(length)
+              .setChannel(channel);
+      say(ToServer.newBuilder().setStateVector(vector).build());
+    }
+
+    void stateSent(long request) {
+      say(ToServer.newBuilder().setStateSent(StateSent.newBuilder().setRequest(request)).build());
     }
 
     void drifted(long step) {

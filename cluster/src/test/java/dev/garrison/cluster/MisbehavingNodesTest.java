@@ -2,15 +2,21 @@ package dev.garrison.cluster;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.aggregators.SignRow;
 import dev.garrison.cluster.FakeNode.Line;
+import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.wire.FrameMarshaller;
 import dev.garrison.cluster.wire.PieceHeader;
+import dev.garrison.cluster.wire.proto.DataWanted;
+import dev.garrison.cluster.wire.proto.Drifted;
+import dev.garrison.cluster.wire.proto.Evaluated;
 import dev.garrison.cluster.wire.proto.Refused;
 import dev.garrison.cluster.wire.proto.StateSent;
 import dev.garrison.cluster.wire.proto.StateVector;
@@ -20,6 +26,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
 import io.grpc.Status;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
@@ -30,6 +37,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -96,6 +104,18 @@ class MisbehavingNodesTest {
 
   private static Arguments misdeed(String name, Predicate<WorkerCounts> seen, Misdeed misdeed) {
     return Arguments.of(name, seen, misdeed);
+  }
+
+  /** A message that is counted, while the proposal beside it is used. */
+  private static Arguments unrequested(ToServer.Builder message) {
+    return misdeed(
+        "unrequested: " + message.getMessageCase(),
+        counts -> counts.malformed() > 0 && counts.onTime() > 0,
+        (line, step) -> {
+          line.say(message.build());
+          line.vector(2, step, proposal(1, step));
+          line.answered(1, step, true);
+        });
   }
 
   static Stream<Arguments> misdeeds() {
@@ -225,6 +245,19 @@ class MisbehavingNodesTest {
                       .build());
               line.say(ToServer.newBuilder().setStateSent(StateSent.newBuilder()).build());
             }),
+        unrequested(ToServer.newBuilder().setEvaluated(Evaluated.getDefaultInstance())),
+        unrequested(ToServer.newBuilder().setDataWanted(DataWanted.newBuilder().addArguments("f"))),
+        unrequested(ToServer.newBuilder().setDrifted(Drifted.getDefaultInstance())),
+        misdeed(
+            "values for no request, beside a valid proposal",
+            counts -> counts.malformed() > 0 && counts.onTime() > 0,
+            (line, step) -> {
+              line.vector(2, step + 5, new float[D]);
+              line.vector(2, step, proposal(1, step));
+              line.answered(1, step, true);
+            }),
+        misdeed(
+            "an empty answer to a step long gone", late(), (l, s) -> l.answered(1, s - 1, false)),
         misdeed(
             "a flood",
             malformed(),
@@ -329,6 +362,52 @@ class MisbehavingNodesTest {
   }
 
   @Test
+  void aNodeThatFloodsIsDisconnected() throws InterruptedException {
+    CountDownLatch dialledTwice = new CountDownLatch(2);
+    byte[] much = new byte[FrameMarshaller.LONGEST];
+    try (FakeNode fake =
+            new FakeNode(
+                (line, message) -> {
+                  dialledTwice.countDown();
+                  // Just over 16 MiB
+                  for (int i = 0; i < 64; i++) {
+                    line.bytes(much);
+                  }
+                });
+        RemotePool pool = pool(fake, 0, TestRuns.LONG)) {
+      dialledTwice.await();
+      assertTrue(pool.counts().get(3).malformed() > 0);
+    }
+  }
+
+  @Test
+  void aWaitNamesTheNodeThatOwesAnAnswer() {
+    try (FakeNode fake = new FakeNode(at((line, step) -> {}));
+        RemotePool pool =
+            new RemotePool(
+                ImmutableList.of(new Dialler(fake.address(TestNodes.slot(0)), Optional.empty())),
+                honest.run(PluginSpec.of("toy"), settings(0), D),
+                new FixedTimeout(Duration.ofMillis(1)),
+                5,
+                0,
+                Optional.empty(),
+                () -> false,
+                Optional.of(Duration.ZERO),
+                Optional.empty())) {
+      Supplier<String> failure =
+          () ->
+              assertThrows(UncheckedIOException.class, () -> WorkerPoolContract.ids(pool, 0))
+                  .getMessage();
+      // The wait for the node is as short as that for its answer
+      while (!failure.get().contains("1 of 1 are ready")) {
+        Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(10));
+      }
+      String said = failure.get();
+      assertTrue(said.contains("; no answer from: workers:0 at 127.0.0.1:"), said);
+    }
+  }
+
+  @Test
   void anotherVersionIsNotTakenIn() {
     try (FakeNode fake = new FakeNode((line, message) -> line.ready("0.0.1"));
         RemotePool pool = pool(fake, 0, TestRuns.LONG)) {
@@ -350,20 +429,9 @@ class MisbehavingNodesTest {
                 (line, message) -> {
                   if (message.hasStateAsked()) {
                     long request = message.getStateAsked().getRequest();
-                    line.say(
-                        ToServer.newBuilder()
-                            .setStateVector(
-                                StateVector.newBuilder()
-                                    .setWorker(1)
-                                    .setName("momentum")
-                                    .setLength(1)
-                                    .setChannel(6))
-                            .build());
+                    line.stateVector(1, "momentum", 1, 6);
                     line.vector(6, request, 1);
-                    line.say(
-                        ToServer.newBuilder()
-                            .setStateSent(StateSent.newBuilder().setRequest(request))
-                            .build());
+                    line.stateSent(request);
                   } else {
                     liar.accept(line, message);
                   }

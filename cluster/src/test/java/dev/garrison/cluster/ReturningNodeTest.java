@@ -127,6 +127,21 @@ class ReturningNodeTest {
   }
 
   @Test
+  void theRemainderOfAnEarlierCodecDoesNotMakeHonestWorkersMalformed() {
+    Map<String, float[]> saved;
+    try (RemotePool pool = open(settings(0.9f), "top-k")) {
+      rows(pool, 0);
+      saved = pool.state();
+    }
+    try (RemotePool pool = open(settings(0.9f), "bfloat16")) {
+      pool.restore(saved);
+      rows(pool, 1);
+      assertEquals(5, pool.state().size());
+      assertEquals(Set.of(), pool.outdatedWorkers());
+    }
+  }
+
+  @Test
   void onlyAnAttackerThatHidesItsStateIsReset() {
     assertResets(
         Set.of(),
@@ -141,7 +156,7 @@ class ReturningNodeTest {
   }
 
   private static Consumer<RemotePool> declare(Class<?> attack) {
-    return pool -> pool.declareAttacks(1, List.of(attack));
+    return pool -> pool.declareAttacks(1, List.of(attack), 2);
   }
 
   @Test

@@ -25,8 +25,9 @@ public interface Stateful {
   default void forget(int worker) {}
 
   /**
-   * How many vectors of the model's length a rule or pre-aggregator keeps at most, once it has
-   * heard this many workers. The server counts them when it checks its memory before training.
+   * How many vectors of the model's length it keeps at most, once it has heard this many workers; a
+   * local attack hears one. The server counts them when it checks its memory before training, and
+   * takes no more than these and 65,536 further values from an attack on a node.
    */
   default long keptVectors(int workers) {
     return 1;

@@ -2,6 +2,7 @@ package dev.garrison.cluster.node;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Maps;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.ComputeSlots;
@@ -14,6 +15,7 @@ import dev.garrison.cluster.update.Custody;
 import dev.garrison.cluster.wire.Outbox;
 import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.PieceSource;
+import dev.garrison.cluster.wire.StateKeys;
 import dev.garrison.cluster.wire.proto.Evaluated;
 import dev.garrison.cluster.wire.proto.Ready;
 import dev.garrison.cluster.wire.proto.StateSent;
@@ -31,6 +33,7 @@ import dev.garrison.experiments.ParameterBuffers;
 import dev.garrison.experiments.Parameters;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -277,7 +280,7 @@ final class NodeRun implements AutoCloseable {
   }
 
   /**
-   * Restores the workers' state; workers without saved state are left as they are.
+   * Restores the workers' state; workers and attacks without saved state are left as they are.
    *
    * @param all by {@code workerN/name}
    * @throws IllegalArgumentException if a vector is missing or has the wrong length
@@ -285,11 +288,19 @@ final class NodeRun implements AutoCloseable {
   void restore(Map<String, float[]> all) {
     workers.forEach(
         (id, worker) -> {
-          Map<String, float[]> own = StateNames.unprefix("worker" + id, all);
-          if (!own.isEmpty()) {
-            worker.restore(own);
+          Map<String, float[]> own = new HashMap<>(StateNames.unprefix("worker" + id, all));
+          if (own.isEmpty()) {
+            return;
           }
+          if (own.keySet().stream().noneMatch(NodeRun::isOfAttack)) {
+            own.putAll(Maps.filterKeys(worker.state(), NodeRun::isOfAttack));
+          }
+          worker.restore(own);
         });
+  }
+
+  private static boolean isOfAttack(String name) {
+    return name.startsWith(StateKeys.ATTACK);
   }
 
   /** Ends the run on this node; waits for running gradient computations and evaluations. */

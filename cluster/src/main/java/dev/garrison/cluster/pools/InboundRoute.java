@@ -4,7 +4,6 @@ import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
-import dev.garrison.experiments.Parameters;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 
@@ -18,9 +17,6 @@ public interface InboundRoute extends Route {
      * @param resumes whether the worker gets its last known state
      */
     void attach(ClientCall<Frame<ToNode>, Frame<ToServer>> call, boolean resumes);
-
-    /** Requests an evaluation between two other requests; returns false without a connection. */
-    boolean askScores(long step, Parameters at);
   }
 
   /** Called once, by the pool's constructor. */

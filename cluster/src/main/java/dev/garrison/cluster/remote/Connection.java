@@ -16,6 +16,7 @@ import dev.garrison.cluster.wire.proto.Open;
 import dev.garrison.cluster.wire.proto.StateVector;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
+import dev.garrison.core.Reason;
 import dev.garrison.experiments.Parameters;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -247,8 +248,8 @@ final class Connection {
       try {
         received.accept(frame);
       } catch (RuntimeException | Error e) {
-        LOG.error("a frame was not understood; its connection ends", e);
-        cut("a bug here");
+        LOG.error("a frame could not be handled; its connection ends", e);
+        cut("a failure at the server: " + Reason.of(e));
       }
       call.request(1);
     }

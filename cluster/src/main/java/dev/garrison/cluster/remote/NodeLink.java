@@ -68,8 +68,8 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     /** The node became ready, or the connection ended. */
     void changed();
 
-    /** The node answered a request for an evaluation. */
-    void evaluated(Evaluated evaluated);
+    /** The node answered a request for an evaluation, which only an evaluator gets. */
+    default void evaluated(Evaluated evaluated) {}
   }
 
   private final Route node;
@@ -92,7 +92,6 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   private Optional<String> refusal = Optional.empty();
   private final Traffic traffic = new Traffic();
   private final NodeModelState parameters;
-  private final SendDeadline taking = new SendDeadline();
   private int generation;
   private State state = State.DOWN;
   private long readySince;
@@ -188,7 +187,9 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   public synchronized void attach(
       ClientCall<Frame<ToNode>, Frame<ToServer>> call, boolean resumes) {
     Connection next = new Connection(call);
-    next.start(use(next)::receive, this::ended);
+    NodeMessages reader = use(next);
+    reader.skipOpening();
+    next.start(reader::receive, this::ended);
     state = State.READY;
     boolean isPlain = node instanceof InboundRoute site && site.sendsPlainMomentum();
     receptions.values().forEach(reception -> reception.backup().sendsPlainMomentum(isPlain));
@@ -229,7 +230,6 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
       return false;
     }
     inbox.orElseThrow().allow(ROOM * receptions.size() * proposalBytes());
-    expectTaken(0);
     Connection to = connection.orElseThrow();
     to.models()
         .together(
@@ -291,15 +291,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
       return false;
     }
     inbox.orElseThrow().allow(0);
-    return askScores(step, at);
-  }
-
-  @Override
-  public synchronized boolean askScores(long step, Parameters at) {
-    if (!isReady()) {
-      return false;
-    }
-    expectTaken(0);
+    inbox.orElseThrow().expectEvaluation();
     connection.orElseThrow().models().askEvaluation(step, at);
     return true;
   }
@@ -321,17 +313,20 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     return isReady() && connection.orElseThrow().isBroadcastSent();
   }
 
-  private void expectTaken(long bytes) {
-    taking.add(connection.orElseThrow().isSent(), bytes);
-  }
-
   /**
-   * Ends the connection if the node has not received everything by the deadline. A site has none:
-   * it need not read while its own code runs, and at most one step and one evaluation wait for it.
+   * Ends a connection whose node takes nothing, and otherwise looks again later. A site is not
+   * watched: it need not read while its own code runs, and at most one step and one evaluation wait
+   * for it.
    */
-  synchronized void cutIfStuck() {
-    if (!isSite() && isReady() && !connection.orElseThrow().isSent() && taking.isOver()) {
-      connection.get().cut("does not take the parameters");
+  private synchronized void watch(Connection watched, SendDeadline deadline) {
+    if (!isReady() || !connection.equals(Optional.of(watched))) {
+      return;
+    }
+    if (deadline.isOver(!watched.isSent(), traffic.sent())) {
+      watched.cut("has taken nothing of what it is sent for a minute");
+    } else {
+      timer.schedule(
+          () -> watch(watched, deadline), SendDeadline.INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
     }
   }
 
@@ -342,18 +337,12 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
    * @return empty if the node is not ready, or still owes an earlier answer
    */
   synchronized Optional<StateReceiver> askMemory(
-      long request, ImmutableMap<Integer, StateReceiver.Limit> limits) {
+      long request, ImmutableMap<Integer, StateLimit> limits) {
     if (!isReady() || memoryAsked.filter(earlier -> !earlier.result().isDone()).isPresent()) {
       return Optional.empty();
     }
     StateReceiver intake = new StateReceiver(request, memoryChannel(), limits);
     memoryAsked = Optional.of(intake);
-    inbox
-        .orElseThrow()
-        .allow(
-            2L
-                * Float.BYTES
-                * limits.values().stream().mapToLong(StateReceiver.Limit::values).sum());
     inbox.orElseThrow().expect(intake);
     StateAsked asked = StateAsked.newBuilder().setRequest(request).build();
     connection.orElseThrow().send(ToNode.newBuilder().setStateAsked(asked).build());
@@ -367,10 +356,8 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     }
     Map<Integer, Map<String, float[]>> states =
         ImmutableMap.copyOf(Maps.transformValues(receptions, one -> one.backup().resume()));
-    List<float[]> vectors = states.values().stream().flatMap(own -> own.values().stream()).toList();
-    if (!vectors.isEmpty()) {
+    if (!states.values().stream().allMatch(Map::isEmpty)) {
       Connection to = connection.orElseThrow();
-      expectTaken(Float.BYTES * vectors.stream().mapToLong(values -> values.length).sum());
       to.models().together(() -> sendMemory(to, states));
     }
   }
@@ -454,6 +441,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     refusal = Optional.empty();
     reports.ready(host);
     sendMemory();
+    watch(from, new SendDeadline());
   }
 
   private synchronized void refused(Connection from, String reason) {

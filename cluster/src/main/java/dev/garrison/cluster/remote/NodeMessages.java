@@ -1,6 +1,7 @@
 package dev.garrison.cluster.remote;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.IncomingPiece;
@@ -15,6 +16,7 @@ import dev.garrison.cluster.wire.proto.ToServer;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
@@ -70,6 +72,7 @@ final class NodeMessages {
   private final WorkerTallies tallies;
   private final Listener listener;
   private final AtomicLong allowance = new AtomicLong(SLACK);
+  private final AtomicInteger owedEvaluations = new AtomicInteger();
   private volatile Optional<StateReceiver> memory = Optional.empty();
   private boolean ready;
   private boolean askedForData;
@@ -102,6 +105,16 @@ final class NodeMessages {
     memory = Optional.of(intake);
   }
 
+  /** Allows one answer to the evaluation that the node is about to be asked for. */
+  void expectEvaluation() {
+    owedEvaluations.incrementAndGet();
+  }
+
+  /** Notes before the first frame that the run is open already, as it is at a site. */
+  void skipOpening() {
+    ready = true;
+  }
+
   /** Reads a frame. */
   void receive(Frame<ToServer> frame) {
     if (over) {
@@ -128,7 +141,10 @@ final class NodeMessages {
   private void piece(IncomingPiece<ToServer> piece) {
     int channel = piece.header().channel();
     if (channel == PieceHeader.memory(workerCount)) {
-      memory(intake -> intake.piece(piece));
+      if (memory(intake -> intake.piece(piece))) {
+        // State has a limit of its own, and on a slow link it may outlast several steps
+        allowance.addAndGet((long) Float.BYTES * piece.header().count());
+      }
     } else {
       reception(channel - 1L)
           .ifPresentOrElse(
@@ -153,7 +169,7 @@ final class NodeMessages {
       case AVERAGES -> averages(message.getAverages());
       case STATE_VECTOR -> memory(intake -> intake.vector(message.getStateVector()));
       case STATE_SENT -> memory(intake -> intake.sent(message.getStateSent()));
-      case EVALUATED -> listener.evaluated(message.getEvaluated());
+      case EVALUATED -> evaluated(message.getEvaluated());
       case DRIFTED -> {
         if (!listener.drifted(message.getDrifted().getStep())) {
           blameAll("parameters that drifted though they came in full");
@@ -199,11 +215,22 @@ final class NodeMessages {
     report(reception.get().answered(answered.getStep(), answered.getSent(), loss));
   }
 
-  private void memory(Function<StateReceiver, Optional<String>> message) {
-    memory
-        .map(message)
-        .orElse(Optional.of("a memory it was not asked for"))
-        .ifPresent(this::blameAll);
+  private void evaluated(Evaluated evaluated) {
+    if (owedEvaluations.get() == 0) {
+      blameAll("an evaluation it was not asked for");
+      return;
+    }
+    owedEvaluations.decrementAndGet();
+    listener.evaluated(evaluated);
+  }
+
+  /** Hands a message to the receiver of the workers' state; returns whether that took it. */
+  @CanIgnoreReturnValue
+  private boolean memory(Function<StateReceiver, Optional<String>> message) {
+    Optional<String> fault =
+        memory.map(message).orElse(Optional.of("a memory it was not asked for"));
+    fault.ifPresent(this::blameAll);
+    return fault.isEmpty();
   }
 
   private Optional<ProposalReceiver> reception(long worker) {

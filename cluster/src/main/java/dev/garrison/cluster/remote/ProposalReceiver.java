@@ -55,6 +55,9 @@ final class ProposalReceiver {
   /** Whether the current step expects nothing more from the worker. */
   private boolean settled;
 
+  /** Whether values have come that no request explains, and that no answer has followed yet. */
+  private boolean hasStrayValues;
+
   private Payload row;
   private int next;
   private float loss;
@@ -128,6 +131,11 @@ final class ProposalReceiver {
     return settled;
   }
 
+  /** Whether the worker was asked, and has not answered. */
+  synchronized boolean owesAnswer() {
+    return state == State.AWAITED || state == State.OVERDUE;
+  }
+
   synchronized boolean hasProposed() {
     return state == State.ANSWERED;
   }
@@ -137,12 +145,13 @@ final class ProposalReceiver {
     if (state != State.FREE) {
       throw new IllegalStateException("worker " + worker + " is not done");
     }
+    // This may run out of memory, so it comes before any change
+    row = rows.take();
     state = State.AWAITED;
     asked = step;
     if (isSpoiled(step)) {
       spoiled = OptionalLong.empty();
     }
-    row = rows.take();
     next = 0;
     averages.clear();
     datagrams.ifPresent(some -> some.expect(step, row));
@@ -163,6 +172,7 @@ final class ProposalReceiver {
     }
     // Pieces of other steps and duplicates are ignored here; answered() counts them once.
     if (piece.header().step() != asked || state != State.AWAITED) {
+      noteIgnored(piece.header().step());
       return FINE;
     }
     if (datagrams.isPresent()) {
@@ -180,6 +190,14 @@ final class ProposalReceiver {
     }
     next += count;
     return FINE;
+  }
+
+  private void noteIgnored(long step) {
+    hasStrayValues |= !isSpoiled(step) && !isOverdue(step);
+  }
+
+  private boolean isOverdue(long step) {
+    return step == asked && state == State.OVERDUE;
   }
 
   private boolean awaitsLateRow() {
@@ -204,9 +222,11 @@ final class ProposalReceiver {
    * @return the fault in one line; empty if there is none
    */
   synchronized Optional<String> averages(long step, ByteString values) {
-    return step != asked || state != State.AWAITED || averages.add(values)
-        ? FINE
-        : malformed("too many running averages");
+    if (step != asked || state != State.AWAITED) {
+      noteIgnored(step);
+      return FINE;
+    }
+    return averages.add(values) ? FINE : malformed("too many running averages");
   }
 
   /**
@@ -216,13 +236,20 @@ final class ProposalReceiver {
    * @return the fault in one line; empty if there is none
    */
   synchronized Optional<String> answered(long step, boolean sent, float itsLoss) {
+    boolean followsStrayValues = hasStrayValues;
+    hasStrayValues = false;
     if (step == asked && state == State.AWAITED) {
-      return answeredInTime(sent, itsLoss);
+      Optional<String> fault = answeredInTime(sent, itsLoss);
+      if (fault.isEmpty() && followsStrayValues) {
+        tallies.malformed(worker);
+        return Optional.of("worker " + worker + ": values that it was not asked for");
+      }
+      return fault;
     }
     if (isSpoiled(step)) {
       return FINE;
     }
-    if (sent) {
+    if (sent || !isOverdue(step)) {
       tallies.late(worker);
     }
     // A worker that names a later step confuses two: the right answer will not come.
@@ -380,6 +407,7 @@ final class ProposalReceiver {
    * arrived is kept.
    */
   synchronized void lost() {
+    hasStrayValues = false;
     if (state == State.AWAITED) {
       giveUpRow();
       spoiled = OptionalLong.of(asked);

@@ -122,14 +122,19 @@ final class Readiness {
     List<NodeLink> away = links.stream().filter(link -> !link.isReady()).toList();
     Map<Boolean, List<NodeLink>> refuses =
         away.stream().collect(Collectors.partitioningBy(link -> link.refusal().isPresent()));
-    return "waiting for nodes: %d of %d are ready, with %d workers; the run needs at least %d workers%s%s"
+    return "waiting for nodes: %d of %d are ready, with %d workers; the run needs at least %d workers%s%s%s"
         .formatted(
             links.size() - away.size(),
             links.size(),
             workersThere(),
             needed,
             named("missing", refuses.get(false)),
-            named("refusing the run", refuses.get(true)));
+            named("refusing the run", refuses.get(true)),
+            named("no answer from", links.stream().filter(Readiness::owesAnswer).toList()));
+  }
+
+  private static boolean owesAnswer(NodeLink link) {
+    return link.receptions().values().stream().anyMatch(ProposalReceiver::owesAnswer);
   }
 
   private static String named(String what, List<NodeLink> some) {

@@ -342,9 +342,20 @@ public final class RemotePool implements WorkerPool, RestoringPool {
   }
 
   @Override
-  public void declareAttacks(int worker, List<Class<?>> attacks) {
+  public void declareAttacks(int worker, List<Class<?>> attacks, long keptVectors) {
     StateKind kind = StateKind.of(update, codec, attacks);
     workers.reception(worker).ifPresent(one -> one.backup().attacks(kind));
+    memories.declareAttacks(worker, attacks, keptVectors);
+  }
+
+  @Override
+  public void declareByzantine(int count) {
+    memories.declareByzantine(count);
+  }
+
+  @Override
+  public void expectLastState() {
+    memories.expectLast();
   }
 
   @Override

@@ -16,7 +16,6 @@ import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.pools.InboundRoute;
 import dev.garrison.cluster.update.UpdateSpec;
-import dev.garrison.cluster.wire.proto.Evaluated;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -70,16 +69,7 @@ final class RemoteWorkers {
         }
       }
     }
-    NodeLink.Listener listener =
-        new NodeLink.Listener() {
-          @Override
-          public void changed() {
-            board.poke();
-          }
-
-          @Override
-          public void evaluated(Evaluated evaluated) {}
-        };
+    NodeLink.Listener listener = board::poke;
     ImmutableList.Builder<NodeLink> all = ImmutableList.builder();
     for (int node = 0; node < nodes.size(); node++) {
       ImmutableMap<Integer, ProposalReceiver> hosted = hostedBy(node, nodes.size());
@@ -136,7 +126,6 @@ final class RemoteWorkers {
 
   /** Starts a step, and the measurement of its time. */
   MedianResponseTime begin(StepRequest request) {
-    links.forEach(NodeLink::cutIfStuck);
     receptions.values().forEach(one -> one.begin(request.includes(one.worker())));
     MedianResponseTime half =
         new MedianResponseTime(asks().values().stream().mapToInt(List::size).sum());

@@ -1,34 +1,29 @@
 package dev.garrison.cluster.remote;
 
 import java.time.Duration;
-import java.util.concurrent.TimeUnit;
 
-/** The deadline by which a node must have received what it is sent. One thread at a time. */
+/**
+ * Notices that a node has taken nothing for a minute, while something waits for it. It counts
+ * checks, so a pause of this process is not blamed on the node. One thread at a time.
+ */
 final class SendDeadline {
-  /** Time for each transmission, whatever its size. */
-  private static final Duration PARAMETERS_WITHIN = Duration.ofSeconds(60);
+  /** The time between two checks. */
+  static final Duration INTERVAL = Duration.ofSeconds(5);
 
-  /** Slowest accepted rate for worker state, which gets additional time. */
-  private static final long SLOWEST_BYTES_PER_SECOND = 10_000_000;
+  private static final long CHECKS = Duration.ofMinutes(1).dividedBy(INTERVAL);
 
-  /** The deadline, in terms of {@link System#nanoTime}. */
-  private long end;
+  private long sentBefore;
+  private int stalledChecks;
 
   /**
-   * Extends the deadline for data that is about to be sent.
+   * Makes a check.
    *
-   * @param idle whether everything before has been sent
-   * @param bytes of worker state; 0 for parameters
+   * @param isWaiting whether something waits for room in the connection
+   * @param sent all bytes that the node's connections have taken
    */
-  void add(boolean idle, long bytes) {
-    long now = System.nanoTime();
-    long begin = idle ? now : now + Math.max(0, end - now);
-    long more = TimeUnit.SECONDS.toNanos(1) * (bytes / SLOWEST_BYTES_PER_SECOND);
-    end = begin + PARAMETERS_WITHIN.toNanos() + more;
-  }
-
-  /** Whether the deadline has passed. */
-  boolean isOver() {
-    return System.nanoTime() - end > 0;
+  boolean isOver(boolean isWaiting, long sent) {
+    stalledChecks = isWaiting && sent == sentBefore ? stalledChecks + 1 : 0;
+    sentBefore = sent;
+    return stalledChecks >= CHECKS;
   }
 }

@@ -20,17 +20,9 @@ final class StateReceiver {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_./-]{1,200}");
   private static final Optional<String> FINE = Optional.empty();
 
-  /**
-   * The most state that a worker may send.
-   *
-   * @param values total number in all vectors
-   * @param vectors number of vectors, however short
-   */
-  record Limit(long values, int vectors) {}
-
   private final long request;
   private final int channel;
-  private final Map<Integer, Limit> left;
+  private final Map<Integer, StateLimit> left;
   private final Map<String, float[]> vectors = new HashMap<>();
   private final CompletableFuture<Optional<Map<String, float[]>>> result =
       new CompletableFuture<>();
@@ -43,7 +35,7 @@ final class StateReceiver {
    * @param channel of the values
    * @param limits of each worker that is asked
    */
-  StateReceiver(long request, int channel, ImmutableMap<Integer, Limit> limits) {
+  StateReceiver(long request, int channel, ImmutableMap<Integer, StateLimit> limits) {
     this.request = request;
     this.channel = channel;
     this.left = new HashMap<>(limits);
@@ -66,7 +58,7 @@ final class StateReceiver {
 
   /** Starts a vector; returns the fault, if any. */
   Optional<String> vector(StateVector vector) {
-    Limit allowed = left.get(vector.getWorker());
+    StateLimit allowed = left.get(vector.getWorker());
     long length = vector.getLength();
     if (isOver() || current != null) {
       return failed("a memory out of turn");
@@ -77,17 +69,15 @@ final class StateReceiver {
     if (!NAME.matcher(vector.getName()).matches()) {
       return failed("a memory without a proper name");
     }
-    if (length < 0 || length > Math.min(allowed.values(), Integer.MAX_VALUE)) {
-      return failed("a memory of %s values".formatted(Long.toUnsignedString(length)));
-    }
-    if (allowed.vectors() == 0) {
-      return failed("a memory in too many vectors");
+    Optional<String> objection = allowed.objection(vector.getName(), length);
+    if (objection.isPresent()) {
+      return failed(objection.get());
     }
     name = "worker" + vector.getWorker() + "/" + vector.getName();
     if (vectors.containsKey(name)) {
       return failed("the same memory twice");
     }
-    left.put(vector.getWorker(), new Limit(allowed.values() - length, allowed.vectors() - 1));
+    left.put(vector.getWorker(), allowed.after(vector.getName(), length));
     current = new VectorIntake((int) length);
     finishCurrent();
     return FINE;

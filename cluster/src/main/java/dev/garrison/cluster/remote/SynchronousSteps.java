@@ -32,6 +32,7 @@ final class SynchronousSteps implements Steps {
   private final Readiness readiness;
   private final StepTimeout timeout;
   private final Timetable timetable = new Timetable();
+  private final Waiting longSteps = new Waiting(Optional.empty());
   private final int needed;
   private final BooleanSupplier stopAsked;
   private final Optional<Duration> longestWait;
@@ -67,7 +68,8 @@ final class SynchronousSteps implements Steps {
     long gap = usesTimetable ? timetable.gap(toSend.size(), most) : 0;
     StepRequests requests = new StepRequests(workers.board(), gap, most, System::nanoTime);
     requests.send(toSend, stopAsked);
-    boolean inTime = awaitAnswers(most, requests, least) && !requests.anyExpired();
+    longSteps.beginAgain();
+    boolean inTime = awaitAnswers(step, most, requests, least) && !requests.anyExpired();
     StepTiming timing = requests.timing();
     if (usesTimetable && inTime) {
       timetable.finished(timing);
@@ -94,7 +96,7 @@ final class SynchronousSteps implements Steps {
       workers.board().awaitPoke(Readiness.GLANCE);
       retries.reopenIfDue();
       if (workers.ask(announcement)) {
-        awaitAnswers(again, StepRequests.none(workers.board()), least);
+        awaitAnswers(step, again, StepRequests.none(workers.board()), least);
       }
     }
     adaptTimeout(half, timing);
@@ -116,7 +118,7 @@ final class SynchronousSteps implements Steps {
    * Returns whether no answer is pending any more. The time does not run while most sites evaluate,
    * since they cannot train meanwhile.
    */
-  private boolean awaitAnswers(long nanos, StepRequests requests, int least) {
+  private boolean awaitAnswers(long step, long nanos, StepRequests requests, int least) {
     long end = System.nanoTime() + nanos;
     boolean stopping = false;
     boolean all = false;
@@ -125,6 +127,9 @@ final class SynchronousSteps implements Steps {
       all = workers.board().awaitAll(Duration.ofNanos(requests.untilNextDeadline(left)));
       if (!all && workers.board().proposals() >= least) {
         requests.expireOverdue();
+      }
+      if (!all && !hasSites()) {
+        longSteps.look(() -> "step " + step + ": " + readiness);
       }
       if (!stopping && stopAsked.getAsBoolean()) {
         stopping = true;

@@ -3,12 +3,16 @@ package dev.garrison.cluster.remote;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import dev.garrison.cluster.RunSetup;
+import dev.garrison.cluster.pools.RestoringPool;
 import dev.garrison.cluster.update.UpdateSpec;
+import dev.garrison.cluster.wire.StateKeys;
 import dev.garrison.core.StateNames;
-import java.time.Duration;
+import dev.garrison.core.Stateful;
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,37 +26,40 @@ import org.apache.logging.log4j.LogManager;
  * training loop's.
  */
 final class WorkerStates {
-  /** Vectors of length d that an honest worker may keep, including its momentum. */
-  private static final int OTHERS = 4;
-
-  /** The same for a worker that runs a local attack, which may keep many steps. */
-  private static final int OTHERS_ATTACKED = 1024;
-
-  /** Vectors allowed for each one of length d, since there are short ones too. */
-  private static final int VECTORS = 2;
-
-  /** Most checkpoints that a node is left out of after it did not answer. */
-  private static final int LONGEST_PAUSE = 64;
-
-  private static final long SMALL = 1 << 16;
-
-  private static final Duration PATIENCE = Duration.ofSeconds(10);
-  private static final long SLOWEST_BYTES_PER_SECOND = 10_000_000;
+  /** The vectors of length d that an attack may keep, unless it is declared. */
+  private static final int UNKNOWN_ATTACK = 1024;
 
   private final RunSetup run;
   private final ImmutableSet<String> memories;
   private final ImmutableList<NodeLink> links;
   private final BooleanSupplier stopAsked;
-  private final Map<NodeLink, Pause> pauses = new HashMap<>();
+  private final StateLimit honest;
+  private final Map<Integer, StateLimit> attackers = new HashMap<>();
+  private final Map<NodeLink, DelayAccount> delays = new HashMap<>();
+  private int byzantine;
+  private boolean isEnding;
+  private boolean hasCollectedLast;
   private long request;
 
   /**
-   * When a node that did not answer is asked again.
+   * A request for the state of a node's workers.
    *
-   * @param until the first request that is sent to it again
-   * @param length in requests; doubled each time
+   * @param sentBefore the bytes that the node had taken until then
    */
-  private record Pause(long until, int length) {}
+  private record Transfer(NodeLink link, StateReceiver receiver, long sentBefore) {
+    /** Counts both directions, since the request may wait behind a state that is restored. */
+    long movedBytes() {
+      return receiver.bytes() + link.traffic().sent() - sentBefore;
+    }
+
+    Optional<Map<String, float[]>> state() {
+      return receiver.result().getNow(Optional.empty());
+    }
+
+    int workers() {
+      return link.receptions().size();
+    }
+  }
 
   WorkerStates(
       RunSetup run, UpdateSpec update, ImmutableList<NodeLink> links, BooleanSupplier stopAsked) {
@@ -60,32 +67,51 @@ final class WorkerStates {
     this.memories = update.memories();
     this.links = links;
     this.stopAsked = stopAsked;
+    this.honest = StateLimit.of(update, run.codec().codec(), run.dimension());
+    for (int worker : run.workers().attacked()) {
+      attackers.put(worker, honest.withAttacks(UNKNOWN_ATTACK));
+    }
+  }
+
+  /** As {@link RestoringPool#declareAttacks}. */
+  void declareAttacks(int worker, List<Class<?>> attacks, long keptVectors) {
+    boolean haveState = attacks.stream().anyMatch(Stateful.class::isAssignableFrom);
+    attackers.put(worker, haveState ? honest.withAttacks(keptVectors) : honest);
+  }
+
+  /** As {@link RestoringPool#declareByzantine}. */
+  void declareByzantine(int workers) {
+    byzantine = workers;
+  }
+
+  /** As {@link RestoringPool#expectLastState}. */
+  void expectLast() {
+    isEnding = true;
   }
 
   /**
-   * Collects the state of all workers. If a node is busy or does not answer, its last known state
+   * Collects the state of all workers. If a node is busy, skipped or too slow, its last known state
    * is used.
    */
   Map<String, float[]> collect() {
     request++;
-    Map<NodeLink, StateReceiver> asked = new LinkedHashMap<>();
+    // An ending run may ask several times, and the state stays the same
+    boolean isLast = (isEnding || stopAsked.getAsBoolean()) && !hasCollectedLast;
+    hasCollectedLast |= isLast;
+    List<Transfer> transfers = new ArrayList<>();
+    int skippedWorkers = 0;
     for (NodeLink link : links) {
-      if (link.receptions().values().stream().allMatch(ProposalReceiver::isFree)
-          && !isPaused(link)) {
-        link.askMemory(request, limits(link)).ifPresent(intake -> asked.put(link, intake));
+      if (delaysOf(link).skips(System.nanoTime(), isLast)) {
+        skippedWorkers += link.receptions().size();
+      } else if (link.receptions().values().stream().allMatch(ProposalReceiver::isFree)) {
+        long sent = link.traffic().sent();
+        link.askMemory(request, limits(link))
+            .ifPresent(receiver -> transfers.add(new Transfer(link, receiver, sent)));
       }
     }
-    awaitSites(asked);
-    long deadline = System.nanoTime() + PATIENCE.toNanos() + transferNanos();
+    receive(transfers, skippedWorkers);
     Map<String, float[]> all = new HashMap<>();
-    for (NodeLink link : links) {
-      Optional<Map<String, float[]>> own = Optional.empty();
-      if (asked.containsKey(link)) {
-        own = await(link, asked.get(link), deadline).filter(this::isUsable);
-      }
-      own.ifPresent(state -> distribute(link, state, WorkerBackup::collect));
-      all.putAll(lastOf(link));
-    }
+    links.forEach(link -> all.putAll(lastOf(link)));
     addMissingMemories(all);
     return all;
   }
@@ -101,8 +127,13 @@ final class WorkerStates {
         checkMemory(worker, name, state);
       }
     }
+    // After a change of codec, a worker would keep the old one's remainder, and send it back
+    Map<String, float[]> usable =
+        honest.names().contains(StateKeys.UNSENT)
+            ? state
+            : Maps.filterKeys(state, name -> !name.matches("worker\\d+/" + StateKeys.UNSENT));
     for (NodeLink link : links) {
-      distribute(link, state, WorkerBackup::restore);
+      distribute(link, usable, WorkerBackup::restore);
       link.sendMemory();
     }
   }
@@ -131,72 +162,71 @@ final class WorkerStates {
     }
   }
 
-  /**
-   * Waits for each site while its state arrives, or an evaluation holds it up. Once the run is to
-   * stop, neither earns it more time.
-   */
-  private void awaitSites(Map<NodeLink, StateReceiver> asked) {
-    Map<NodeLink, ProgressDeadline> open = new HashMap<>();
-    asked.keySet().stream()
-        .filter(NodeLink::isSite)
-        .forEach(link -> open.put(link, new ProgressDeadline(System.nanoTime())));
-    while (!open.isEmpty()) {
+  /** Hands the states that arrive in time to the backups, and charges each node its delay. */
+  private void receive(List<Transfer> transfers, int skippedWorkers) {
+    StateWait wait = new StateWait(System.nanoTime(), byzantine);
+    Map<Transfer, Long> ends = await(transfers, skippedWorkers, wait);
+    long now = System.nanoTime();
+    for (Transfer transfer : transfers) {
+      boolean hasEnded = ends.containsKey(transfer);
+      Optional<Map<String, float[]>> state = hasEnded ? transfer.state() : Optional.empty();
+      state.ifPresent(own -> distribute(transfer.link(), own, WorkerBackup::collect));
+      long delay = wait.delayBy(ends.getOrDefault(transfer, now));
+      delaysOf(transfer.link()).charge(now, delay, state.isPresent());
+      if (!hasEnded) {
+        giveUp(transfer);
+      }
+    }
+  }
+
+  /** Returns when each transfer ended, and leaves out those that have not ended in time. */
+  private Map<Transfer, Long> await(List<Transfer> transfers, int skippedWorkers, StateWait wait) {
+    Map<Transfer, Long> ends = new HashMap<>();
+    List<Transfer> open = new ArrayList<>(transfers);
+    boolean isOver = false;
+    while (!open.isEmpty() && !isOver) {
       if (stopAsked.getAsBoolean()) {
-        open.values().forEach(ProgressDeadline::freeze);
+        wait.freeze();
       }
       CompletableFuture.allOf(
-              open.keySet().stream()
-                  .map(link -> asked.get(link).result())
+              open.stream()
+                  .map(one -> one.receiver().result())
                   .toArray(CompletableFuture<?>[]::new))
           .completeOnTimeout(null, Readiness.GLANCE.toNanos(), TimeUnit.NANOSECONDS)
           .join();
-      open.keySet()
-          .removeIf(
-              link ->
-                  asked.get(link).result().isDone()
-                      || open.get(link)
-                          .isOver(System.nanoTime(), asked.get(link).bytes(), link.isScoring()));
-    }
-  }
-
-  private Optional<Map<String, float[]>> await(NodeLink link, StateReceiver intake, long deadline) {
-    CompletableFuture<Optional<Map<String, float[]>>> result = intake.result();
-    long left = link.isSite() ? 0 : Math.max(0, deadline - System.nanoTime());
-    Optional<Map<String, float[]>> own =
-        result.copy().completeOnTimeout(Optional.empty(), left, TimeUnit.NANOSECONDS).join();
-    if (!result.isDone()) {
-      if (link.isSite()) {
-        LogManager.getLogger()
-            .warn(
-                "{}: has not sent its state in time, so checkpoints keep the one before",
-                link.node());
-      } else {
-        link.cut("does not say what its workers remember");
+      long now = System.nanoTime();
+      for (Transfer transfer : open) {
+        if (transfer.receiver().result().isDone()) {
+          ends.put(transfer, now);
+          transfer.state().ifPresent(state -> wait.delivered(now, transfer.workers()));
+        }
       }
-      pause(link);
-    } else if (own.isPresent()) {
-      pauses.remove(link);
+      open.removeIf(ends::containsKey);
+      isOver =
+          wait.isOver(
+              now,
+              skippedWorkers + open.stream().mapToInt(Transfer::workers).sum(),
+              transfers.stream().mapToLong(Transfer::movedBytes).sum(),
+              open.stream().anyMatch(one -> one.link().isScoring()));
     }
-    return own;
+    return ends;
   }
 
-  private boolean isPaused(NodeLink link) {
-    Pause pause = pauses.get(link);
-    return pause != null && request < pause.until();
+  /** A node that has begun to send stays connected, since a new connection would reset it. */
+  private static void giveUp(Transfer transfer) {
+    NodeLink link = transfer.link();
+    if (link.isSite() || transfer.receiver().bytes() > 0) {
+      LogManager.getLogger()
+          .warn(
+              "{}: has not sent its state in time, so checkpoints keep the one before",
+              link.node());
+    } else {
+      link.cut("does not say what its workers remember");
+    }
   }
 
-  /** Leaves a node out of the next checkpoints, so that they do not all wait for it. */
-  private void pause(NodeLink link) {
-    Pause before = pauses.get(link);
-    int length = before == null ? 1 : Math.min(LONGEST_PAUSE, 2 * before.length());
-    pauses.put(link, new Pause(request + 1 + length, length));
-  }
-
-  /** Whether all stages' memories have length d; any other length would spoil the checkpoint. */
-  private boolean isUsable(Map<String, float[]> own) {
-    return own.entrySet().stream()
-        .filter(entry -> memories.stream().anyMatch(name -> entry.getKey().endsWith("/" + name)))
-        .allMatch(entry -> entry.getValue().length == run.dimension());
+  private DelayAccount delaysOf(NodeLink link) {
+    return delays.computeIfAbsent(link, unused -> new DelayAccount(System.nanoTime(), byzantine));
   }
 
   private Map<String, float[]> lastOf(NodeLink link) {
@@ -221,18 +251,7 @@ final class WorkerStates {
     return "worker" + worker + "/" + name;
   }
 
-  private ImmutableMap<Integer, StateReceiver.Limit> limits(NodeLink link) {
-    return link.receptions().keySet().stream()
-        .collect(ImmutableMap.toImmutableMap(worker -> worker, this::limit));
-  }
-
-  private StateReceiver.Limit limit(int worker) {
-    int others = run.workers().attacked().contains(worker) ? OTHERS_ATTACKED : OTHERS;
-    return new StateReceiver.Limit(SMALL + (long) run.dimension() * others, VECTORS * others);
-  }
-
-  private long transferNanos() {
-    long bytes = (long) Float.BYTES * run.dimension() * run.workers().count();
-    return TimeUnit.SECONDS.toNanos(1) * (bytes / SLOWEST_BYTES_PER_SECOND);
+  private ImmutableMap<Integer, StateLimit> limits(NodeLink link) {
+    return Maps.toMap(link.receptions().keySet(), worker -> attackers.getOrDefault(worker, honest));
   }
 }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.MedianResponseTime;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
@@ -160,7 +161,9 @@ class InboxFuzzTest {
     for (long step = 0; step < STEPS; step++) {
       inbox.expect(
           new StateReceiver(
-              step, WORKERS + 1, ImmutableMap.of(1, new StateReceiver.Limit(4L * D, 8))));
+              step,
+              WORKERS + 1,
+              ImmutableMap.of(1, new StateLimit(D, ImmutableSet.of("momentum"), 4L * D, 8))));
       board.begin(new MedianResponseTime(2));
       List<ProposalReceiver> asked = new ArrayList<>();
       for (ProposalReceiver reception : receptions.values()) {

@@ -4,16 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.wire.FrameMarshaller;
+import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.proto.DataWanted;
 import dev.garrison.cluster.wire.proto.Evaluated;
 import dev.garrison.cluster.wire.proto.Refused;
 import dev.garrison.cluster.wire.proto.StateSent;
+import dev.garrison.cluster.wire.proto.StateVector;
 import dev.garrison.cluster.wire.proto.ToServer;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -99,6 +103,24 @@ class NodeMessagesTest {
       often.write(once, 1, once.length - 1);
     }
     assertTrue(untilFlooded(often.toByteArray()) <= SLACK / 100_000);
+  }
+
+  @Test
+  void stateThatOutlastsAStepIsNoFlood() {
+    int length = 80 * PieceHeader.MOST;
+    StateLimit limit = new StateLimit(length, ImmutableSet.of("momentum"), 0, 0);
+    StateReceiver state = new StateReceiver(1, 3, ImmutableMap.of(0, limit));
+    inbox.expect(state);
+    StateVector.Builder vector =
+        StateVector.newBuilder().setName("momentum").setLength(length).setChannel(3);
+    receive(control(ToServer.newBuilder().setStateVector(vector).build()));
+    inbox.allow(0);
+    for (int from = 0; from < length; from += PieceHeader.MOST) {
+      byte[] header = new PieceHeader(false, 3, 1, from, PieceHeader.MOST).toBytes();
+      receive(Arrays.copyOf(header, FrameMarshaller.LONGEST));
+    }
+    assertEquals(List.of(), log);
+    assertEquals((long) Float.BYTES * length, state.bytes());
   }
 
   @Test

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 
 class NodeReportsTest {
   @Test
-  void eachNewReasonOfAnOutageIsLoggedOnceUpToALimit() {
+  void eachNewReasonOfAnOutageAndEachConnectionsFirstFaultIsLoggedOnce() {
     List<String> lines = new ArrayList<>();
     Appender appender =
         new AbstractAppender("lines", null, null, false, Property.EMPTY_ARRAY) {
@@ -51,6 +51,15 @@ class NodeReportsTest {
           lines);
       IntStream.range(0, 100).forEach(i -> reports.down("reason " + i));
       assertEquals(10, lines.size());
+      lines.clear();
+      List.of("one", "two").forEach(reports::malformed);
+      reports.ready("a host");
+      List.of("three", "four").forEach(reports::malformed);
+      assertEquals(
+          List.of(
+              "workers:0 at 127.0.0.1:1: malformed: one; from now on only counted",
+              "workers:0 at 127.0.0.1:1: malformed: three; from now on only counted"),
+          lines);
     } finally {
       log.removeAppender(appender);
       log.setLevel(before);

@@ -135,9 +135,10 @@ class ProposalReceiverTest {
     assertEquals(FINE, averages(4, 9));
     assertEquals(FINE, averages(5, 7, 8));
     assertEquals(FINE, averages(5, 9));
-    assertEquals(FINE, answered(5));
+    // Those of the other step are counted, and do not spoil the proposal
+    assertEquals(Optional.of("worker 0: values that it was not asked for"), answered(5));
     assertArrayEquals(new float[] {7, 8, 9}, reception.take().orElseThrow().averages());
-    assertCounts(0, 0);
+    assertCounts(0, 1);
   }
 
   @Test

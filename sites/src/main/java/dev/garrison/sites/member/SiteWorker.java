@@ -11,8 +11,10 @@ import dev.garrison.cluster.update.Custody;
 import dev.garrison.cluster.update.StageMessages;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.NodeMethod;
+import dev.garrison.cluster.wire.OutgoingPiece;
 import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.PluginMessages;
+import dev.garrison.cluster.wire.StateKeys;
 import dev.garrison.cluster.wire.proto.Open;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
@@ -151,12 +153,21 @@ final class SiteWorker implements DialledCall.Handler, AutoCloseable {
   }
 
   private final class Answers extends ServerCall<Frame<ToNode>, Frame<ToServer>> {
+    /** Whether the latest vector of state is a drill's, which the server knows nothing of. */
+    private boolean withholdsState;
+
     @Override
     public void sendMessage(Frame<ToServer> frame) {
       ToServer message =
           frame instanceof Frame.Control<ToServer> control
               ? control.message()
               : ToServer.getDefaultInstance();
+      if (message.hasStateVector()) {
+        withholdsState = message.getStateVector().getName().startsWith(StateKeys.ATTACK);
+      }
+      if (withholdsState && (message.hasStateVector() || isState(frame))) {
+        return;
+      }
       if (message.hasRefused()) {
         call.fail(Departure.failure(message.getRefused().getReason()));
       } else if (message.hasReady()) {
@@ -167,6 +178,11 @@ final class SiteWorker implements DialledCall.Handler, AutoCloseable {
       } else {
         call.send(frame);
       }
+    }
+
+    private boolean isState(Frame<ToServer> frame) {
+      return frame instanceof OutgoingPiece<ToServer> piece
+          && piece.header().channel() == PieceHeader.memory(open.getWorkerCount());
     }
 
     /** The node's first request is for the message that opens its run. */

@@ -434,8 +434,17 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
   }
 
   @Override
-  public void declareAttacks(int worker, List<Class<?>> attacks) {
-    pool.declareAttacks(worker, attacks);
+  public void declareAttacks(int worker, List<Class<?>> attacks, long keptVectors) {
+    pool.declareAttacks(worker, attacks, keptVectors);
+  }
+
+  /** Does nothing: sites' links differ widely, so a checkpoint waits for each upload that moves. */
+  @Override
+  public void declareByzantine(int workers) {}
+
+  @Override
+  public void expectLastState() {
+    pool.expectLastState();
   }
 
   @Override

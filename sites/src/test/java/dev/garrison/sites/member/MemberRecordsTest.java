@@ -8,12 +8,16 @@ import com.google.common.collect.Lists;
 import dev.garrison.cluster.sites.proto.FinalModelReceived;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.cluster.wire.proto.StateAsked;
+import dev.garrison.cluster.wire.proto.StateRestored;
+import dev.garrison.cluster.wire.proto.StateVector;
 import dev.garrison.cluster.wire.proto.ToNode;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.sites.server.TestFederation;
 import io.grpc.Status;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -115,5 +119,22 @@ class MemberRecordsTest extends MemberFixture {
     folder.writeText(file, text);
     TestFederation.assertRefused(
         reason, join(MemberOptions.DEFAULTS.withLimit(SiteLimits.Limit.MAX_STEPS, 1)));
+  }
+
+  @Test
+  void aDrillKeepsItsAttacksStateAtHomeAndResumesWithoutIt() throws Exception {
+    var unused =
+        sites.join(
+            invitation, "home", data, MemberOptions.DEFAULTS, Optional.of(PluginSpec.of("stale")));
+    MockServer.Call call = offer(task(1, 0.5f, "float32")).joined();
+    StateVector.Builder momentum =
+        StateVector.newBuilder().setName("momentum").setLength(TestFederation.D).setChannel(4);
+    call.send(ToNode.newBuilder().setStateVector(momentum));
+    call.sendZeros(4, 0);
+    call.send(ToNode.newBuilder().setStateRestored(StateRestored.getDefaultInstance()));
+    call.step(0);
+    call.send(ToNode.newBuilder().setStateAsked(StateAsked.getDefaultInstance()));
+    assertEquals(momentum.build(), call.next().getStateVector());
+    assertTrue(call.next().hasStateSent());
   }
 }

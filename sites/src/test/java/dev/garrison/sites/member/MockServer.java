@@ -170,9 +170,14 @@ final class MockServer {
     }
 
     private void sendModel(long step) {
+      sendZeros(PieceHeader.PARAMETERS, step);
+    }
+
+    /** Sends a vector of the model's length. */
+    void sendZeros(int channel, long step) {
       send(
           new OutgoingPiece<>(
-              new PieceHeader(false, PieceHeader.PARAMETERS, step, 0, TestFederation.D),
+              new PieceHeader(false, channel, step, 0, TestFederation.D),
               PieceSource.of(new float[TestFederation.D])));
     }
 

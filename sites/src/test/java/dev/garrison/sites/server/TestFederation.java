@@ -138,9 +138,19 @@ public final class TestFederation implements AutoCloseable {
   public Future<Boolean> join(
       Invitation invitation, String home, PluginSpec data, MemberOptions options)
       throws IOException {
+    return join(invitation, home, data, options, Optional.empty());
+  }
+
+  /** The same for a site that runs an attack, as a drill. */
+  public Future<Boolean> join(
+      Invitation invitation,
+      String home,
+      PluginSpec data,
+      MemberOptions options,
+      Optional<PluginSpec> attack)
+      throws IOException {
     SitePolicy policy =
-        new SitePolicy(
-            registry, new SiteData(registry, data), 1000, false, false, Optional.empty());
+        new SitePolicy(registry, new SiteData(registry, data), 1000, false, false, attack);
     SiteClient site =
         new SiteClient(invitation, dir.resolve(home), policy, Optional.empty(), notices::add);
     closer.register(site::stop);

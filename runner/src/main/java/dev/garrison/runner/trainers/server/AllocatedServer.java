@@ -56,6 +56,7 @@ record AllocatedServer(
                 checked.codec().codec(),
                 parts.transport().lanes(),
                 plan.optimizer().slots().size(),
+                WorkerAttacks.keptByAll(parts, plan.settings()),
                 planned.defence().pipeline())
             .check();
     return new AllocatedServer(replica, sparse, state, memoryWarning, ServerGradient.of(parts));

@@ -1,7 +1,6 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableMap;
-import dev.garrison.attacks.Attack;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.SharedSetup;
 import dev.garrison.cluster.WorkerPool;
@@ -9,17 +8,12 @@ import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.pools.RestoringPool;
 import dev.garrison.cluster.update.SiteTraining;
-import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import dev.garrison.runner.options.SiteTrainingOption;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
 import dev.garrison.runner.transport.TransportRun;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The last phase of a parameter server: its workers.
@@ -45,6 +39,7 @@ record ConnectedServer(TransportRun run, WorkerPool pool) {
             parts.stop()::isAsked);
     WorkerPool pool = parts.transport().open(run);
     if (pool instanceof RestoringPool remote) {
+      remote.declareByzantine(parts.sending().population().declared());
       declareAttacks(remote, parts, plan.settings());
     }
     return new ConnectedServer(run, pool);
@@ -74,17 +69,10 @@ record ConnectedServer(TransportRun run, WorkerPool pool) {
   /** Tells a pool of the local attacks, since they decide which state it can restore. */
   private static void declareAttacks(
       RestoringPool remote, TrainerParts parts, WorkerSettings settings) {
-    Experiment experiment = parts.experiment();
-    PluginRegistry registry = parts.registry();
     for (int worker = 0; worker < settings.count(); worker++) {
-      Optional<PluginSpec> given =
-          settings.attacked().contains(worker) ? settings.localAttack() : Optional.empty();
-      List<Class<?>> attacks =
-          Stream.concat(experiment.attackOn(worker).stream(), given.stream())
-              .<Class<?>>map(spec -> registry.describe(Attack.KIND, spec.name()).type())
-              .toList();
-      if (!attacks.isEmpty()) {
-        remote.declareAttacks(worker, attacks);
+      WorkerAttacks attacks = WorkerAttacks.of(parts, settings, worker);
+      if (!attacks.types().isEmpty()) {
+        remote.declareAttacks(worker, attacks.types(), attacks.keptVectors());
       }
     }
   }

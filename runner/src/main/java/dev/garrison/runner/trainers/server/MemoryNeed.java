@@ -48,9 +48,13 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
   /** The JVM collects garbage constantly if the heap is fuller than this. */
   private static final double CLOSE = 0.9;
 
+  /** The share of -Xmx that any collector lets a program use; the rest is a survivor space. */
+  private static final double USABLE = 0.85;
+
   /**
    * @param lanes gradients computed here in parallel; 0 if the workers run elsewhere
    * @param slots number of vectors that the optimizer keeps
+   * @param ofAttacks number of vectors that all local attacks keep
    * @throws UserException if a batch does not fit into one array
    */
   static MemoryNeed of(
@@ -62,6 +66,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
       Codec codec,
       int lanes,
       int slots,
+      long ofAttacks,
       Aggregator defence) {
     DataShape shape = experiment.train().shape();
     int evaluated = Math.min(experiment.evalBatchSize(), experiment.test().size());
@@ -82,7 +87,10 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
         remote && !saving && update.yieldsItsState() && codec instanceof Float32
             ? computing * row
             : 0;
-    long remainders = codec instanceof SparseCodec ? perMemory : 0;
+    // What a sparse codec has not sent, and what local attacks keep
+    long otherState =
+        (codec instanceof SparseCodec ? perMemory : 0)
+            + (!remote || saving ? ofAttacks * vector : 0);
     long averages = (long) Float.BYTES * replica.stateSize();
     // A remote worker's last momentum and averages stay while its next ones arrive
     long ofWorkers = (remote ? 2 : 1) * (momenta + computing * averages);
@@ -105,7 +113,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
             // A checkpoint keeps the momenta while the workers compute the next ones
             + momenta
             + backups
-            + 2 * remainders
+            + 2 * otherState
             + (saving ? 2 : 1) * history
             - firstHistory
             + SERVER_AVERAGES * averages
@@ -116,7 +124,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
         // whole
         (2 + slots + 2L * lanes) * vector
             // A checkpoint is written from tensors, which stay while the next step is made
-            + (saving ? (1L + slots) * vector + momenta + remainders : 0)
+            + (saving ? (1L + slots) * vector + momenta + otherState : 0)
             + SERVER_AVERAGES * averages
             + (remote ? computing * Math.min(CONNECTION, 2 * vector) : 0)
             + local
@@ -188,7 +196,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
   }
 
   private String remedy(long used, long machine) {
-    long wanted = (long) ((used + heap()) / CLOSE);
+    long wanted = (long) ((used + heap()) / CLOSE / USABLE);
     String smaller =
         batches > rows
             ? "lower batch-size (--experiment-args)"

@@ -6,6 +6,7 @@ import dev.garrison.aggregators.Weights;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.ChosenCodec;
+import dev.garrison.cluster.pools.RestoringPool;
 import dev.garrison.cluster.pools.SeatedPool;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Experiment;
@@ -53,6 +54,10 @@ final class ServerComponents implements AutoCloseable {
   final ServerView view;
   final WorkerPool pool;
   final WorkerResets resets;
+
+  /** The pool without any wrapper, if its workers are elsewhere. */
+  final Optional<RestoringPool> remote;
+
   final ServerGraph graph;
 
   /** The model's running averages, if it has any. {@link Unfreezing} may replace them. */
@@ -112,6 +117,7 @@ final class ServerComponents implements AutoCloseable {
     run = connected.run();
 
     pool = StaleWorkers.around(connected.pool(), config);
+    remote = connected.pool() instanceof RestoringPool own ? Optional.of(own) : Optional.empty();
     resets = new WorkerResets(connected.pool(), parts.copies().workers(), parts.notes());
     comparedCopies = comparedCopies(parts.registry(), config);
     audit = audit(config);

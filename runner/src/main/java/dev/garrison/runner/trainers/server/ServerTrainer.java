@@ -9,6 +9,7 @@ import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.WaitTimes;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
+import dev.garrison.cluster.pools.RestoringPool;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.results.records.ProposalStats;
@@ -50,6 +51,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   private final Optional<BufferAccount> buffers;
   private ParameterServer server;
   private Step current;
+  private long lastStep = Long.MAX_VALUE;
 
   /** The statistics of its proposals; empty until they are asked for. */
   private List<ProposalStats> measured = List.of();
@@ -198,7 +200,15 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   }
 
   @Override
+  public void endsAt(long step) {
+    lastStep = step > 0 ? step : Long.MAX_VALUE;
+  }
+
+  @Override
   public Map<String, float[]> state() {
+    if (step() >= lastStep) {
+      parts.remote.ifPresent(RestoringPool::expectLastState);
+    }
     return state.beside();
   }
 

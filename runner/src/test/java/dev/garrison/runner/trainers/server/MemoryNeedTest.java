@@ -24,8 +24,8 @@ class MemoryNeedTest {
         assertThrows(
             UserException.class, () -> new MemoryNeed(5 * GIB, 0, 0, 0).check(0, 4 * GIB, 9 * GIB));
     assertTrue(e.getMessage().startsWith("this run does not fit into memory: "), e.getMessage());
-    // 5 GiB are nine tenths of what is to be allowed
-    assertTrue(e.getMessage().contains("GARRISON_JAVA_OPTS=-Xmx5689m"), e.getMessage());
+    // 5 GiB are nine tenths of what the JVM makes usable of it
+    assertTrue(e.getMessage().contains("GARRISON_JAVA_OPTS=-Xmx6693m"), e.getMessage());
     assertTrue(e.getMessage().contains("--nb-workers"), e.getMessage());
   }
 
@@ -44,5 +44,14 @@ class MemoryNeedTest {
     assertTrue(heap.startsWith("this run may not fit into memory: "), heap);
     String tensors = new MemoryNeed(GIB, 0, 0, 9 * GIB).check(GIB, 4 * GIB, 8 * GIB).get();
     assertTrue(tensors.contains("9.00 GiB of them for what the model computes"), tensors);
+  }
+
+  /** The serial collector keeps back a thirtieth of the heap, and the parallel one a ninth. */
+  @Test
+  void theAdvisedHeapEndsTheWarning() {
+    MemoryNeed need = new MemoryNeed(GIB / 4, 0, GIB / 4, 0);
+    String warning = need.check(GIB / 32, GIB / 2, 64 * GIB).orElseThrow();
+    long advised = Long.parseLong(warning.replaceAll(".*-Xmx(\\d+)m.*", "$1")) << 20;
+    assertEquals(Optional.empty(), need.check(GIB / 32, advised / 9 * 8, 64 * GIB));
   }
 }
