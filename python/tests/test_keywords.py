@@ -8,6 +8,7 @@ from garrison._bridge.keywords import with_keywords
     [
         ("--nb-workers: missing", "nb_workers: missing"),
         ("half of --nb-workers 6; give --lr 0.5.", "half of nb_workers=6; give lr=0.5."),
+        ("or give --overwrite", "or give overwrite=True"),
         ("give --aggregator decode", 'give aggregator="decode"'),
         ("give --attack one that forges rows", "give attack one that forges rows"),
         (

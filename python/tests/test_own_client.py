@@ -16,7 +16,7 @@ from torch import nn
 from torch.nn.functional import cross_entropy
 from torch.utils.data import DataLoader, TensorDataset, default_collate
 
-from garrison import GarrisonError, Site, advise, compare, redteam, simulate
+from garrison import Diverged, GarrisonError, Site, advise, compare, redteam, simulate
 from garrison.torch import save, set_tensors
 
 long = pytest.mark.long
@@ -201,6 +201,31 @@ def test_a_comparison_checks_its_last_defence_before_the_first_run():
     with pytest.raises(GarrisonError, match='^defence "last": aggregator') as refusal:
         compare(net(), UNEQUAL, cross_entropy, test=TEST, defences=defences, f=1, max_step=2)
     assert "--" not in str(refusal.value) and not Path("comparison").exists()
+
+
+@long
+def test_own_scores_replace_garrisons_and_one_that_is_not_finite_is_the_worst():
+    def evaluate(model, data):
+        return {"loss": 7, "accuracy": 0.25, "size": len(data.tensors[0]), "dice": float("nan")}
+
+    last = run(evaluate=evaluate, test=None).history[-1]
+    assert (last["loss"], last["accuracy"], last["size"]) == (7, 0.25, pytest.approx(77, abs=2))
+    options = {"aggregator": "median", "f": 1, "attacks": "nan", "max_step": 2, "require": -1}
+    found = redteam(net(), UNEQUAL, cross_entropy, evaluate=evaluate, metric="max:dice", **options)
+    assert not found.passed
+
+
+@long
+def test_a_client_that_raises_at_a_ruined_model_has_diverged_and_other_errors_show():
+    def strict(model, data):
+        adam_epoch(model, data)
+        if not model(data.tensors[0]).isfinite().all():
+            raise ValueError("not finite")
+
+    with pytest.raises(Diverged):
+        run(client=strict, attack="random,std:1e30", f=1)
+    with pytest.raises(ZeroDivisionError):
+        run(client=lambda model, data: 1 / 0)
 
 
 @long

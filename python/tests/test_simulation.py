@@ -345,7 +345,7 @@ def test_one_output_is_two_classes_or_a_value(last, loss, score, options):
     y = (x[:, -1:] > 0).double()
     model = nn.Sequential(net(), nn.Linear(8, 1), last).double()
     options = {"aggregator": "median", "nb_workers": 3, "lr": 0.1, "max_step": 9, **options}
-    run = simulate(model, TensorDataset(x, y), loss, **options)
+    run = simulate(model, TensorDataset(x, y), loss, test=TensorDataset(x, y), **options)
     right = ((run.model[:2](x) > 0) == y).double().mean()
     expected = right if score == "accuracy" else (run.model(x) - y).square().mean().sqrt()
     assert run.history[-1][score] == pytest.approx(expected.item(), abs=1e-5)

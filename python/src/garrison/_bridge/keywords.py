@@ -2,6 +2,18 @@
 
 import re
 
+# The keywords that take True
+FLAGS = (
+    "evaluation_wait",
+    "flush_momentum",
+    "keep_best",
+    "logit_offset",
+    "no_control",
+    "no_plugin_checks",
+    "no_progress",
+    "overwrite",
+    "resume_with_changes",
+)
 # The user's quoted text stays, and so does a command up to the end of its clause
 _KEPT = r'"[^"\n]*"|(?:\bgarrison |\bbin/)[a-z]+ [^;\n]*'
 _FLAG = r"(?<![\w/=.-])--(?P<name>[a-z][a-z0-9-]*)"
@@ -28,4 +40,6 @@ def _reworded(found: re.Match[str]) -> str:
     if not found["name"]:
         return found[0]
     keyword = found["name"].replace("-", "_")
+    if keyword in FLAGS and not found["number"]:
+        return f"{keyword}=True"
     return f"{keyword}={found['number']}" if found["number"] else keyword

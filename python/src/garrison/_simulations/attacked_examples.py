@@ -129,4 +129,4 @@ def _rows(batch: Any, is_named: bool) -> list[Any]:
 def _are_same(first: Any, second: Any) -> bool:
     if not (torch.is_tensor(first) and torch.is_tensor(second)):
         return type(first) is type(second) and bool(first == second)
-    return first.shape == second.shape and first.nan_to_num().equal(second.nan_to_num())
+    return bool(first.shape == second.shape and first.nan_to_num().equal(second.nan_to_num()))

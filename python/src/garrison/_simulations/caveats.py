@@ -3,8 +3,8 @@
 import re
 from typing import Any, TextIO
 
-# A warning, a note, or a line that is a sentence
-_CAVEAT = re.compile(r"(warn|warning|note): .*|[A-Z][a-z]* .*\.")
+# A note, or a line that is a sentence. A warning may be a finding about each of two defences.
+_CAVEAT = re.compile(r"note: .*|[A-Z][a-z]* .*\.")
 
 
 class WithoutRepeats:

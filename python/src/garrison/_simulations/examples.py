@@ -60,15 +60,13 @@ class Examples:
     def subset(self, indices: NDArray[np.int64]) -> Any:
         """A data set for the user's functions. What lies in a TensorDataset comes as one."""
         owners, within = self._locate(indices)
-        if (owners != owners[0]).any():
-            if all(self._tensors[k] for k in set(owners)):
-                return TensorDataset(*self.batch(indices))
-            return Subset(ConcatDataset(self._sets), indices.tolist())
-        data = self._sets[owners[0]]
-        is_whole = np.array_equal(within, np.arange(len(data)))
-        if self._tensors[owners[0]] and not (is_whole and type(data) is TensorDataset):
+        data, *others = (self._sets[k] for k in np.unique(owners))
+        is_whole = not others and np.array_equal(within, np.arange(len(data)))
+        if is_whole and type(data) is TensorDataset:
+            return data
+        if self._collate is _stack and all(map(_lies_in_tensors, (data, *others))):
             return TensorDataset(*self.batch(indices))
-        return data if is_whole else Subset(data, within.tolist())
+        return data if is_whole else Subset(ConcatDataset(self._sets), indices.tolist())
 
     def _locate(self, indices: NDArray[np.int64]) -> tuple[NDArray[np.intp], NDArray[np.int64]]:
         """The number of each example's data set, and its index there."""
@@ -135,6 +133,14 @@ def _stack(examples: list[Any]) -> Any:
         raise GarrisonError(
             f"datasets: {error}; transform the examples, or give a collate_fn"
         ) from error
+
+
+def _lies_in_tensors(data: Any) -> bool:
+    if type(data) is Subset:
+        return _lies_in_tensors(data.dataset)
+    if type(data) is ConcatDataset:
+        return all(map(_lies_in_tensors, data.datasets))
+    return type(data) is TensorDataset
 
 
 def _tensors_behind(data: Any) -> tuple[Any, Any, NDArray[np.int64]] | None:

@@ -10,23 +10,13 @@ from numbers import Real
 from typing import Any
 
 from garrison._bridge.functions import Functions, colludes
+from garrison._bridge.keywords import FLAGS
 from garrison._bridge.served import Served
 from garrison._errors import GarrisonError
 
 PER_WORKER = "per-worker"
 _WITH_COMMAS = "attacks", "byzantine_ids", "local_attack_ids", "trusted_workers"
 ATTACKS = "attack", "attacks", "local_attack", "measure_attack"
-_FLAGS = (
-    "evaluation_wait",
-    "flush_momentum",
-    "keep_best",
-    "logit_offset",
-    "no_control",
-    "no_plugin_checks",
-    "no_progress",
-    "overwrite",
-    "resume_with_changes",
-)
 _REASONS = {
     "the model and the data sets stand for it; leave it out": (
         "experiment experiment_args dataset label schema site_data test_data check_data"
@@ -56,7 +46,7 @@ def words(options: Mapping[str, Any], functions: Functions) -> list[str]:
             raise GarrisonError(f"{name}: not for a simulation; {reason}")
     for name, value in options.items():
         # Java never sees it, so it cannot refuse a name like `shuffle`
-        if value is False and name not in _FLAGS:
+        if value is False and name not in FLAGS:
             print(f"warn: {name}=False is ignored; False leaves an option out", file=sys.stderr)
     size = given.pop("eval_batch_size", None)
     given["experiment"] = "torch-module" + ("" if size is None else f",eval-batch-size:{size}")

@@ -112,8 +112,8 @@ class TaskCode:
         copy.warn_of_own_references()
         copy.warn_of_reference("loss", self._reaches["the loss"], LOSS_REMEDY)
         for name in "client", "evaluate":
-            if reach := self._reaches.get(f"the {name}"):
-                copy.warn_of_reference(name, reach, _OWN_REMEDY)
+            if own := self._reaches.get(f"the {name}"):
+                copy.warn_of_reference(name, own, _OWN_REMEDY)
         if self._task.trigger is not None:
             copy.warn_of_reference("trigger", self._reaches["the trigger"], _VIEW_REMEDY)
         for name, part in self._functions.items():

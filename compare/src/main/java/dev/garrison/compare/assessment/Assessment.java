@@ -100,8 +100,8 @@ public record Assessment(
    * so that is absent only if it was not finite, which counts as the worst.
    */
   public double value(Criterion metric) {
-    boolean absentIsWorst = metric.isOwn() || equals(DIVERGED);
-    return scores.getOrDefault(metric.key(), absentIsWorst ? metric.worst() : Double.NaN);
+    double value = scores.getOrDefault(metric.key(), Double.NaN);
+    return equals(DIVERGED) || (metric.isOwn() && !Double.isFinite(value)) ? metric.worst() : value;
   }
 
   /** The model's score; refuses {@code --metric} if it is undefined. */
