@@ -3,7 +3,6 @@ package dev.garrison.runner.cli;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.OptionGroup;
-import dev.garrison.runner.options.RunOption;
 import org.apache.commons.cli.Options;
 
 /** Every option of the runner: those of AggregaThor, and Garrison's own. */
@@ -30,25 +29,9 @@ public final class CommandLineOptions {
 
   private static Options complete(OptionSet set) {
     for (OptionGroup group : Flags.groups()) {
-      set.group(group.heading());
-      group.options().forEach(option -> add(option, set));
+      group.options().forEach(set.group(group.heading())::with);
     }
 
     return set.options();
-  }
-
-  private static void add(RunOption<?> option, OptionSet set) {
-    String name = option.name();
-    switch (option.arity()) {
-      case NONE -> set.flag(name, option.help());
-      case OPTIONAL -> set.maybe(name, option.placeholder(), option.help());
-      case ONE -> set.one(name, option.placeholder(), option.help());
-      case MANY -> set.many(name, option.placeholder(), option.help());
-      case PLUGIN -> {
-        set.one(name, option.placeholder(), option.help() + "; NAME[,key:value]*");
-        set.many(option.argsName(), "KEY:VALUE", "arguments of the " + name);
-      }
-    }
-    option.alias().ifPresent(alias -> set.alias(alias, name));
   }
 }

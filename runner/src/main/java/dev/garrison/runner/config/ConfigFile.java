@@ -13,7 +13,6 @@ import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -150,8 +149,7 @@ public final class ConfigFile {
   }
 
   static boolean takesList(String option) {
-    return option.endsWith("-args")
-        || Flags.names(one -> one.arity() == RunOption.Arity.MANY).contains(option);
+    return option.endsWith("-args") || Flags.names(one -> one.takesSeveral()).contains(option);
   }
 
   private static UserJson json(String source) {

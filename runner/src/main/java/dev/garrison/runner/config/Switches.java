@@ -6,7 +6,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.options.Scope;
 import java.util.List;
 import java.util.Set;
@@ -17,8 +16,7 @@ import java.util.Set;
  */
 final class Switches {
   private static final ImmutableSet<String> NAMES =
-      Flags.names(
-          option -> option.arity() == RunOption.Arity.NONE && option.scope() != Scope.COMMAND);
+      Flags.names(option -> option.isSwitch() && option.scope() != Scope.COMMAND);
 
   private static final ImmutableSet<String> ON = ImmutableSet.of("true", "yes", "on", "1");
   private static final ImmutableSet<String> OFF = ImmutableSet.of("false", "no", "off", "0");

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.cli.Parsers;
 import dev.garrison.experiments.tensors.Tensors;
 import java.nio.file.Path;
 import java.time.Duration;

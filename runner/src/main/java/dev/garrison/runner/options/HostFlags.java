@@ -2,6 +2,7 @@ package dev.garrison.runner.options;
 
 import dev.garrison.core.ClusterSource;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.cli.Parsers;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -1,9 +1,11 @@
 package dev.garrison.runner.options;
 
+import com.google.common.primitives.Doubles;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.runner.options.RunOption.Arity;
-import dev.garrison.runner.options.RunOption.Parser;
+import dev.garrison.core.cli.Option.Arity;
+import dev.garrison.core.cli.Option.Parser;
+import dev.garrison.core.cli.Parsers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,15 +57,15 @@ public final class OptionGroup {
   }
 
   RunOption<Integer> integer(String name, String value, int least, int most, String help) {
-    return one(name, value, (given, option) -> given.integer(option, 0, least, most), help);
+    return one(name, value, Parsers.integer(least, most), help);
   }
 
   RunOption<Long> whole(String name, String value, String help) {
-    return one(name, value, (given, option) -> given.whole(option, 0), help);
+    return one(name, value, Parsers::whole, help);
   }
 
   RunOption<Double> real(String name, String value, String help) {
-    return one(name, value, (given, option) -> given.real(option, 0), help);
+    return one(name, value, Parsers::number, help);
   }
 
   /** Its value is empty for {@code -}, the default. */
@@ -80,7 +82,7 @@ public final class OptionGroup {
   }
 
   RunOption<PluginSpec> schedule(String name, String help) {
-    return add(name, Arity.PLUGIN, "NAME", help, Parsers::schedule);
+    return add(name, Arity.PLUGIN, "NAME", help, OptionGroup::rateOrSchedule);
   }
 
   <T> RunOption<T> one(String name, String value, Parser<T> parser, String help) {
@@ -91,5 +93,13 @@ public final class OptionGroup {
     RunOption<T> option = new RunOption<>(name, arity, value, help, how, usual);
     options.add(option);
     return option;
+  }
+
+  /** A number stands for a fixed learning rate. */
+  private static PluginSpec rateOrSchedule(OptionValues options, String name) {
+    PluginSpec given = Parsers.plugin(options, name);
+    return Doubles.tryParse(given.name()) == null
+        ? given
+        : new PluginSpec("fixed", given.args()).with(List.of("initial-rate:" + given.name()));
   }
 }

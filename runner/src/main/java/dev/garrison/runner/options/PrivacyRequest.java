@@ -10,6 +10,7 @@ import dev.garrison.cluster.update.Privacy;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Parsers;
 import dev.garrison.experiments.privacy.PrivacyBounds;
 import dev.garrison.experiments.privacy.PrivacyBudget;
 import dev.garrison.experiments.privacy.SampledGaussian;

@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Option;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -13,43 +14,21 @@ import java.util.function.IntSupplier;
 import java.util.stream.Stream;
 
 /**
- * The declaration of an option. It is completed where {@link Flags} creates it, and constant from
- * then on. Any thread.
+ * An option of a run, which also knows where it applies and how runs record it. It is completed
+ * where {@link Flags} creates it, and is constant and thread-safe from then on.
  *
  * @param <T> the type of its value
  */
-public final class RunOption<T> {
-  /** How many values an option takes. A plugin takes one, and more through NAME-args. */
-  public enum Arity {
-    NONE,
-    OPTIONAL,
-    ONE,
-    MANY,
-    PLUGIN
-  }
-
-  /** Reads the value of an option that has one, or throws {@link UserException}. */
-  interface Parser<T> {
-    T read(OptionValues options, String name);
-  }
+public final class RunOption<T> extends Option<T> {
 
   /** Turns an option's value into stages of the workers' update. */
   interface StageMaker<T> {
     List<PluginSpec> stages(T value, int batchSize);
   }
 
-  static final String NO_PATH = "-";
-
   final Map<Circumstance, String> refusals = new EnumMap<>(Circumstance.class);
   final Map<Circumstance, String> requirements = new EnumMap<>(Circumstance.class);
-  private final String name;
-  private final Arity arity;
-  private final String placeholder;
-  private final String help;
-  private final Parser<T> parser;
   private Scope scope;
-  private Optional<String> fallback = Optional.empty();
-  private Optional<String> alias = Optional.empty();
   private Optional<Feature> feature = Optional.empty();
   private Optional<RunOption<?>> companion = Optional.empty();
   private String withoutCompanion = "";
@@ -61,23 +40,20 @@ public final class RunOption<T> {
 
   RunOption(
       String name, Arity arity, String placeholder, String help, Parser<T> parser, Scope scope) {
-    this.name = name;
+    super(name, arity, placeholder, help, parser);
     this.key = name;
-    this.arity = arity;
-    this.placeholder = placeholder;
-    this.help = help;
-    this.parser = parser;
     this.scope = scope;
   }
 
-  /** Sets the default, as a user would write it. The help states it, unless it describes one. */
-  RunOption<T> orElse(Object value) {
-    fallback = Optional.of(value.toString());
+  @Override
+  public RunOption<T> orElse(Object value) {
+    super.orElse(value);
     return this;
   }
 
-  RunOption<T> alsoCalled(String other) {
-    alias = Optional.of(other);
+  @Override
+  public RunOption<T> alsoCalled(String other) {
+    super.alsoCalled(other);
     return this;
   }
 
@@ -166,38 +142,6 @@ public final class RunOption<T> {
         .orElse(List.of());
   }
 
-  /** Without its two dashes. */
-  public String name() {
-    return name;
-  }
-
-  /** The option with a plugin's arguments. */
-  public String argsName() {
-    return name + "-args";
-  }
-
-  /** Its name, and {@link #argsName} for a plugin. */
-  public List<String> names() {
-    return arity == Arity.PLUGIN ? List.of(name, argsName()) : List.of(name);
-  }
-
-  public Optional<String> alias() {
-    return alias;
-  }
-
-  public Arity arity() {
-    return arity;
-  }
-
-  public String placeholder() {
-    return placeholder;
-  }
-
-  public String help() {
-    String value = fallback.orElse(NO_PATH);
-    return value.equals(NO_PATH) || help.contains("default") ? help : help + "; default " + value;
-  }
-
   public Scope scope() {
     return scope;
   }
@@ -211,56 +155,10 @@ public final class RunOption<T> {
     return alternatives.contains(other) || other.alternatives.contains(this);
   }
 
-  public boolean isGiven(OptionValues options) {
-    return options.has(name);
-  }
-
-  /** Its value if one is given, whatever the default. */
-  public Optional<T> find(OptionValues options) {
-    return (arity == Arity.NONE ? isGiven(options) : options.text(name).isPresent())
-        ? Optional.of(parser.read(options, name))
-        : Optional.empty();
-  }
-
-  /** Its value, or else its default. */
-  public T get(OptionValues options) {
-    return value(options).orElseThrow(() -> refusal("missing"));
-  }
-
-  Optional<T> value(OptionValues options) {
-    return find(options).or(() -> usual(options));
-  }
-
-  /** Its value if that is not the default. */
-  public Optional<T> unusual(OptionValues options) {
-    return find(options).filter(value -> !usual(OptionValues.none()).equals(Optional.of(value)));
-  }
-
-  private Optional<T> usual(OptionValues options) {
-    return fallback.map(text -> parser.read(options.with(name, text), name));
-  }
-
-  /** Its value; without one, an error that says what to do. */
-  public T required(OptionValues options, String remedy) {
-    return find(options).orElseThrow(() -> refusal("missing").withRemedy(remedy));
-  }
-
   /** Enters a value that changes the result into a run's identity, unless it is there already. */
   public void addTo(JsonObject identity, OptionValues options) {
-    if (scope == Scope.RESULT && !identity.has(name)) {
-      unusual(options).ifPresent(value -> identity.addProperty(name, value.toString()));
-    }
-  }
-
-  /** An error about this option. */
-  public UserException refusal(String problem) {
-    return UserException.option(name, problem);
-  }
-
-  /** Throws if it is given. */
-  public void refuseIfGiven(OptionValues options, String problem) {
-    if (isGiven(options)) {
-      throw refusal(problem);
+    if (scope == Scope.RESULT && !identity.has(name())) {
+      unusual(options).ifPresent(value -> identity.addProperty(name(), value.toString()));
     }
   }
 
@@ -295,18 +193,10 @@ public final class RunOption<T> {
     // Arguments need a plugin, which a default may supply
     RunOption<?> needed = companion.orElse(this);
     Optional<String> used = used(options).findFirst();
-    if (used.isPresent()
-        && !needed.isGiven(options)
-        && (companion.isPresent() || fallback.isEmpty())) {
+    if (used.isPresent() && !needed.isGiven(options) && (companion.isPresent() || !hasDefault())) {
       throw UserException.option(
           used.get(),
-          ("goes with " + needed + " " + needed.placeholder).strip() + withoutCompanion);
+          ("goes with " + needed + " " + needed.placeholder()).strip() + withoutCompanion);
     }
-  }
-
-  /** As on a command line. */
-  @Override
-  public String toString() {
-    return "--" + name;
   }
 }

@@ -8,7 +8,6 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.runner.options.Flags;
-import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.stored.AddedArguments;
 import dev.garrison.runner.stored.DataPlaces;
@@ -150,11 +149,12 @@ public final class Changes {
   }
 
   private static String option(String key) {
-    return Flags.all()
-        .filter(option -> option.key().equals(key))
-        .map(RunOption::toString)
-        .findAny()
-        .orElse("--" + key);
+    return "--"
+        + Flags.all()
+            .filter(option -> option.key().equals(key))
+            .map(option -> option.name())
+            .findAny()
+            .orElse(key);
   }
 
   private static boolean isPlugin(JsonElement value) {

@@ -49,11 +49,11 @@ final class DetoxOptions {
 
   private void cluster() {
     set.one(
-        "n",
-        "np",
-        "PROCESSES",
-        "one parameter server and P workers, P + 1 in all; default: as many as --hostfile has"
-            + " lines or slots");
+            "np",
+            "PROCESSES",
+            "one parameter server and P workers, P + 1 in all; default: as many as --hostfile has"
+                + " lines or slots")
+        .letter("n");
     set.one("num-workers", "P", "the number of workers, instead of -n");
     set.one(
         "hostfile",

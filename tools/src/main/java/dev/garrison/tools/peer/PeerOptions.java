@@ -89,8 +89,8 @@ final class PeerOptions {
         "DIR",
         "folder of the clusters' credentials; default: where garrison deploy puts them."
             + " Nodes on loopback addresses need none");
-    set.one("swap-timeout", "SECONDS", "how long a neighbour may take to answer; default 10");
-    set.alias("swap_timeout", "swap-timeout");
+    set.one("swap-timeout", "SECONDS", "how long a neighbour may take to answer; default 10")
+        .alsoCalled("swap_timeout");
     set.flag("overwrite", "start over in OUTPUT_DIR, replacing the existing run");
     WITHOUT_EFFECT.forEach(
         (name, reason) -> {

@@ -30,18 +30,18 @@ final class PlotOptions {
   static Options all() {
     OptionSet all = OptionSet.withHelp();
     all.one(
-        "n",
-        "net",
-        "NET",
-        "linregnet, logregnet, torchnet, mnistnet, resnet18 or resnet50;" + " default mnistnet");
+            "net",
+            "NET",
+            "linregnet, logregnet, torchnet, mnistnet, resnet18 or resnet50;" + " default mnistnet")
+        .letter("n");
     all.one("model", "SPEC", "the model that garrison signsgd --model was given");
     all.one(
         "title",
         "BOOL",
         "True for a title with the numbers of adversaries; default False;"
             + " with runs: the title; with redteams: a line below it");
-    all.one("i", "blind-inv", "N", "plot: number of blind adversaries; default 0");
-    all.one("b", "byzantine", "N", "plot: number of Byzantine adversaries; default 0");
+    all.one("blind-inv", "N", "plot: number of blind adversaries; default 0").letter("i");
+    all.one("byzantine", "N", "plot: number of Byzantine adversaries; default 0").letter("b");
     all.one(
         "blind-inv-list",
         "LIST",

@@ -20,21 +20,22 @@ final class SignSgdOptions {
 
   static Options all() {
     OptionSet all = OptionSet.withHelp();
-    all.one("i", "blind-inv", "N", "workers that send the opposite of their gradient; default 0");
+    all.one("blind-inv", "N", "workers that send the opposite of their gradient; default 0")
+        .letter("i");
     all.one(
-        "b",
-        "byzantine",
-        "N",
-        "workers that collude, knowing what all others send; default 0; with --blind-inv fewer than"
-            + " NPROCS");
-    all.one("s", "seed", "S", "seed of everything; default 42");
+            "byzantine",
+            "N",
+            "workers that collude, knowing what all others send; default 0; with --blind-inv fewer than"
+                + " NPROCS")
+        .letter("b");
+    all.one("seed", "S", "seed of everything; default 42").letter("s");
     all.one(
-        "n",
-        "net",
-        "NET",
-        "linregnet, logregnet, torchnet, mnistnet, resnet18 or resnet50;" + " default mnistnet");
-    all.one("o", "optimizer", "NAME", "distsgd, signsgd or signum; default signum");
-    all.one("e", "epochs", "N", "training epochs; default 10");
+            "net",
+            "NET",
+            "linregnet, logregnet, torchnet, mnistnet, resnet18 or resnet50;" + " default mnistnet")
+        .letter("n");
+    all.one("optimizer", "NAME", "distsgd, signsgd or signum; default signum").letter("o");
+    all.one("epochs", "N", "training epochs; default 10").letter("e");
     all.one(
         "lr",
         "RATE",
@@ -51,11 +52,11 @@ final class SignSgdOptions {
         "acc", "BOOL", "True to save training and test accuracy of each epoch; default" + " True");
     all.one("save-step", "N", "epochs from one writing of the files to the next;" + " default 10");
     all.one(
-        "v",
-        "verbose",
-        "0|1|2",
-        "0: progress; 1: and the means over the workers; 2: all metrics"
-            + " of all workers, which are saved too; default 1");
+            "verbose",
+            "0|1|2",
+            "0: progress; 1: and the means over the workers; 2: all metrics"
+                + " of all workers, which are saved too; default 1")
+        .letter("v");
     all.one("results", "DIR", "folder of the runs' folders; default runs/signsgd");
     all.one("model", "SPEC", "a model of Garrison's instead of --net, like cnn,conv1:8");
     all.one(

@@ -2,7 +2,7 @@ package dev.garrison.tools.site;
 
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.runner.options.Parsers;
+import dev.garrison.core.cli.Parsers;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;

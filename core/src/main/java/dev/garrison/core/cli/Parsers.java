@@ -1,15 +1,15 @@
-package dev.garrison.runner.options;
+package dev.garrison.core.cli;
 
 import com.google.common.base.Ascii;
-import com.google.common.primitives.Doubles;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.RunOption.Parser;
+import dev.garrison.core.cli.Option.Parser;
+import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.function.DoublePredicate;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,33 +21,59 @@ public final class Parsers {
 
   private Parsers() {}
 
-  static String text(OptionValues options, String name) {
+  /** Any text. */
+  public static String text(OptionValues options, String name) {
     return options.text(name).orElseThrow();
   }
 
-  static PluginSpec plugin(OptionValues options, String name) {
+  /** A plugin, with the arguments of NAME-args. */
+  public static PluginSpec plugin(OptionValues options, String name) {
     return options.plugin(name).orElseThrow();
   }
 
-  /** A number stands for a fixed learning rate. */
-  static PluginSpec schedule(OptionValues options, String name) {
-    PluginSpec given = plugin(options, name);
-    return Doubles.tryParse(given.name()) == null
-        ? given
-        : new PluginSpec("fixed", given.args()).with(List.of("initial-rate:" + given.name()));
+  /** A path. */
+  public static Path path(OptionValues options, String name) {
+    return OptionValues.path(name, text(options, name));
   }
 
-  static Parser<Double> real(DoublePredicate valid, String expected) {
+  /** An integer from {@code least} to {@code most}. */
+  public static Parser<Integer> integer(int least, int most) {
+    return (options, name) -> options.integer(name, 0, least, most);
+  }
+
+  /** An integer of 64 bits. */
+  public static long whole(OptionValues options, String name) {
+    return options.whole(name, 0);
+  }
+
+  /** A finite number. */
+  public static double number(OptionValues options, String name) {
+    return options.real(name, 0);
+  }
+
+  /** A finite number that passes a test, which {@code expected} puts in words. */
+  public static Parser<Double> real(DoublePredicate valid, String expected) {
     return (options, name) -> {
-      if (!valid.test(options.real(name, 0))) {
+      if (!valid.test(number(options, name))) {
         throw UserException.expected(name, expected, text(options, name));
       }
-      return options.real(name, 0);
+      return number(options, name);
+    };
+  }
+
+  /** Reads the text with a function whose errors do not name the option by themselves. */
+  public static <T> Parser<T> inOption(Function<String, T> reader) {
+    return (options, name) -> {
+      try {
+        return reader.apply(text(options, name));
+      } catch (UserException e) {
+        throw e.inOption(name);
+      }
     };
   }
 
   /** One of some words, which are separated by {@code |}. Returns it in lower case. */
-  static Parser<String> choice(String words) {
+  public static Parser<String> choice(String words) {
     return (options, name) -> {
       String word = Ascii.toLowerCase(text(options, name));
       if (!word.matches(words)) {
