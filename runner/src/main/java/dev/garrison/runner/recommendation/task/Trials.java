@@ -27,6 +27,9 @@ import java.util.stream.IntStream;
 /**
  * Tries recipes briefly and with one honest worker, which takes a small part of a run's time. Any
  * thread.
+ *
+ * <p>It has its own loop and optimizer, because a small table takes thousands of tiny steps on its
+ * five folds. With the real trainer, its whole run takes over a third longer.
  */
 final class Trials {
   private static final int FOLDS = 5;
