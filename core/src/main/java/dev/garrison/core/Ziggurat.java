@@ -4,8 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Splitter;
 import com.google.common.io.Resources;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.garrison.core.files.UncheckedIo;
 import java.util.List;
 import java.util.function.DoubleUnaryOperator;
 import java.util.random.RandomGenerator;
@@ -122,10 +121,7 @@ final class Ziggurat {
   }
 
   private static List<String> readLines(String resource) {
-    try {
-      return Resources.readLines(Resources.getResource(Ziggurat.class, resource), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () -> Resources.readLines(Resources.getResource(Ziggurat.class, resource), UTF_8));
   }
 }

@@ -13,6 +13,7 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.DurableLog;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.runner.process.FolderLock;
 import dev.garrison.runner.process.Quietly;
 import java.io.IOException;
@@ -241,12 +242,6 @@ final class KeptTrials implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      if (lock.isPresent()) {
-        lock.get().close();
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    lock.ifPresent(held -> UncheckedIo.run(held::close));
   }
 }

@@ -20,6 +20,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
@@ -31,7 +32,6 @@ import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.stored.DataPlaces;
 import dev.garrison.runner.weights.InitialWeights;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -189,11 +189,7 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
     json.addProperty(StoredFormat.KEY, format);
     json.add(VALUES, GSON.toJsonTree(values));
     json.add(DATA, data.toJson());
-    try {
-      Durable.write(dir.resolve(FILE), GSON.toJson(json) + "\n");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Durable.write(dir.resolve(FILE), GSON.toJson(json) + "\n"));
   }
 
   /** The version and revision of the build that made the results. */

@@ -7,11 +7,10 @@ import dev.garrison.attacks.ImageTrigger;
 import dev.garrison.compare.triggers.TriggerSpace;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.ShellWords;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.runner.pages.Html;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
@@ -117,11 +116,7 @@ final class TriggerReport {
       }
     }
     ByteArrayOutputStream png = new ByteArrayOutputStream();
-    try {
-      ImageIO.write(picture, "png", png);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> ImageIO.write(picture, "png", png));
     return new Html.Part(
         "<img alt=\"the trigger\" style=\"width:%spx;max-width:none;image-rendering:pixelated\" src=\"data:image/png;base64,%s\">"
             .formatted(

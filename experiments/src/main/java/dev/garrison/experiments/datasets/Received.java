@@ -1,8 +1,7 @@
 package dev.garrison.experiments.datasets;
 
-import java.io.IOException;
+import dev.garrison.core.files.UncheckedIo;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpHeaders;
 import java.util.Optional;
@@ -62,11 +61,7 @@ final class Received {
     if (from != connection) {
       return;
     }
-    try {
-      out.write(chunk);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> out.write(chunk));
     bytes += chunk.length;
     long reached = total > 0 ? LINES * bytes / total : 0;
     if (reached > said) {

@@ -7,6 +7,7 @@ import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import dev.garrison.core.ArrayLength;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.RawGraft;
@@ -16,7 +17,6 @@ import dev.garrison.experiments.imported.safety.SafeOperations;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -175,11 +175,8 @@ public record InferenceGraph(
     RawGraft graft = new RawGraft(graph, names, input, output);
     return exportedAs(
         () -> {
-          try {
-            return graft.addTo(savedModel.get(), schema, annotations.constantWords());
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
+          return UncheckedIo.get(
+              () -> graft.addTo(savedModel.get(), schema, annotations.constantWords()));
         });
   }
 

@@ -2,6 +2,7 @@ package dev.garrison.results.figures;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.garrison.core.files.UncheckedIo;
 import java.awt.Dimension;
 import java.awt.Graphics2D;
 import java.awt.Paint;
@@ -45,11 +46,8 @@ final class Formats {
     graphics.scale(PIXELS, PIXELS);
     figure.chart().draw(graphics, new Rectangle(width, height));
     graphics.dispose();
-    try {
-      return isOpaque(figure) ? OpaquePng.encode(image) : translucentPng(image);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () -> isOpaque(figure) ? OpaquePng.encode(image) : translucentPng(image));
   }
 
   private static byte[] translucentPng(BufferedImage image) throws IOException {

@@ -7,11 +7,10 @@ import com.google.gson.JsonPrimitive;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.experiments.schema.Schema;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -74,10 +73,6 @@ public record EnsembleFile(
     JsonArray all = new JsonArray();
     schemas.forEach(schema -> all.add(JsonParser.parseString(schema.toJson())));
     json.add("schemas", all);
-    try {
-      Durable.write(dir.resolve(NAME), json + "\n");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Durable.write(dir.resolve(NAME), json + "\n"));
   }
 }

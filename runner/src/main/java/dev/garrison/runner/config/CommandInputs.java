@@ -6,6 +6,7 @@ import com.google.common.base.Splitter;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.runner.stored.SavedRun;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -270,11 +271,8 @@ public final class CommandInputs {
   }
 
   private static boolean isSame(Path one, Path other) {
-    try {
-      return Files.exists(one) && Files.exists(other) && Files.isSameFile(one, other);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () -> Files.exists(one) && Files.exists(other) && Files.isSameFile(one, other));
   }
 
   /** Tests a file, or the files below a folder. */

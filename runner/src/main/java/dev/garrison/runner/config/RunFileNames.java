@@ -3,9 +3,8 @@ package dev.garrison.runner.config;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.runner.options.HostFlags;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -42,11 +41,7 @@ public final class RunFileNames {
   }
 
   private static Path real(Path file) {
-    try {
-      return file.toFile().getCanonicalFile().toPath();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> file.toFile().getCanonicalFile().toPath());
   }
 
   /**

@@ -5,10 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.html.HtmlEscapers;
 import com.google.common.io.Resources;
 import com.google.common.net.UrlEscapers;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.provenance.Provenance;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
@@ -191,11 +190,8 @@ public final class Html {
   }
 
   private static String resource(String name) {
-    try {
-      return Resources.toString(Resources.getResource(Html.class, name), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () -> Resources.toString(Resources.getResource(Html.class, name), UTF_8));
   }
 
   private static String escape(String text) {

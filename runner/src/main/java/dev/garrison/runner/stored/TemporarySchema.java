@@ -1,7 +1,6 @@
 package dev.garrison.runner.stored;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.garrison.core.files.UncheckedIo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -13,11 +12,9 @@ public final class TemporarySchema implements AutoCloseable {
 
   /** Writes the file. */
   public TemporarySchema(String json) {
-    try {
-      file = Files.writeString(Files.createTempFile("garrison-schema-", ".json"), json);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    file =
+        UncheckedIo.get(
+            () -> Files.writeString(Files.createTempFile("garrison-schema-", ".json"), json));
   }
 
   /** Returns the file, which exists until this is closed. */
@@ -27,10 +24,6 @@ public final class TemporarySchema implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      Files.deleteIfExists(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.deleteIfExists(file));
   }
 }

@@ -2,13 +2,13 @@ package dev.garrison.runner.training;
 
 import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.StepNotes;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.NotesFile;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.Colluders;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,11 +69,7 @@ final class NotesRecorder implements Closeable {
   }
 
   private void append(List<NotesFile.Row> rows) {
-    try {
-      file.orElseThrow().append(rows);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> file.orElseThrow().append(rows));
   }
 
   @Override

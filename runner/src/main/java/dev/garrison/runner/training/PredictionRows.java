@@ -1,12 +1,11 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.data.output.KeptColumn;
 import dev.garrison.data.output.OutputColumn;
 import dev.garrison.data.output.TableWriter;
 import dev.garrison.experiments.inference.Examples;
 import dev.garrison.experiments.schema.Label;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -55,11 +54,7 @@ final class PredictionRows implements Consumer<Prediction> {
     if (files.hasNext()) {
       own.add(new OutputColumn("file", OutputColumn.Type.TEXT));
     }
-    try {
-      out.begin(kept, own);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> out.begin(kept, own));
   }
 
   /** Gives a table without rows its header. */
@@ -81,10 +76,6 @@ final class PredictionRows implements Consumer<Prediction> {
     if (files.hasNext()) {
       cells.add(files.next());
     }
-    try {
-      out.row(examples.nextKept(), cells);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> out.row(examples.nextKept(), cells));
   }
 }

@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.core.text.Escape;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
@@ -69,11 +70,7 @@ final class Predictions {
   }
 
   private static void delete(Path temporary) {
-    try {
-      Files.deleteIfExists(temporary);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Files.deleteIfExists(temporary));
   }
 
   private void add(Batch batch, float[] outputs) {

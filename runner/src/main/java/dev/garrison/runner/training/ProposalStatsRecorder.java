@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.MeasuredSteps;
 import dev.garrison.results.records.ProposalStats;
 import dev.garrison.results.records.ProposalStatsFile;
@@ -11,7 +12,6 @@ import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.parts.MeasuringTrainer;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -87,11 +87,7 @@ final class ProposalStatsRecorder {
   /** Writes the file. Any thread. */
   void write() {
     long start = System.nanoTime();
-    try {
-      file.write();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(file::write);
     pause = Math.max(LEAST_PAUSE, PAUSE_PER_WRITING * (System.nanoTime() - start));
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import com.google.common.collect.ImmutableList;
 import com.google.common.io.Closer;
 import dev.garrison.aggregators.Ledger;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.results.records.ChecksumChain;
 import dev.garrison.results.records.DisagreementsFile;
@@ -229,14 +230,7 @@ final class RunRecorder implements AutoCloseable {
     evaluated = step;
     trend.evaluated(evaluation.loss());
     EvaluationLine line = EvaluationLine.of(now(), step, evaluation).with(further);
-    evaluations.ifPresent(
-        file -> {
-          try {
-            file.append(line);
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    evaluations.ifPresent(file -> UncheckedIo.run(() -> file.append(line)));
     summaries.ifPresent(file -> summarize(file, step, SummaryScalars.of(line)));
   }
 
@@ -271,35 +265,19 @@ final class RunRecorder implements AutoCloseable {
 
   private static void write(
       Path file, ImmutableList<WorkerTotals> totals, List<Ledger.Standing> standings) {
-    try {
-      WorkersFile.write(file, totals, standings);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> WorkersFile.write(file, totals, standings));
   }
 
   private static void append(MetricsFile file, StepMetrics row) {
-    try {
-      file.append(row);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> file.append(row));
   }
 
   private static void append(DisagreementsFile file, StepReport report) {
-    try {
-      file.append(report.step(), report.disagreements());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> file.append(report.step(), report.disagreements()));
   }
 
   private static void summarize(SummaryFile file, long step, Map<String, Float> values) {
-    try {
-      file.scalarsIfAbsent(step, values);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> file.scalarsIfAbsent(step, values));
   }
 
   private StepMetrics row(StepReport report) {

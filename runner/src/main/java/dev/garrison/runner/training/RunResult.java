@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.core.text.Escape;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.privacy.PrivacyBounds;
@@ -14,8 +15,6 @@ import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.records.WorkerTotals;
 import dev.garrison.runner.stored.PrivacyClaim;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -176,10 +175,6 @@ public record RunResult(
   }
 
   private static Optional<Suspects> findings(Path dir) {
-    try {
-      return RunOutcome.read(dir).findings();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> RunOutcome.read(dir).findings());
   }
 }

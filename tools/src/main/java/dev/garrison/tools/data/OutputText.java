@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -16,12 +17,11 @@ final class OutputText {
 
   /** Whether the file has this text, perhaps under an earlier format number. */
   static boolean isIn(Path file, String json) {
-    try {
-      return file.toFile().length() == json.getBytes(UTF_8).length
-          && StoredFormat.haveSameContents(new String(Files.readAllBytes(file), UTF_8), json);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(
+        () ->
+            file.toFile().length() == json.getBytes(UTF_8).length
+                && StoredFormat.haveSameContents(
+                    new String(Files.readAllBytes(file), UTF_8), json));
   }
 
   static boolean differs(Path file, String json) {

@@ -2,6 +2,7 @@ package dev.garrison.tools.plot;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -23,11 +24,7 @@ record EpochTable(ImmutableList<Row> rows) {
    * @throws UserException if the file has another format
    */
   static EpochTable read(Path file) {
-    try {
-      return parse(file, Files.readAllLines(file));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> parse(file, Files.readAllLines(file)));
   }
 
   /**

@@ -2,12 +2,11 @@ package dev.garrison.tools.plot;
 
 import dev.garrison.compare.redteam.Comparison;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.figures.Figure;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.tools.signsgd.Method;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -90,11 +89,7 @@ public final class Plot {
   }
 
   private static void write(Path out, View view, Supplier<Figure> figure) {
-    try {
-      view.write(out, figure).forEach(System.out::println);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> view.write(out, figure).forEach(System.out::println));
   }
 
   private static List<String> names(PlotRequest.Runs reports) {

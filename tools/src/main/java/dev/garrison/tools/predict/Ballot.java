@@ -2,6 +2,7 @@ package dev.garrison.tools.predict;
 
 import com.google.common.math.StatsAccumulator;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.votes.Plurality;
 import dev.garrison.runner.training.TrainedModel;
 import java.io.BufferedInputStream;
@@ -34,11 +35,7 @@ record Ballot(String model, ModelClaims claims, Path file) {
           tableFormat,
           vote -> {
             cast.add(Double.isFinite(vote) ? 1 : 0);
-            try {
-              out.writeDouble(vote);
-            } catch (IOException e) {
-              throw new UncheckedIOException(e);
-            }
+            UncheckedIo.run(() -> out.writeDouble(vote));
           });
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -5,6 +5,7 @@ import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.data.output.KeptColumn;
 import dev.garrison.data.output.TableWriter;
 import dev.garrison.experiments.inference.InputLabels;
@@ -155,11 +156,8 @@ final class VotedPrediction implements Closeable {
   }
 
   private void deleteScratch() {
-    try {
-      MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(
+        () -> MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE));
   }
 
   @Override

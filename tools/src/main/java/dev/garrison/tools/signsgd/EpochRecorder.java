@@ -1,14 +1,13 @@
 package dev.garrison.tools.signsgd;
 
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.results.records.EvaluationFile;
 import dev.garrison.runner.training.ObservedRun;
 import dev.garrison.runner.training.ProgressView;
 import dev.garrison.runner.training.RunObserver;
-import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -61,11 +60,9 @@ final class EpochRecorder implements RunObserver, AutoCloseable {
    * run does not have.
    */
   private void dropEvaluationOfStop() {
-    try {
-      EvaluationFile.cutBack(request.folder().resolve("eval"), epoch * run.stepsPerEpoch());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(
+        () ->
+            EvaluationFile.cutBack(request.folder().resolve("eval"), epoch * run.stepsPerEpoch()));
   }
 
   @Override

@@ -10,8 +10,8 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.UncheckedIo;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -51,11 +51,7 @@ public record StudyFile(Study study, Optional<Path> data, Optional<Scores> resul
     data.ifPresent(dir -> json.addProperty("data-dir", dir.toString()));
     json.addProperty("finished", isFinished());
     result.ifPresent(scores -> write(scores, json));
-    try {
-      Durable.write(folder.resolve(NAME), GSON.toJson(json) + "\n");
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Durable.write(folder.resolve(NAME), GSON.toJson(json) + "\n"));
   }
 
   private static void write(Scores scores, JsonObject json) {

@@ -5,6 +5,7 @@ import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
@@ -259,11 +260,7 @@ final class StudyRun {
    * large grid of runs would fill the disk.
    */
   private void removeCheckpoints() {
-    try {
-      new CheckpointStore(request.folder(), 1, 1).clear();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> new CheckpointStore(request.folder(), 1, 1).clear());
   }
 
   private void warn() {

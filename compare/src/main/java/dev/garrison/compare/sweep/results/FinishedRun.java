@@ -8,6 +8,7 @@ import dev.garrison.compare.assessment.Assessment;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.folders.RunRecords;
 import dev.garrison.compare.sweep.store.StoredRun;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.records.StepMetrics;
 import dev.garrison.results.scores.Scores;
@@ -72,11 +73,7 @@ record FinishedRun(
   }
 
   List<String> attackRemarks() {
-    try {
-      return AttackNotes.read(stored.folder()).remarks();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> AttackNotes.read(stored.folder()).remarks());
   }
 
   boolean skippedMostSteps() {
@@ -88,11 +85,7 @@ record FinishedRun(
   }
 
   Assessment model(boolean validation) {
-    try {
-      return stored.assessment(validation);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> stored.assessment(validation));
   }
 
   boolean isUseless() {

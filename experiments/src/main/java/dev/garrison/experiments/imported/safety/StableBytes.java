@@ -1,8 +1,7 @@
 package dev.garrison.experiments.imported.safety;
 
 import com.google.protobuf.CodedOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.garrison.core.files.UncheckedIo;
 import org.tensorflow.proto.SavedModel;
 
 /** Serializes equal models to equal bytes: TensorFlow lists a node's attributes in any order. */
@@ -14,11 +13,7 @@ public final class StableBytes {
     byte[] bytes = new byte[saved.getSerializedSize()];
     CodedOutputStream out = CodedOutputStream.newInstance(bytes);
     out.useDeterministicSerialization();
-    try {
-      saved.writeTo(out);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> saved.writeTo(out));
     return bytes;
   }
 }

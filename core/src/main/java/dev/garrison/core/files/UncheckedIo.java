@@ -1,0 +1,43 @@
+package dev.garrison.core.files;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+
+/** Reads or writes where an {@link IOException} cannot be declared, as in a callback. */
+public final class UncheckedIo {
+  /** Input or output without a result. */
+  public interface Action {
+    /** Does the work. */
+    void run() throws IOException;
+  }
+
+  /**
+   * Input or output with a result.
+   *
+   * @param <T> the result's type
+   */
+  public interface Source<T> {
+    /** Does the work, and returns its result. */
+    T get() throws IOException;
+  }
+
+  private UncheckedIo() {}
+
+  /** Runs an action, and throws its failure as an {@link UncheckedIOException}. */
+  public static void run(Action action) {
+    try {
+      action.run();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns a source's result, or throws its failure as an {@link UncheckedIOException}. */
+  public static <T> T get(Source<T> source) {
+    try {
+      return source.get();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}
