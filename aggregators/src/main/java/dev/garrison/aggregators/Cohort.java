@@ -1,5 +1,7 @@
 package dev.garrison.aggregators;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 /**
  * The declared size of the problem.
  *
@@ -10,12 +12,8 @@ package dev.garrison.aggregators;
 public record Cohort(int n, int f) {
   /** Checks the ranges. */
   public Cohort {
-    if (n < 1 || f < 0) {
-      throw new IllegalArgumentException("needs n >= 1 and f >= 0, got n=" + n + ", f=" + f);
-    }
-    if (f > n) {
-      throw new IllegalArgumentException("needs f <= n, got n=" + n + ", f=" + f);
-    }
+    checkArgument(n >= 1 && f >= 0, "needs n >= 1 and f >= 0, got n=%s, f=%s", n, f);
+    checkArgument(f <= n, "needs f <= n, got n=%s, f=%s", n, f);
   }
 
   /** The cohort of some of these rows, or of groups of them. All f may be among them. */

@@ -1,5 +1,7 @@
 package dev.garrison.aggregators;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.base.Joiner;
 import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.kernels.CentreDistances;
@@ -60,24 +62,20 @@ public final class Monna implements Aggregator {
               help = "which of the trusted workers is the centre; unset: that of the lowest id")
           OptionalInt trusted) {
     this.rows = new FiniteRows(Monna.class, cohort);
-    if (workers.count() != cohort.n()) {
-      throw new IllegalArgumentException(
-          "monna: needs each worker's own row, got "
-              + cohort.n()
-              + " rows of "
-              + workers.count()
-              + " workers; leave out the pre-aggregator that merges rows");
-    }
-    if (workers.ids().isEmpty()) {
-      throw new IllegalArgumentException(
-          "monna: needs a trusted worker, got none; declare one, like --trusted-workers 0");
-    }
+    checkArgument(
+        workers.count() == cohort.n(),
+        "monna: needs each worker's own row, got %s rows of %s workers; leave out the pre-aggregator that merges rows",
+        cohort.n(),
+        workers.count());
+    checkArgument(
+        !workers.ids().isEmpty(),
+        "monna: needs a trusted worker, got none; declare one, like --trusted-workers 0");
     this.trusted = trusted.orElse(workers.ids().first());
-    if (!workers.ids().contains(this.trusted)) {
-      throw new IllegalArgumentException(
-          "monna: needs a trusted worker, got %d; declared are %s; add it to --trusted-workers"
-              .formatted(this.trusted, Joiner.on(", ").join(workers.ids())));
-    }
+    checkArgument(
+        workers.ids().contains(this.trusted),
+        "monna: needs a trusted worker, got %s; declared are %s; add it to --trusted-workers",
+        this.trusted,
+        Joiner.on(", ").join(workers.ids()));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package dev.garrison.aggregators;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.algorithms.Distances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
@@ -59,14 +61,11 @@ public final class Proposals {
       Optional<SignRow[]> signs,
       Function<SignRow, float[]> unpack,
       int[] lengths) {
-    if (rows.length == 0 || rows.length != workers.length) {
-      throw new IllegalArgumentException(
-          "expected as many rows as workers and at least 1, got "
-              + rows.length
-              + " rows, "
-              + workers.length
-              + " workers");
-    }
+    checkArgument(
+        rows.length > 0 && rows.length == workers.length,
+        "expected as many rows as workers and at least 1, got %s rows, %s workers",
+        rows.length,
+        workers.length);
     this.dimension = lengths[0];
     for (int i = 0; i < rows.length; i++) {
       if (lengths[i] != dimension) {

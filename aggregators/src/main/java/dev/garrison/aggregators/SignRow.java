@@ -1,5 +1,7 @@
 package dev.garrison.aggregators;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.PackedSigns;
 import java.util.Arrays;
@@ -42,9 +44,7 @@ public final class SignRow {
    * @param dimension d ≥ 0
    */
   public SignRow(int dimension) {
-    if (dimension < 0) {
-      throw new IllegalArgumentException("dimension: expected at least 0, got " + dimension);
-    }
+    checkArgument(dimension >= 0, "dimension: expected at least 0, got %s", dimension);
     this.dimension = dimension;
     this.negatives = new long[words(dimension)];
     this.silent = new long[words(dimension)];
@@ -177,9 +177,6 @@ public final class SignRow {
   }
 
   private void checkLength(String what, int length) {
-    if (length != dimension) {
-      throw new IllegalArgumentException(
-          what + ": expected length " + dimension + ", got " + length);
-    }
+    checkArgument(length == dimension, "%s: expected length %s, got %s", what, dimension, length);
   }
 }

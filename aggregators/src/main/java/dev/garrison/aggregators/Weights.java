@@ -1,5 +1,7 @@
 package dev.garrison.aggregators;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.primitives.ImmutableLongArray;
 
 /**
@@ -37,19 +39,15 @@ public final class Weights {
    *     worker's id
    */
   public static Weights of(long... byWorker) {
-    if (byWorker.length == 0) {
-      throw new IllegalArgumentException("weights: expected at least one");
-    }
+    checkArgument(byWorker.length > 0, "weights: expected at least one");
     long left = MOST;
     for (int i = 0; i < byWorker.length; i++) {
-      if (byWorker[i] < 1) {
-        throw new IllegalArgumentException(
-            "weights[" + i + "]: expected at least 1, got " + byWorker[i]);
-      }
-      if (byWorker[i] > left) {
-        throw new IllegalArgumentException(
-            "weights: expected a sum of at most " + MOST + ", got more at worker " + i);
-      }
+      checkArgument(byWorker[i] >= 1, "weights[%s]: expected at least 1, got %s", i, byWorker[i]);
+      checkArgument(
+          byWorker[i] <= left,
+          "weights: expected a sum of at most %s, got more at worker %s",
+          MOST,
+          i);
       left -= byWorker[i];
     }
     return new Weights(ImmutableLongArray.copyOf(byWorker));
@@ -71,9 +69,7 @@ public final class Weights {
    * @param cap at least 1
    */
   public Weights capped(long cap) {
-    if (cap < 1) {
-      throw new IllegalArgumentException("cap: expected at least 1, got " + cap);
-    }
+    checkArgument(cap >= 1, "cap: expected at least 1, got %s", cap);
     return byWorker.isEmpty()
         ? this
         : new Weights(
@@ -91,10 +87,11 @@ public final class Weights {
    * @throws IllegalArgumentException if some of the workers have no weight
    */
   Weights checkFor(Cohort cohort) {
-    if (workers(cohort.n()) < cohort.n()) {
-      throw new IllegalArgumentException(
-          "weights: expected one for each of n=" + cohort.n() + " workers, got " + workers(0));
-    }
+    checkArgument(
+        workers(cohort.n()) >= cohort.n(),
+        "weights: expected one for each of n=%s workers, got %s",
+        cohort.n(),
+        workers(0));
     return this;
   }
 

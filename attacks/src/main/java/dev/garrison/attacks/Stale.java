@@ -1,5 +1,7 @@
 package dev.garrison.attacks;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -81,11 +83,10 @@ public final class Stale implements LocalAttack, Stateful {
   @Override
   public void restore(Map<String, float[]> state) {
     float[] steps = array(state, STEPS);
-    if (steps.length == 0 || steps.length != 1 + 2 * (int) steps[0]) {
-      throw new IllegalArgumentException(
-          "stale: state \"steps\": expected its count and two values each, got length "
-              + steps.length);
-    }
+    checkArgument(
+        steps.length > 0 && steps.length == 1 + 2 * (int) steps[0],
+        "stale: state \"steps\": expected its count and two values each, got length %s",
+        steps.length);
     history.clear();
     for (int i = 0; i < (int) steps[0]; i++) {
       long step = (long) steps[1 + 2 * i] * RADIX + (long) steps[2 + 2 * i];
@@ -137,9 +138,7 @@ public final class Stale implements LocalAttack, Stateful {
 
   private static float[] array(Map<String, float[]> state, String name) {
     float[] array = state.get(name);
-    if (array == null) {
-      throw new IllegalArgumentException("stale: state has no \"" + name + "\"");
-    }
+    checkArgument(array != null, "stale: state has no \"%s\"", name);
     return array;
   }
 }

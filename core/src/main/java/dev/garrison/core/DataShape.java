@@ -1,5 +1,7 @@
 package dev.garrison.core;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.collect.ImmutableList;
 
 /**
@@ -21,12 +23,9 @@ public record DataShape(ImmutableList<Integer> input, int classes, int targets) 
     if (input.isEmpty() || input.stream().anyMatch(size -> size < 1)) {
       throw new IllegalArgumentException("input: expected positive dimensions, got " + input);
     }
-    if (classes < 0 || classes == 1) {
-      throw new IllegalArgumentException("classes: expected 0 or at least 2, got " + classes);
-    }
-    if (targets < 1) {
-      throw new IllegalArgumentException("targets: expected at least 1, got " + targets);
-    }
+    checkArgument(
+        classes >= 0 && classes != 1, "classes: expected 0 or at least 2, got %s", classes);
+    checkArgument(targets >= 1, "targets: expected at least 1, got %s", targets);
   }
 
   /**

@@ -1,5 +1,7 @@
 package dev.garrison.experiments;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import java.util.Optional;
@@ -31,9 +33,7 @@ public final class BatchSampler implements AutoCloseable {
    * @param order of the examples
    */
   public BatchSampler(Dataset data, int[] shard, Seed seed, BatchOrder order) {
-    if (shard.length == 0) {
-      throw new IllegalArgumentException("shard: expected at least 1 example, got none");
-    }
+    checkArgument(shard.length > 0, "shard: expected at least 1 example, got none");
     Optional<ShardedDataset> sharded = ShardedDataset.of(data);
     if (sharded.isPresent()) {
       this.stream = sharded.get().batches(shard, seed, order == BatchOrder.BALANCED);
@@ -63,9 +63,7 @@ public final class BatchSampler implements AutoCloseable {
    * @throws dev.garrison.core.UserException if an example cannot be read
    */
   public void fill(long step, Batch batch) {
-    if (step < 0) {
-      throw new IllegalArgumentException("step: expected at least 0, got " + step);
-    }
+    checkArgument(step >= 0, "step: expected at least 0, got %s", step);
     stream.read(step, batch);
   }
 

@@ -1,5 +1,7 @@
 package dev.garrison.experiments;
 
+import static com.google.common.base.Preconditions.checkState;
+
 import java.util.ArrayDeque;
 import java.util.Deque;
 import org.tensorflow.ndarray.Shape;
@@ -36,9 +38,7 @@ public final class ParameterBuffers implements AutoCloseable {
   }
 
   private synchronized TFloat32 tensor() {
-    if (closed) {
-      throw new IllegalStateException("parameter buffers are closed");
-    }
+    checkState(!closed, "parameter buffers are closed");
     TFloat32 tensor = free.poll();
     return tensor == null ? TFloat32.tensorOf(Shape.of(dimension)) : tensor;
   }
@@ -106,9 +106,7 @@ public final class ParameterBuffers implements AutoCloseable {
     }
 
     private void end() {
-      if (ended) {
-        throw new IllegalStateException("the vector was filled already");
-      }
+      checkState(!ended, "the vector was filled already");
       ended = true;
     }
   }

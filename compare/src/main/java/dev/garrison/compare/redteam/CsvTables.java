@@ -1,5 +1,7 @@
 package dev.garrison.compare.redteam;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import java.util.List;
@@ -40,9 +42,8 @@ final class CsvTables {
    * @throws IllegalArgumentException if the text has another format
    */
   static ImmutableList<Trial> readRuns(String text) {
-    if (!text.startsWith(RUNS_HEADER)) {
-      throw new IllegalArgumentException("expected " + RUNS_HEADER.strip() + " on its first line");
-    }
+    checkArgument(
+        text.startsWith(RUNS_HEADER), "expected %s on its first line", RUNS_HEADER.strip());
     return text.substring(RUNS_HEADER.length(), text.lastIndexOf('\n') + 1)
         .lines()
         .map(CsvTables::readRun)
@@ -51,9 +52,7 @@ final class CsvTables {
 
   private static Trial readRun(String line) {
     Matcher cells = RUN.matcher(line);
-    if (!cells.matches()) {
-      throw new IllegalArgumentException("not a run: " + line);
-    }
+    checkArgument(cells.matches(), "not a run: %s", line);
     return new Trial(
         new TrialKey(unquoted(cells.group(1)), Long.parseLong(cells.group(2))),
         Double.parseDouble(cells.group(3)),

@@ -1,5 +1,7 @@
 package dev.garrison.experiments.datasets;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hashing;
@@ -42,16 +44,12 @@ public final class ImageDataset implements Dataset {
    * @param labels class numbers, one per image
    */
   public ImageDataset(DataShape shape, byte[] pixels, byte[] labels) {
-    if (labels.length == 0 || pixels.length != (long) labels.length * shape.features()) {
-      throw new IllegalArgumentException(
-          "pixels: expected "
-              + shape.features()
-              + " for each of at least 1 label, got "
-              + pixels.length
-              + " pixels and "
-              + labels.length
-              + " labels");
-    }
+    checkArgument(
+        labels.length > 0 && pixels.length == (long) labels.length * shape.features(),
+        "pixels: expected %s for each of at least 1 label, got %s pixels and %s labels",
+        shape.features(),
+        pixels.length,
+        labels.length);
     for (int i = 0; i < labels.length; i++) {
       if ((labels[i] & 0xff) >= shape.classes()) {
         throw new IllegalArgumentException(

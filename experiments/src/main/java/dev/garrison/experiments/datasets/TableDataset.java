@@ -1,5 +1,7 @@
 package dev.garrison.experiments.datasets;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
@@ -30,16 +32,12 @@ public final class TableDataset implements Dataset {
    */
   public TableDataset(
       DataShape shape, float[] inputs, float[] targets, ImmutableList<String> classNames) {
-    if (targets.length == 0 || inputs.length != (long) targets.length * shape.features()) {
-      throw new IllegalArgumentException(
-          "inputs: expected "
-              + shape.features()
-              + " for each of at least 1 target, got "
-              + inputs.length
-              + " inputs and "
-              + targets.length
-              + " targets");
-    }
+    checkArgument(
+        targets.length > 0 && inputs.length == (long) targets.length * shape.features(),
+        "inputs: expected %s for each of at least 1 target, got %s inputs and %s targets",
+        shape.features(),
+        inputs.length,
+        targets.length);
     this.shape = shape;
     this.inputs = inputs;
     this.targets = targets;

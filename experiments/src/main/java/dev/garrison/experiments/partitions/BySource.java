@@ -1,5 +1,7 @@
 package dev.garrison.experiments.partitions;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.primitives.Ints;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -41,10 +43,7 @@ public final class BySource implements Partition {
               help =
                   "whether the sources that look faulty share a worker, instead of those that the screening suspects")
           boolean checked) {
-    if (hashed && checked) {
-      throw new IllegalArgumentException(
-          "by-source: hashed follows no findings; leave checked out");
-    }
+    checkArgument(!hashed || !checked, "by-source: hashed follows no findings; leave checked out");
     this.hashed = hashed;
     this.checked = checked;
   }
@@ -73,11 +72,11 @@ public final class BySource implements Partition {
                 () ->
                     new IllegalArgumentException(
                         "by-source: the examples have no sources; name a table's column with --source"));
-    if (workers < 1 || sources.count() < workers) {
-      throw new IllegalArgumentException(
-          "by-source: %d sources have training rows, which cannot fill %d workers; lower --nb-workers"
-              .formatted(sources.count(), workers));
-    }
+    checkArgument(
+        workers >= 1 && sources.count() >= workers,
+        "by-source: %s sources have training rows, which cannot fill %s workers; lower --nb-workers",
+        sources.count(),
+        workers);
     int[] packing =
         hashed
             ? SourcePacking.byName(sources.names(), workers)

@@ -1,20 +1,18 @@
 package dev.garrison.runner.optimizers;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 /** Checks of arguments that an inclusive range cannot express. */
 final class Checks {
   private Checks() {}
 
   static float aboveZero(String name, float value) {
-    if (!(value > 0)) {
-      throw new IllegalArgumentException(name + ": must be above 0, got " + value);
-    }
+    checkArgument(value > 0, "%s: must be above 0, got %s", name, value);
     return value;
   }
 
   static double belowOne(String name, double value) {
-    if (!(value < 1)) {
-      throw new IllegalArgumentException(name + ": must be below 1, got " + value);
-    }
+    checkArgument(value < 1, "%s: must be below 1, got %s", name, value);
     return value;
   }
 }

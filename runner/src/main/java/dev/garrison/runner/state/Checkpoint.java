@@ -1,5 +1,8 @@
 package dev.garrison.runner.state;
 
+import static com.google.common.base.Preconditions.checkArgument;
+import static com.google.common.base.Preconditions.checkState;
+
 import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.experiments.Parameters;
 import java.util.Map;
@@ -26,14 +29,12 @@ public record Checkpoint(long step, String run, ImmutableSortedMap<String, Param
 
   /** Refuses what a checkpoint cannot hold. */
   public Checkpoint {
-    if (step < 0) {
-      throw new IllegalArgumentException("checkpoint: needs step >= 0, got " + step);
-    }
+    checkArgument(step >= 0, "checkpoint: needs step >= 0, got %s", step);
     for (String name : vectors.keySet()) {
-      if (name.isEmpty() || CheckpointTensors.RESERVED.contains(name)) {
-        throw new IllegalArgumentException(
-            "checkpoint: a vector cannot be called \"" + name + "\"");
-      }
+      checkArgument(
+          !name.isEmpty() && !CheckpointTensors.RESERVED.contains(name),
+          "checkpoint: a vector cannot be called \"%s\"",
+          name);
     }
   }
 
@@ -53,9 +54,7 @@ public record Checkpoint(long step, String run, ImmutableSortedMap<String, Param
    * @throws IllegalStateException if there is none
    */
   public Parameters parameters() {
-    if (!hasParameters()) {
-      throw new IllegalStateException("checkpoint of step " + step + ": has no parameters");
-    }
+    checkState(hasParameters(), "checkpoint of step %s: has no parameters", step);
     return vectors.get(PARAMETERS);
   }
 

@@ -1,5 +1,7 @@
 package dev.garrison.aggregators.gossip.graphs;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.base.Splitter;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.aggregators.gossip.Topology;
@@ -32,10 +34,7 @@ public final class Edges implements Topology {
   @Override
   public PeerGraph connect(int nodes, Seed seed) {
     int named = edges.stream().flatMapToInt(IntStream::of).max().orElseThrow() + 1;
-    if (named != nodes) {
-      throw new IllegalArgumentException(
-          "edges: the list is for %d nodes, got %d".formatted(named, nodes));
-    }
+    checkArgument(named == nodes, "edges: the list is for %s nodes, got %s", named, nodes);
     return PeerGraph.of(nodes, edges);
   }
 }

@@ -1,5 +1,7 @@
 package dev.garrison.aggregators.gossip.graphs;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.aggregators.gossip.Topology;
 import dev.garrison.core.Arg;
@@ -29,10 +31,7 @@ public final class MaliciousRing implements Topology {
 
   @Override
   public PeerGraph connect(int nodes, Seed seed) {
-    if (nodes < ring) {
-      throw new IllegalArgumentException(
-          "malicious-ring: needs at least g=%d nodes, got %d".formatted(ring, nodes));
-    }
+    checkArgument(nodes >= ring, "malicious-ring: needs at least g=%s nodes, got %s", ring, nodes);
     return PeerGraph.of(
         nodes,
         IntStream.range(0, nodes)
