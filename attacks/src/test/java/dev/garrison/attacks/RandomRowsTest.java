@@ -89,6 +89,6 @@ class RandomRowsTest extends ColludingAttackContract {
     AttackPlugins.assertRefused(
         "random,sigma:1",
         "random: unknown argument \"sigma\"; arguments: mean (double, default 0), std (double in"
-            + " [0, inf), default 1), generator (one of portable, jdk, default portable)");
+            + " [0, inf), default 1)");
   }
 }

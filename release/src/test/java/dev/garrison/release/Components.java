@@ -119,7 +119,7 @@ final class Components {
         }
       }
     }
-    for (Path jar : classPath("netty")) {
+    for (Path jar : classPath("dev/netty")) {
       if (artifact(jar).group().equals("io.netty") || artifact(jar).name().equals("grpc-netty")) {
         addLibrary(own("shaded-netty"), jar);
       }

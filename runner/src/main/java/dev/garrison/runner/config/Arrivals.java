@@ -1,7 +1,5 @@
 package dev.garrison.runner.config;
 
-import dev.garrison.aggregators.Average;
-import dev.garrison.aggregators.AverageNan;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.options.Flags;
@@ -73,7 +71,10 @@ public record Arrivals(int buffer, OptionalInt maxStaleness, double power, Paces
   public Arrivals beforeTheRule(RunConfig config) {
     boolean mean =
         config.preAggregators().isEmpty()
-            && config.aggregator().isOneOf(Average.class, AverageNan.class);
+            && config
+                .aggregator()
+                .name()
+                .matches("average(-nan)?|dev\\.garrison\\.aggregators\\.Average(Nan)?");
     return mean ? this : new Arrivals(buffer, maxStaleness, 0, paces);
   }
 

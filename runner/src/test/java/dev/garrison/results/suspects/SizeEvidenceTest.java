@@ -90,7 +90,7 @@ class SizeEvidenceTest {
   void aWinsorizedProposalCannotDecideTheAggregate() {
     windows(10, 0.8f, 0.8f, 1);
     String run =
-        "{experiment: {name: tensors}, pre-aggregators: [{name: winsorize, class: dev.garrison.aggregators.Winsorize}], nb-decl-byz-workers: ";
+        "{experiment: {name: tensors}, pre-aggregators: [{name: winsorize, args: {}, class: dev.garrison.aggregators.Winsorize}], nb-decl-byz-workers: ";
     assertEquals(Optional.empty(), concern(run + "1}"));
     assertEquals(Optional.of(Concern.UNUSUAL), concern(run + "0}"));
   }

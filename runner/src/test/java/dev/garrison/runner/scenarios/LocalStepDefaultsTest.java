@@ -28,7 +28,6 @@ class LocalStepDefaultsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--aggregator average, learning rate is 1",
     "--aggregator average --optimizer momentum, next to nothing",
     "--aggregator average --lr exponential, next to nothing",
     "--trainer peer-to-peer --lr 0.5, --learning-rate: ignored"

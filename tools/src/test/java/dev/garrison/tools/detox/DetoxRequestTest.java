@@ -148,7 +148,7 @@ class DetoxRequestTest {
             + " multi-krum, bulyan, sign-sgd, maj_vote, got \"median\"",
         "-n 6 --approach baseline --mode maj_vote | --mode maj_vote: the baseline has no groups",
         "-n 6 --batch-of all | --batch-of: expected one of worker, step",
-        "-n 6 --batch=0 | --batch-size: expected an integer >= 1",
+        "-n 6 --batch-s=0 | --batch-size: expected an integer >= 1",
         "-n 6 --err-mode foe"
             + " | --err-mode: expected one of rev_grad, constant, random, got \"foe\"",
         "-n 6 --lis-simulation yes"

@@ -161,9 +161,9 @@ class DetoxTest {
     Outcome outcome = run(hosts());
     assertEquals(7, outcome.status(), outcome.err());
     List<String> words = Files.readAllLines(given);
-    assertEquals("--cluster", words.get(0));
+    assertTrue(words.get(0).startsWith("@"), words::toString);
     assertEquals("--runner", words.get(words.size() - 2));
-    assertTrue(outcome.out().startsWith("bin/deploy --cluster @"), outcome.out());
+    assertTrue(outcome.out().startsWith("bin/deploy @"), outcome.out());
   }
 
   @Test
