@@ -49,7 +49,7 @@ public final class RunOptions {
                   name,
                   NearestName.of(name, ALL)
                       .map(match -> "; did you mean --" + match + "?")
-                      .orElse("; bin/runner --help lists a run's options")));
+                      .orElse("; garrison train --help all lists a run's options")));
     }
   }
 

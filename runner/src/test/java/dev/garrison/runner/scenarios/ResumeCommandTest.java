@@ -8,6 +8,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.garrison.results.records.MetricsFile;
 import dev.garrison.results.records.StepMetrics;
+import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.FreePorts;
@@ -81,6 +82,15 @@ class ResumeCommandTest {
     MetricsFile.read(dir.resolve("metrics.csv"), steps::add);
     assertTrue(steps.size() > 4);
     steps.forEach(step -> assertTrue(step.learningRate() > 0, step::toString));
+  }
+
+  @Test
+  void checkpointsAreAtTheMultiplesOfTheirStepsAlsoAfterAResume() throws IOException {
+    Path dir =
+        train("run", "--aggregator median --max-step 7 --checkpoint-delta 3 --checkpoint-keep 9");
+    run(dir + " --until-step 15");
+    assertEquals(
+        List.of(0L, 3L, 6L, 7L, 9L, 12L, 15L), List.copyOf(new CheckpointStore(dir, 1, 1).steps()));
   }
 
   @Test
