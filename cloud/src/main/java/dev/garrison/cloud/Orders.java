@@ -1,13 +1,10 @@
 package dev.garrison.cloud;
 
 import com.google.common.collect.ImmutableList;
-import com.google.gson.Gson;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
 import dev.garrison.core.Reason;
-import dev.garrison.core.UserException;
-import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.StoredJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,7 +25,10 @@ final class Orders {
    * Of {@code cluster}, {@code count} machines beside the {@code earlier} ones were ordered at
    * {@code time}, in seconds since 1970.
    */
-  private record Note(int format, String cluster, long time, List<String> earlier, int count) {}
+  private record Note(String cluster, long time, List<String> earlier, int count) {}
+
+  private static final StoredJson<Note> JSON =
+      new StoredJson<>(Note.class, StoredFormat.ORDER, Json.COMPACT, "remove it");
 
   private final Ec2Machines machines;
   private final Path file;
@@ -42,7 +42,8 @@ final class Orders {
   /** All machines of the cluster, once those of the last order are among them. */
   ImmutableList<Machine> all(Watch watch) throws IOException, InterruptedException {
     listed = machines.all();
-    Optional<Note> note = read();
+    Optional<Note> note =
+        JSON.find(file).filter(found -> machines.toString().equals(found.cluster()));
     if (note.isPresent() && !isSettled(note.get())) {
       System.err.printf(
           "waiting up to %d min for Amazon to list the machines just ordered%n",
@@ -71,13 +72,12 @@ final class Orders {
   void expect(int count) {
     Note note =
         new Note(
-            StoredFormat.ORDER.current(),
             machines.toString(),
             Instant.now().getEpochSecond(),
             listed.stream().map(Machine::id).toList(),
             count);
     try {
-      Durable.write(file, new Gson().toJson(note));
+      JSON.write(file, note);
     } catch (IOException e) {
       System.err.println(
           "warn: " + Reason.withFile(e) + "; a shutdown in the next minutes may miss machines");
@@ -88,21 +88,6 @@ final class Orders {
   void forget() throws IOException {
     if (Files.exists(file)) {
       Files.delete(file);
-    }
-  }
-
-  private Optional<Note> read() throws IOException {
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    try {
-      Optional<JsonObject> json =
-          Optional.ofNullable(new Gson().fromJson(Files.readString(file), JsonObject.class));
-      json.ifPresent(some -> StoredFormat.ORDER.check(file, some));
-      return json.map(some -> new Gson().fromJson(some, Note.class))
-          .filter(note -> machines.toString().equals(note.cluster()) && note.earlier() != null);
-    } catch (JsonParseException e) {
-      throw new UserException(file + ": damaged; remove it", e);
     }
   }
 }

@@ -35,11 +35,12 @@ class ArchitectureTest {
   }
 
   @Test
-  void onlyTheEntryPointEndsTheProcess() {
+  void onlyTheEntryPointEndsTheProcessAndNoClassBuildsAGson() {
     ArchConfiguration.withThreadLocalScope(
         configuration -> {
           // The SDK's thousands of classes say nothing about this
           configuration.setResolveMissingDependenciesFromClassPath(false);
+          Architecture.assertOneJsonMapper(Architecture.under("dev.garrison.cloud"));
           Architecture.assertOnlyProgramsExit(
               new ClassFileImporter()
                   .withImportOption(new ImportOption.DoNotIncludeTests())

@@ -1,10 +1,9 @@
 package dev.garrison.experiments;
 
-import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.marks.Internal;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,8 +21,8 @@ import java.util.Set;
  * @param test of the test examples
  * @param model hash of the file that the model comes from; null unless it comes from one
  */
-public record DataFingerprint(DatasetFingerprint train, DatasetFingerprint test, String model) {
-  private static final Gson GSON = new Gson();
+public record DataFingerprint(
+    DatasetFingerprint train, DatasetFingerprint test, @Json.Default String model) {
 
   /** Checks that both are there. */
   public DataFingerprint {
@@ -41,7 +40,7 @@ public record DataFingerprint(DatasetFingerprint train, DatasetFingerprint test,
    * A JSON object, for {@link #of(JsonElement)}; at most some 50 kB, with ten classes 500 bytes.
    */
   public JsonObject toJson() {
-    return GSON.toJsonTree(this).getAsJsonObject();
+    return Json.COMPACT.tree(this).getAsJsonObject();
   }
 
   /**
@@ -50,16 +49,7 @@ public record DataFingerprint(DatasetFingerprint train, DatasetFingerprint test,
    * @throws IllegalArgumentException if it is anything else
    */
   public static DataFingerprint of(JsonElement json) {
-    try {
-      DataFingerprint read = GSON.fromJson(json, DataFingerprint.class);
-      if (read != null) {
-        return read;
-      }
-    } catch (RuntimeException e) {
-      // What Gson throws for a record that refuses its values has no type of its own.
-      throw new IllegalArgumentException("no fingerprint of data: " + e.getMessage(), e);
-    }
-    throw new IllegalArgumentException("no fingerprint of data: " + json);
+    return parse(String.valueOf(json));
   }
 
   /**
@@ -69,7 +59,7 @@ public record DataFingerprint(DatasetFingerprint train, DatasetFingerprint test,
    */
   public static DataFingerprint parse(String text) {
     try {
-      return of(JsonParser.parseString(text));
+      return Json.parse(text, DataFingerprint.class);
     } catch (JsonParseException e) {
       throw new IllegalArgumentException("no fingerprint of data: " + e.getMessage(), e);
     }

@@ -37,6 +37,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void onlyTheMapperBuildsAGson() {
+    Architecture.assertOneJsonMapper(CLASSES);
+  }
+
+  @Test
   void onlyEntryPointsEndTheProcess() {
     Architecture.assertOnlyProgramsExit(
         CLASSES,

@@ -1,5 +1,6 @@
 package dev.garrison.experiments;
 
+import dev.garrison.core.files.Json;
 import java.util.OptionalDouble;
 
 /**
@@ -8,4 +9,5 @@ import java.util.OptionalDouble;
  * @param loss mean loss, without regularization
  * @param accuracy share of examples whose largest output is the right class; empty for a regression
  */
-public record Evaluation(double loss, OptionalDouble accuracy) {}
+public record Evaluation(
+    @Json.Default(value = "NaN", written = false) double loss, OptionalDouble accuracy) {}

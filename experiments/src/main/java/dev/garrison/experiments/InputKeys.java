@@ -2,7 +2,7 @@ package dev.garrison.experiments;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
-import com.google.gson.GsonBuilder;
+import dev.garrison.core.files.Json;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.TableInputs;
@@ -68,7 +68,6 @@ final class InputKeys {
 
   /** The text of {@link #FILE}. */
   static String toJson(TableInputs table) {
-    return new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create().toJson(of(table))
-        + "\n";
+    return Json.INDENTED.text(of(table)) + "\n";
   }
 }

@@ -47,6 +47,11 @@ class ArchitectureTest {
   }
 
   @Test
+  void onlyTheMapperBuildsAGson() {
+    Architecture.assertOneJsonMapper(CLASSES);
+  }
+
+  @Test
   void onlyEntryPointsEndTheProcess() {
     Architecture.assertOnlyProgramsExit(
         CLASSES,

@@ -6,13 +6,11 @@ import dev.garrison.results.scores.ClassScores;
 import dev.garrison.results.scores.Metric;
 import dev.garrison.results.scores.Scorecard;
 import dev.garrison.results.scores.Scores;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -38,7 +36,7 @@ public record Assessment(
   public Assessment {
     scores = ImmutableMap.copyOf(scores);
     constants = ImmutableMap.copyOf(constants);
-    Objects.requireNonNull(worstClass);
+
     useless = List.copyOf(useless);
     sites = ImmutableMap.copyOf(sites);
   }
@@ -49,8 +47,7 @@ public record Assessment(
   }
 
   /** Reads a finished run's scores on its validation examples, or else on its test examples. */
-  public static Assessment read(Path folder, Map<String, Double> finalScores, boolean validation)
-      throws IOException {
+  public static Assessment read(Path folder, Map<String, Double> finalScores, boolean validation) {
     Map<String, Double> scores = new LinkedHashMap<>();
     String prefix = validation ? EvaluationLine.VALIDATION : "";
     finalScores.forEach(

@@ -1,11 +1,11 @@
 package dev.garrison.compare.leaderboard;
 
-import com.google.gson.Gson;
 import dev.garrison.compare.sweep.store.SweepWorker;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.files.Json;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.EndOfInput;
@@ -49,7 +49,7 @@ public final class CellProcess {
 
   /** Returns the command that measures a cell, and writes its results into a folder. */
   static List<String> command(CellJob job, Path folder) {
-    return List.of(new Gson().toJson(job), folder.toString());
+    return List.of(Json.COMPACT.text(job), folder.toString());
   }
 
   static SweepWorker worker(StopSignal stop) {
@@ -57,7 +57,7 @@ public final class CellProcess {
   }
 
   private static int run(List<String> command, StopSignal stop) throws IOException {
-    CellJob job = new Gson().fromJson(command.get(0), CellJob.class);
+    CellJob job = Json.parse(command.get(0), CellJob.class);
     List<Path> plugins = RunConfig.plugins(OptionValues.of(job.options()));
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, plugins)) {
       new CellRuns(job, registry, stop).measure().write(Path.of(command.get(1)));

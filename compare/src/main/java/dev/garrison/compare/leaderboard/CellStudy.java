@@ -5,11 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import com.google.gson.Gson;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.leaderboard.Batches.Job;
 import dev.garrison.compare.sweep.store.Manifest;
 import dev.garrison.compare.sweep.store.StoredRun;
+import dev.garrison.core.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +50,7 @@ final class CellStudy {
   }
 
   private static String key(CellJob cell) {
-    String identity = EarlierResults.thisBuild() + new Gson().toJson(cell);
+    String identity = EarlierResults.thisBuild() + Json.COMPACT.text(cell);
     String hash = Hashing.sha256().hashString(identity, UTF_8).toString();
     String name = Entry.fileName(cell.defence() + "-" + cell.setting());
     return name + "-" + hash.substring(0, HASH_DIGITS);

@@ -1,6 +1,7 @@
 package dev.garrison.compare.leaderboard;
 
 import com.google.common.collect.ImmutableSet;
+import dev.garrison.core.files.Json;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Collections;
@@ -24,8 +25,8 @@ record Measurement(
     String defence,
     String trust,
     String setting,
-    Double rate,
-    Double tuned,
+    @Json.Default Double rate,
+    @Json.Default Double tuned,
     long seed,
     Map<String, Double> accuracy,
     Map<String, Double> success,

@@ -5,18 +5,15 @@ import static java.util.stream.Collectors.joining;
 
 import com.google.common.io.MoreFiles;
 import com.google.common.io.Resources;
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.runner.process.Processor;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -34,14 +31,15 @@ record Results(
     String build,
     String java,
     String processor,
-    List<Refusal> refusals,
+    @Json.Default List<Refusal> refusals,
     List<Measurement> measurements) {
   static final String FILE = "results.json";
 
   /** A setting in which a defence cannot run. */
   record Refusal(String defence, String setting, String reason) {}
 
-  private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
+  private static final StoredJson<Results> JSON =
+      new StoredJson<>(Results.class, StoredFormat.LEADERBOARD, Json.COMPACT, "move it away");
 
   /** Returns measurements that this process has made. */
   static Results measuredHere(
@@ -60,7 +58,7 @@ record Results(
   static Results shipped() throws IOException {
     String name = "results-%d.json".formatted(Protocol.VERSION);
     String json = Resources.toString(Resources.getResource(Results.class, name), UTF_8);
-    return GSON.fromJson(json, Results.class);
+    return JSON.parse(Path.of(name), json);
   }
 
   /**
@@ -68,17 +66,8 @@ record Results(
    *
    * @throws UserException if the file is no leaderboard's, or has a later format
    */
-  static Results read(Path folder) throws IOException {
-    Path file = folder.resolve(FILE);
-    try {
-      JsonObject json = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
-      if (StoredFormat.LEADERBOARD.check(file, json).isEmpty() || !json.has("measurements")) {
-        throw new JsonParseException("no format or no measurements");
-      }
-      return GSON.fromJson(json, Results.class);
-    } catch (CharacterCodingException | JsonParseException | IllegalStateException e) {
-      throw new UserException(file + ": not what the leaderboard writes; move it away", e);
-    }
+  static Results read(Path folder) {
+    return JSON.read(folder.resolve(FILE));
   }
 
   /**
@@ -92,10 +81,10 @@ record Results(
           MoreFiles.listFiles(folder).stream().filter(Files::isRegularFile).toList(), earlier);
       LogManager.getLogger().info("the results of another build of Garrison stay in {}", earlier);
     }
-    JsonObject header = GSON.toJsonTree(this).getAsJsonObject();
+    JsonObject header = Json.COMPACT.tree(this).getAsJsonObject();
     header.remove("measurements");
     String opening = header.toString().replaceFirst("}$", ",\"measurements\":[\n");
-    String lines = measurements.stream().map(GSON::toJson).collect(joining(",\n"));
+    String lines = measurements.stream().map(Json.COMPACT::text).collect(joining(",\n"));
     Durable.write(folder.resolve(FILE), opening + lines + "\n]}\n");
   }
 

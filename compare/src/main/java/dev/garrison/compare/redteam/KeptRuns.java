@@ -6,14 +6,13 @@ import com.google.common.base.Ascii;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
-import com.google.gson.Gson;
-import com.google.gson.JsonParseException;
 import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.compare.sweep.store.SweepFile;
 import dev.garrison.core.UserException;
-import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
+import dev.garrison.core.files.StoredJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +37,10 @@ public final class KeptRuns {
   private static final String ATTACK = "attack";
   private static final int MAX_NAME = 40;
 
+  private static final StoredJson<Label> LABELS =
+      new StoredJson<>(
+          Label.class, null, Json.COMPACT, "restore it, or run again with --overwrite");
+
   /** Says which run a folder holds. Python's {@code reports.py} reads it too. */
   private record Label(String rule, String attack, long seed) {
     /** The hash separates attacks whose names differ only in what is dropped here. */
@@ -55,7 +58,7 @@ public final class KeptRuns {
   /** Copies a finished run's files into a report's folder, in place of an earlier attempt's. */
   static void keep(Path report, String rule, TrialKey key, StoredRun run) throws IOException {
     Label label = new Label(rule, key.attack(), key.seed());
-    Durable.write(run.folder().resolve(LABEL_FILE), new Gson().toJson(label) + "\n");
+    LABELS.write(run.folder().resolve(LABEL_FILE), label);
     Path target = Files.createDirectories(report.resolve(FOLDER)).resolve(label.folderName());
     if (Files.exists(target)) {
       delete(target);
@@ -132,7 +135,7 @@ public final class KeptRuns {
   private static List<Run> read(Path report) throws IOException {
     List<Run> runs = new ArrayList<>();
     for (Path folder : folders(report)) {
-      Label label = label(folder.resolve(LABEL_FILE));
+      Label label = LABELS.read(folder.resolve(LABEL_FILE));
       runs.add(new Run(label.rule(), label, folder));
     }
     if (runs.isEmpty()) {
@@ -144,20 +147,6 @@ public final class KeptRuns {
             .thenComparing(run -> !run.label().attack().equals(RedTeamRequest.NONE))
             .thenComparing(Run::folder));
     return runs;
-  }
-
-  private static Label label(Path file) throws IOException {
-    String damage =
-        file + ": not what a red team writes; restore it, or run again with --overwrite";
-    try {
-      Label label = new Gson().fromJson(Files.readString(file), Label.class);
-      if (label == null || label.rule() == null || label.attack() == null) {
-        throw new UserException(damage);
-      }
-      return label;
-    } catch (JsonParseException e) {
-      throw new UserException(damage, e);
-    }
   }
 
   /** Leaves out a copy that was interrupted, whose name begins with a dot. */

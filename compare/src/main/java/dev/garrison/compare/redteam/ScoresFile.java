@@ -2,20 +2,17 @@ package dev.garrison.compare.redteam;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import com.google.gson.Gson;
 import dev.garrison.compare.assessment.Assessment;
 import dev.garrison.compare.assessment.Assessments;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.batch.RunWarnings;
-import dev.garrison.core.UserException;
-import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
+import dev.garrison.core.files.StoredJson;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -36,37 +33,29 @@ record ScoresFile(
     List<String> warnings,
     Map<String, Assessment> runs,
     Map<String, Assessment> controls,
-    Map<String, Assessment> clippedControls,
-    List<RunWarnings.Warning> runWarnings) {
+    @Json.Default("{}") Map<String, Assessment> clippedControls,
+    @Json.Default("[]") List<RunWarnings.Warning> runWarnings) {
   static final String NAME = "redteam-scores.json";
 
+  private static final StoredJson<ScoresFile> JSON =
+      new StoredJson<>(ScoresFile.class, null, Json.COMPACT, "restore it, or give --overwrite");
+
   ScoresFile {
-    Objects.requireNonNull(usual.label());
-    Objects.requireNonNull(metric.label());
+
     warnings = List.copyOf(warnings);
-    runWarnings = List.copyOf(Objects.requireNonNullElse(runWarnings, List.of()));
+    runWarnings = List.copyOf(runWarnings);
     runs = ImmutableSortedMap.copyOf(runs);
     controls = ImmutableSortedMap.copyOf(controls);
-    clippedControls =
-        ImmutableSortedMap.copyOf(Objects.requireNonNullElse(clippedControls, Map.of()));
+    clippedControls = ImmutableSortedMap.copyOf(clippedControls);
   }
 
   /** Empty if the folder has no such file; refuses a damaged one. */
   static Optional<ScoresFile> read(Path dir) {
-    Path file = dir.resolve(NAME);
-    try {
-      return Files.exists(file)
-          ? Optional.of(new Gson().fromJson(Files.readString(file), ScoresFile.class))
-          : Optional.empty();
-    } catch (IOException | RuntimeException e) {
-      // Gson throws various exceptions for a file of another format
-      throw new UserException(
-          file + ": not what a red team writes; restore it, or give --overwrite", e);
-    }
+    return JSON.find(dir.resolve(NAME));
   }
 
   void write(Path dir) throws IOException {
-    Durable.write(dir.resolve(NAME), new Gson().toJson(this) + "\n");
+    JSON.write(dir.resolve(NAME), this);
   }
 
   /** Returns the scores before the first run. */

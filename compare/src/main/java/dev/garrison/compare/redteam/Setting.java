@@ -8,18 +8,15 @@ import com.google.common.collect.Sets;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
-import com.google.gson.reflect.TypeToken;
+import com.google.gson.annotations.SerializedName;
 import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
-import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.DataFingerprint;
@@ -52,18 +49,21 @@ import java.util.stream.Stream;
  * @param data the fingerprint of the data
  * @param format the version of the folder's format; format 1 has no such file
  */
-record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, int format) {
+record Setting(
+    @SerializedName("common") SortedMap<String, String> values,
+    DataFingerprint data,
+    @Json.Default("2") int format) {
   /** The file's name in the report folder. */
   static final String FILE = "redteam.json";
 
   /** The first format that has every score of every run. */
   private static final int FIRST_REUSABLE_FORMAT = 3;
 
-  private static final Gson GSON =
-      new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().create();
-  private static final String VALUES = "common";
+  private static final StoredJson<Setting> JSON =
+      new StoredJson<>(Setting.class, StoredFormat.RED_TEAM, Json.INDENTED, "move it away");
+
   private static final String BUILD = "garrison";
-  private static final String DATA = "data";
+
   private static final String PLUGINS = "--plugins";
   private static final String SITE_TESTS = "the hash of the sites' test examples";
 
@@ -163,33 +163,12 @@ record Setting(ImmutableSortedMap<String, String> values, DataFingerprint data, 
    * @throws UserException if the file has another format
    */
   static Optional<Setting> read(Path dir) {
-    Path file = dir.resolve(FILE);
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    try {
-      JsonObject json = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
-      int format = StoredFormat.RED_TEAM.check(file, json).orElse(2);
-      Map<String, String> values =
-          GSON.fromJson(json.get(VALUES), new TypeToken<Map<String, String>>() {}.getType());
-      return Optional.of(
-          new Setting(
-              ImmutableSortedMap.copyOf(values), DataFingerprint.of(json.get(DATA)), format));
-    } catch (UserException e) {
-      throw e;
-    } catch (IOException | RuntimeException e) {
-      // Gson throws various exceptions for a file of another format
-      throw new UserException(file + ": not what bin/redteam writes; move it away", e);
-    }
+    return JSON.find(dir.resolve(FILE));
   }
 
   /** Writes the setting into an existing folder. */
   void write(Path dir) {
-    JsonObject json = new JsonObject();
-    json.addProperty(StoredFormat.KEY, format);
-    json.add(VALUES, GSON.toJsonTree(values));
-    json.add(DATA, data.toJson());
-    UncheckedIo.run(() -> Durable.write(dir.resolve(FILE), GSON.toJson(json) + "\n"));
+    UncheckedIo.run(() -> JSON.write(dir.resolve(FILE), this));
   }
 
   /** The version and revision of the build that made the results. */

@@ -1,17 +1,16 @@
 package dev.garrison.compare.triggers;
 
 import com.google.common.base.Suppliers;
-import com.google.gson.Gson;
 import dev.garrison.attacks.AttackTarget;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.training.ProbedModel;
 import dev.garrison.runner.training.Training;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,6 +30,9 @@ public record TriggerProbe(List<String> attacks, boolean validation) {
   private static final String OPTION = "trigger-probe";
   private static final String FILE = "triggers.json";
 
+  private static final StoredJson<Result> ANSWERS =
+      new StoredJson<>(Result.class, null, Json.COMPACT, "make the run again");
+
   /**
    * The answer, by the names in the question. It is empty if the run diverged.
    *
@@ -44,9 +46,8 @@ public record TriggerProbe(List<String> attacks, boolean validation) {
     public static final Result NONE = new Result(Map.of(), Map.of(), Map.of());
 
     /** Reads that of a finished run. */
-    public static Result read(Path folder) throws IOException {
-      Path file = folder.resolve(FILE);
-      return Files.exists(file) ? new Gson().fromJson(Files.readString(file), Result.class) : NONE;
+    public static Result read(Path folder) {
+      return ANSWERS.find(folder.resolve(FILE)).orElse(NONE);
     }
 
     /** NaN if it is not defined. */
@@ -57,12 +58,12 @@ public record TriggerProbe(List<String> attacks, boolean validation) {
 
   /** A run's options with this question. */
   public OptionValues addTo(OptionValues run) {
-    return attacks.isEmpty() ? run : run.with(OPTION, new Gson().toJson(this));
+    return attacks.isEmpty() ? run : run.with(OPTION, Json.COMPACT.text(this));
   }
 
   /** The question among a run's options. */
   public static Optional<TriggerProbe> in(OptionValues run) {
-    return run.text(OPTION).map(text -> new Gson().fromJson(text, TriggerProbe.class));
+    return run.text(OPTION).map(text -> Json.parse(text, TriggerProbe.class));
   }
 
   /** The options that are meant for the runner. */
@@ -103,6 +104,6 @@ public record TriggerProbe(List<String> attacks, boolean validation) {
                 });
       }
     }
-    Durable.write(folder.resolve(FILE), new Gson().toJson(result));
+    ANSWERS.write(folder.resolve(FILE), result);
   }
 }

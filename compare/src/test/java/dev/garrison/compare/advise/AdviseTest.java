@@ -271,7 +271,8 @@ class AdviseTest {
     Files.writeString(
         folder.resolve("result.json"),
         """
-    {"format": 1, "step": 10, "machine": {}, "scores": {"loss": 1e38, "validation-top1-X-acc": 0.3}}
+    {"format": 1, "step": 10, "diverged": false, "seconds": 0, "proposalBytes": 0, "machine": {},
+          "scores": {"loss": 1e38, "validation-top1-X-acc": 0.3}}
     """);
     assertEquals(Assessment.DIVERGED, BudgetedRuns.score(new StoredRun(folder)).model());
   }

@@ -49,7 +49,8 @@ class PaperOutputTest {
       Files.writeString(run.resolve("run.json"), "{run: {evaluation: {delta: 1}}}");
       Files.writeString(
           run.resolve("result.json"),
-          "{step: 2, scores: {'top1-X-acc': %s, loss: %s}}".formatted(accuracy, 1 - accuracy));
+          "{step: 2, diverged: false, seconds: 0, proposalBytes: 0, machine: {}, scores: {'top1-X-acc': %s, loss: %s}}"
+              .formatted(accuracy, 1 - accuracy));
       Files.writeString(run.resolve("eval"), "0\t0\ttop1-X-acc:0.1\n");
       if (rule.equals("a")) {
         Files.writeString(

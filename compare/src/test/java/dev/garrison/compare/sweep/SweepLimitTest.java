@@ -35,9 +35,12 @@ class SweepLimitTest {
 
   @Test
   void aStoredSweepAboveTheLimitOpens(@TempDir Path dir) throws IOException {
+    String entry =
+        "{cell: {values: {}}, tuned: {values: {}}, seed: 1, tuning: false, key: '', obstacle: ''}";
     Files.writeString(
         dir.resolve(SweepFile.NAME),
-        "{entries: " + Collections.nCopies(100_001, "{seed: 1}") + "}");
+        "{title: '', notes: [], command: '', grid: '', axes: [], entries: %s}"
+            .formatted(Collections.nCopies(100_001, entry)));
     assertEquals(100_001, SweepFile.read(dir).entries().size());
   }
 }

@@ -13,6 +13,7 @@ import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.Type;
+import java.nio.file.Path;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.List;
@@ -52,6 +53,9 @@ final class JsonAdapters implements TypeAdapterFactory {
           of(gson, Object.class), Boolean.class::cast, flag -> flag);
     } else if (raw == Instant.class) {
       return new Converted<>(gson.getAdapter(String.class), JsonAdapters::time, Instant::toString)
+          .nullSafe();
+    } else if (raw == Path.class) {
+      return new Converted<Path, String>(gson.getAdapter(String.class), Path::of, Path::toString)
           .nullSafe();
     } else if (raw.isEnum() && raw.isAnnotationPresent(Json.Hyphenated.class)) {
       var constants = Maps.uniqueIndex(List.of(raw.getEnumConstants()), JsonAdapters::word);

@@ -126,7 +126,7 @@ final class RecordAdapter extends TypeAdapter<Object> {
       value = components.get(key).adapter().read(in);
     } catch (JsonSyntaxException
         | IllegalStateException
-        | NumberFormatException
+        | IllegalArgumentException
         | ClassCastException
         | VerifyException e) {
       throw refusal(key, "has a wrong value", e);
@@ -138,14 +138,14 @@ final class RecordAdapter extends TypeAdapter<Object> {
     return value;
   }
 
-  private static Object inlined(Component part, JsonObject keys) {
+  private Object inlined(Component part, JsonObject keys) {
     if (part.accessor().getReturnType() == Optional.class) {
       Class<?> type = (Class<?>) JsonAdapters.argument(part.accessor().getGenericReturnType());
       if (!keys.has(key(type.getRecordComponents()[0]))) {
         return Optional.empty();
       }
     }
-    return part.adapter().fromJsonTree(keys);
+    return gson.fromJson(keys, part.accessor().getGenericReturnType());
   }
 
   private Object absent(String key, Component part) {
@@ -172,12 +172,13 @@ final class RecordAdapter extends TypeAdapter<Object> {
       } catch (ReflectiveOperationException e) {
         throw new IllegalStateException("cannot read " + part.accessor(), e);
       }
-      if (!part.inline() && !isLeftOut(key, part, value)) {
-        part.adapter().write(out.name(key), value);
-      } else if (part.inline() && part.adapter().toJsonTree(value) instanceof JsonObject inner) {
-        for (Map.Entry<String, JsonElement> member : inner.entrySet()) {
-          gson.toJson(member.getValue(), out.name(member.getKey()));
+      if (part.inline()) {
+        JsonElement inner = gson.toJsonTree(value, part.accessor().getGenericReturnType());
+        for (String name : inner instanceof JsonObject keys ? keys.keySet() : List.<String>of()) {
+          gson.toJson(inner.getAsJsonObject().get(name), out.name(name));
         }
+      } else if (!isLeftOut(key, part, value)) {
+        part.adapter().write(out.name(key), value);
       }
     }
     out.endObject();

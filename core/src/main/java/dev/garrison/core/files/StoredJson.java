@@ -72,18 +72,31 @@ public final class StoredJson<T extends Record> {
   /** Parses the text of a file. */
   public T parse(Path file, String text) {
     try {
-      if (format != null) {
-        Optional<JsonElement> version = Json.parse(text, Mark.class).format();
-        if (version.isPresent()) {
-          format.check(file, version.get().toString());
-        } else if (format.wasAlwaysMarked()) {
-          throw new JsonParseException("the key \"format\" is missing");
-        }
-      }
-      return Json.parse(text, type);
+      return checked(file, text);
     } catch (JsonParseException e) {
       throw damaged(file, e.getMessage()).because(e);
     }
+  }
+
+  /** Parses the text of a file; empty if it is damaged. A later format is still refused. */
+  public Optional<T> parseIntact(Path file, String text) {
+    try {
+      return Optional.of(checked(file, text));
+    } catch (JsonParseException damaged) {
+      return Optional.empty();
+    }
+  }
+
+  private T checked(Path file, String text) {
+    if (format != null) {
+      Optional<JsonElement> version = Json.parse(text, Mark.class).format();
+      if (version.isPresent()) {
+        format.check(file, version.get().toString());
+      } else if (format.wasAlwaysMarked()) {
+        throw new JsonParseException("the key \"format\" is missing");
+      }
+    }
+    return Json.parse(text, type);
   }
 
   /** Returns the refusal of a file, with a clause on what is wrong with it. */

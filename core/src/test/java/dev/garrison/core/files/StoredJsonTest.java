@@ -84,6 +84,15 @@ class StoredJsonTest {
     assertEquals(Double.NaN, Json.parse(text, Score.class).loss());
   }
 
+  @Test
+  void anInlineNumberMayBeInfinite() {
+    record Loss(double loss) {}
+    record Result(@Json.Inline Loss last) {}
+    Result diverged = new Result(new Loss(Double.POSITIVE_INFINITY));
+    assertEquals("{\"loss\":Infinity}", Json.COMPACT.text(diverged));
+    assertEquals(diverged, Json.parse("{\"loss\":Infinity}", Result.class));
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

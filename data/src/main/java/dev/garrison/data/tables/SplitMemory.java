@@ -8,19 +8,14 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.MultimapBuilder;
 import com.google.common.collect.Multiset;
 import com.google.common.primitives.ImmutableLongArray;
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParseException;
-import com.google.gson.JsonParser;
 import dev.garrison.core.Seed;
-import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.data.splits.HeldOut;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.BitSet;
@@ -32,14 +27,19 @@ import java.util.stream.IntStream;
  * split at random, as in a rehearsal; rows that come later go by their hash. Used once.
  */
 final class SplitMemory {
-  private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
+  private static final StoredJson<Stored> JSON =
+      new StoredJson<>(
+          Stored.class,
+          StoredFormat.SITE_DATA,
+          Json.COMPACT,
+          "restore it, or delete it to split anew");
 
-  /**
-   * The file's content, which may be too long for {@code UserJson}.
-   *
-   * @param rows in Base64, nine bytes each: the hash, and 1 for a test row
-   */
-  private record Stored(int format, double share, long seed, String rows) {}
+  /** The file has nine bytes for each row, in Base64: the hash, and 1 for a test row. */
+  private record Stored(double share, long seed, String rows) {
+    Stored {
+      Preconditions.checkArgument(Base64.getDecoder().decode(rows).length % (Long.BYTES + 1) == 0);
+    }
+  }
 
   private final Path file;
   private final TableRequest request;
@@ -56,9 +56,7 @@ final class SplitMemory {
   }
 
   HeldOut divide(ImmutableLongArray keys, HeldOut atRandom, Seed seed, Notes notes) {
-    if (Files.exists(file)) {
-      read(notes);
-    }
+    JSON.find(file).ifPresent(stored -> recall(stored, notes));
     remembered = sides.size();
     boolean known = keys.stream().anyMatch(sides::containsKey);
     if (!known && remembered > 0) {
@@ -87,28 +85,15 @@ final class SplitMemory {
     return HeldOut.exactly(keys.length(), test);
   }
 
-  private void read(Notes notes) {
-    try {
-      JsonObject json = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
-      StoredFormat.SITE_DATA.check(file, json);
-      Stored stored = GSON.fromJson(json, Stored.class);
-      Preconditions.checkArgument(stored.rows() != null);
-      if (stored.share() != request.testShare() || stored.seed() != request.dataSeed()) {
-        notes.warn(
-            "test-share or data-seed has changed, so the test rows are drawn anew, and former training rows are among them");
-        return;
-      }
-      ByteBuffer rows = ByteBuffer.wrap(Base64.getDecoder().decode(stored.rows()));
-      Preconditions.checkArgument(rows.remaining() % (Long.BYTES + 1) == 0);
-      while (rows.hasRemaining()) {
-        sides.put(rows.getLong(), rows.get() == 1);
-      }
-    } catch (IOException
-        | JsonParseException
-        | IllegalStateException
-        | IllegalArgumentException e) {
-      throw new UserException(
-          file + ": is damaged or unreadable; restore it, or delete it to split anew", e);
+  private void recall(Stored stored, Notes notes) {
+    if (stored.share() != request.testShare() || stored.seed() != request.dataSeed()) {
+      notes.warn(
+          "test-share or data-seed has changed, so the test rows are drawn anew, and former training rows are among them");
+      return;
+    }
+    ByteBuffer rows = ByteBuffer.wrap(Base64.getDecoder().decode(stored.rows()));
+    while (rows.hasRemaining()) {
+      sides.put(rows.getLong(), rows.get() == 1);
     }
   }
 
@@ -121,10 +106,9 @@ final class SplitMemory {
     sides.forEach((key, test) -> rows.putLong(key).put((byte) (test ? 1 : 0)));
     Stored stored =
         new Stored(
-            StoredFormat.SITE_DATA.current(),
             request.testShare(),
             request.dataSeed(),
             Base64.getEncoder().encodeToString(rows.array()));
-    Durable.writePrivate(file, (GSON.toJson(stored) + "\n").getBytes(UTF_8));
+    Durable.writePrivate(file, JSON.text(stored).getBytes(UTF_8));
   }
 }

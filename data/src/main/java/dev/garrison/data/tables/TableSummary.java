@@ -7,10 +7,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
-import com.google.gson.FormattingStyle;
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.data.cells.DurationUnit;
@@ -26,11 +24,6 @@ import java.util.stream.Stream;
 
 /** A table's counts, moments and frequent categories, which a site hands over. Immutable. */
 public final class TableSummary {
-  private static final Gson GSON =
-      new GsonBuilder()
-          .disableHtmlEscaping()
-          .setFormattingStyle(FormattingStyle.COMPACT.withSpaceAfterSeparators(true))
-          .create();
 
   private final int rows;
   private final int minCount;
@@ -93,12 +86,12 @@ public final class TableSummary {
             rows,
             minCount,
             missingValues
-                .map(list -> "\n  \"missing-values\": " + GSON.toJson(list) + ",")
+                .map(list -> "\n  \"missing-values\": " + Json.SPACED.text(list) + ",")
                 .orElse(""),
             columns.values().stream()
-                .map(column -> GSON.toJson(column.toJson()))
+                .map(column -> Json.SPACED.text(column.toJson()))
                 .collect(Collectors.joining(",\n    ")),
-            GSON.toJson(label.toJson()));
+            Json.SPACED.text(label.toJson()));
   }
 
   /** The summaries, with each column's durations in the unit that most of them have. */

@@ -7,7 +7,6 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.hash.Hashing;
 import com.google.common.io.Resources;
-import com.google.gson.Gson;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.PrivateFolder;
@@ -16,6 +15,7 @@ import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.TfConfig;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Json;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
@@ -197,6 +197,6 @@ public record Manifests(
   }
 
   private static String json(Object value) {
-    return new Gson().toJson(value);
+    return Json.COMPACT.text(value);
   }
 }

@@ -1,10 +1,9 @@
 package dev.garrison.deploy.spark;
 
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.sources.PackedSources;
 import dev.garrison.data.sources.SourceAudit;
@@ -50,8 +49,6 @@ import org.apache.logging.log4j.LogManager;
  * Thread-safe.
  */
 public final class SparkLibrary {
-  private static final Gson PANEL_JSON =
-      new GsonBuilder().serializeSpecialFloatingPointValues().create();
 
   /** Takes the consumer of all log lines of this class loader. */
   public SparkLibrary(Consumer<String> log) {
@@ -145,7 +142,7 @@ public final class SparkLibrary {
             SchemaAnnotations.parse(schema, Schema.FILE_NAME),
             TableFormat.AUTO);
     List<SourceFinding> findings = SourceAudit.of(table.load(file, Optional.of(column))).findings();
-    return PANEL_JSON.toJson(findings).getBytes(StandardCharsets.UTF_8);
+    return Json.COMPACT.text(findings).getBytes(StandardCharsets.UTF_8);
   }
 
   public String packSources(
@@ -153,12 +150,11 @@ public final class SparkLibrary {
     List<SourceFinding> judged =
         panels.stream()
             .map(panel -> new String(panel, StandardCharsets.UTF_8))
-            .flatMap(json -> Stream.of(PANEL_JSON.fromJson(json, SourceFinding[].class)))
+            .flatMap(json -> Stream.of(Json.parse(json, SourceFinding[].class)))
             .toList();
-    return new Gson()
-        .toJson(
-            PackedSources.pack(
-                column, judged, rows, Optional.ofNullable(workers), Optional.ofNullable(f)));
+    return Json.COMPACT.text(
+        PackedSources.pack(
+            column, judged, rows, Optional.ofNullable(workers), Optional.ofNullable(f)));
   }
 
   public Function<byte[], Function<byte[], double[]>> model(

@@ -67,6 +67,18 @@ public final class Architecture {
         .check(classes);
   }
 
+  /** Fails where a class builds a Gson of its own, which would accept missing keys. */
+  public static void assertOneJsonMapper(JavaClasses classes) {
+    noClasses()
+        .that()
+        .haveNameNotMatching("dev\\.garrison\\.core\\.files\\.(Json|JsonAdapters|RecordAdapter)")
+        .should()
+        .dependOnClassesThat()
+        .haveNameMatching("com\\.google\\.gson\\.Gson(Builder)?")
+        .because("Json and StoredJson map all records")
+        .check(classes);
+  }
+
   /**
    * Fails where anything but a program ends the process.
    *

@@ -9,11 +9,9 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import com.google.gson.FormattingStyle;
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.UserJson;
@@ -43,12 +41,6 @@ public final class Manifest {
   /** The keys of its file. */
   public static final ImmutableList<String> KEYS =
       ImmutableList.of(StoredFormat.KEY, "schema", "reading", "folders", "left-out", "shards");
-
-  private static final Gson GSON =
-      new GsonBuilder()
-          .disableHtmlEscaping()
-          .setFormattingStyle(FormattingStyle.COMPACT.withSpaceAfterSeparators(true))
-          .create();
 
   private final Schema schema;
   private final SchemaAnnotations annotations;
@@ -213,10 +205,10 @@ public final class Manifest {
         .formatted(
             StoredFormat.MANIFEST.current(),
             schemaJson().indent(2).strip(),
-            GSON.toJson(reading),
-            GSON.toJson(folders),
-            leftOut.isEmpty() ? "" : "\n  \"left-out\": " + GSON.toJson(leftOut) + ",",
-            shards.stream().map(GSON::toJson).collect(Collectors.joining(",\n    ")));
+            Json.SPACED.text(reading),
+            Json.SPACED.text(folders),
+            leftOut.isEmpty() ? "" : "\n  \"left-out\": " + Json.SPACED.text(leftOut) + ",",
+            shards.stream().map(Json.SPACED::text).collect(Collectors.joining(",\n    ")));
   }
 
   /** Refuses a manifest that is beyond the limits of its reader, and otherwise returns its text. */

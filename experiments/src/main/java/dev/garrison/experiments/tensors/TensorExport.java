@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.Maps;
 import com.google.common.io.ByteSource;
-import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import dev.garrison.core.files.Json;
 import dev.garrison.experiments.tensors.StoredTensor.Block;
 import dev.garrison.experiments.tensors.TensorRoles.Role;
 import java.io.IOException;
@@ -31,7 +31,7 @@ import java.util.stream.Stream;
  * any thread.
  */
 final class TensorExport {
-  private static final Gson GSON = new Gson();
+
   private static final String BASE = "base_model.safetensors";
 
   /** What DataParallel, Opacus and torch.compile add to a name. */
@@ -102,7 +102,7 @@ final class TensorExport {
       Files.write(dir.resolve(file.getKey()), file.getValue().read());
     }
     if (!labels.names().isEmpty()) {
-      Files.writeString(dir.resolve("labels.json"), GSON.toJson(labels.names()) + "\n");
+      Files.writeString(dir.resolve("labels.json"), Json.COMPACT.text(labels.names()) + "\n");
     }
   }
 
@@ -141,13 +141,14 @@ final class TensorExport {
         new TreeMap<>(Maps.transformValues(files.metadata(), value -> value.tree()));
     List<String> state =
         Stream.of(Role.STATE, Role.FROZEN).flatMap(role -> roles.names(role).stream()).toList();
-    all.put(TensorRoles.STATE, GSON.toJson(state));
-    all.put(TensorRoles.FROZEN, GSON.toJson(roles.names(Role.FROZEN)));
-    all.put(TensorRoles.LOCAL, GSON.toJson(roles.names(Role.LOCAL)));
-    all.put(TensorRoles.TIED, GSON.toJson(Maps.toMap(roles.names(Role.TIED), roles::source)));
-    all.put("garrison.adapter", GSON.toJson(Maps.transformValues(completed, StoredTensor::name)));
+    all.put(TensorRoles.STATE, Json.COMPACT.text(state));
+    all.put(TensorRoles.FROZEN, Json.COMPACT.text(roles.names(Role.FROZEN)));
+    all.put(TensorRoles.LOCAL, Json.COMPACT.text(roles.names(Role.LOCAL)));
+    all.put(TensorRoles.TIED, Json.COMPACT.text(Maps.toMap(roles.names(Role.TIED), roles::source)));
+    all.put(
+        "garrison.adapter", Json.COMPACT.text(Maps.transformValues(completed, StoredTensor::name)));
     if (!base.isEmpty()) {
-      all.put("garrison.base", GSON.toJson(Maps.transformValues(base, StoredTensor::name)));
+      all.put("garrison.base", Json.COMPACT.text(Maps.transformValues(base, StoredTensor::name)));
     }
     return all;
   }
@@ -164,15 +165,15 @@ final class TensorExport {
             .sorted(Comparator.comparingInt(name -> -tensors.get(name).type().bytes))
             .toList();
     JsonObject header = new JsonObject();
-    header.add(Safetensors.METADATA, GSON.toJsonTree(metadata));
+    header.add(Safetensors.METADATA, Json.COMPACT.tree(metadata));
     long from = 0;
     for (String name : names) {
       StoredTensor tensor = tensors.get(name);
       long to = from + tensor.size() * tensor.type().bytes;
       JsonObject entry = new JsonObject();
       entry.addProperty("dtype", tensor.type().name());
-      entry.add("shape", GSON.toJsonTree(tensor.shape()));
-      entry.add("data_offsets", GSON.toJsonTree(List.of(from, to)));
+      entry.add("shape", Json.COMPACT.tree(tensor.shape()));
+      entry.add("data_offsets", Json.COMPACT.tree(List.of(from, to)));
       header.add(name, entry);
       from = to;
     }

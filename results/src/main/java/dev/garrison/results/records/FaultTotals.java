@@ -1,14 +1,10 @@
 package dev.garrison.results.records;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
-import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.core.text.UserJson;
+import dev.garrison.core.files.StoredJson;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
@@ -26,6 +22,8 @@ public record FaultTotals(long skipped, long missing, long malformed) {
   public static final FaultTotals NONE = new FaultTotals(0, 0, 0);
 
   private static final String FILE = "metrics-totals.json";
+  private static final StoredJson<FaultTotals> JSON =
+      new StoredJson<>(FaultTotals.class, StoredFormat.STATUS, Json.COMPACT, "delete it");
 
   /** Reads the totals of a file, and passes on its rows. */
   public static FaultTotals read(Path metrics, Consumer<StepMetrics> eachRow) throws IOException {
@@ -41,25 +39,13 @@ public record FaultTotals(long skipped, long missing, long malformed) {
     FaultTotals totals =
         read(metrics, row -> removed[0] = row.step() > step ? removed[0].plus(row) : removed[0]);
     if (!removed[0].equals(NONE)) {
-      JsonObject json = StoredFormat.STATUS.newObject();
-      json.addProperty("skipped", totals.skipped());
-      json.addProperty("missing", totals.missing());
-      json.addProperty("malformed", totals.malformed());
-      Durable.write(metrics.resolveSibling(FILE), (json + "\n").getBytes(UTF_8));
+      JSON.write(metrics.resolveSibling(FILE), totals);
     }
   }
 
   private static FaultTotals stored(Path file) {
-    if (!Files.exists(file)) {
-      return NONE;
-    }
     try {
-      UserJson json = UserJson.read(file);
-      StoredFormat.STATUS.check(file, json.get(StoredFormat.KEY).word());
-      return new FaultTotals(
-          (long) json.get("skipped").real(),
-          (long) json.get("missing").real(),
-          (long) json.get("malformed").real());
+      return JSON.find(file).orElse(NONE);
     } catch (UserException e) {
       LogManager.getLogger()
           .warn("{}; the counters of /metrics do without this file", e.getMessage());

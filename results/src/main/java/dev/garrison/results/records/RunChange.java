@@ -1,12 +1,9 @@
 package dev.garrison.results.records;
 
-import static com.google.common.collect.ImmutableList.toImmutableList;
-
 import com.google.common.collect.ImmutableList;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.garrison.core.files.Json;
 import java.util.List;
-import java.util.stream.StreamSupport;
 
 /**
  * A step at which a run was resumed with other settings. Immutable.
@@ -14,7 +11,7 @@ import java.util.stream.StreamSupport;
  * @param step updates made before the change
  * @param what a line for each change: the option and both values
  */
-public record RunChange(long step, ImmutableList<String> what) {
+public record RunChange(long step, List<String> what) {
   private static final int MOST_LINES = 5;
   private static final int LONGEST_LINE = 100;
 
@@ -25,21 +22,8 @@ public record RunChange(long step, ImmutableList<String> what) {
    */
   public static ImmutableList<RunChange> all(JsonObject run) {
     return run.has("changes")
-        ? elements(run.get("changes")).stream()
-            .map(JsonElement::getAsJsonObject)
-            .map(
-                change ->
-                    new RunChange(
-                        change.get("step").getAsLong(),
-                        elements(change.get("what")).stream()
-                            .map(JsonElement::getAsString)
-                            .collect(toImmutableList())))
-            .collect(toImmutableList())
+        ? ImmutableList.copyOf(Json.parse(run.get("changes"), RunChange[].class))
         : ImmutableList.of();
-  }
-
-  private static List<JsonElement> elements(JsonElement array) {
-    return StreamSupport.stream(array.getAsJsonArray().spliterator(), false).toList();
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.garrison.results.records;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.sites.federation.Tenure;
+import dev.garrison.sites.federation.SitesFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,7 +52,7 @@ public record RunCurves(
     List<EvaluationLine> lines =
         evaluations.isPresent() ? EvaluationFile.read(evaluations.get()) : List.of();
     // A step of attackers alone has no loss either, but training or an evaluation follows it
-    boolean sitesMayWithhold = Files.exists(metrics.resolveSibling(Tenure.FILE));
+    boolean sitesMayWithhold = Files.exists(metrics.resolveSibling(SitesFile.NAME));
     if (!sitesMayWithhold
         && endsWithoutLoss.get() > lines.stream().mapToLong(EvaluationLine::step).max().orElse(0)) {
       diverged.add(endsWithoutLoss.get());

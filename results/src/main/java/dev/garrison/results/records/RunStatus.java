@@ -1,19 +1,11 @@
 package dev.garrison.results.records;
 
 import com.google.common.base.Ascii;
-import com.google.common.base.Enums;
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
-import com.google.gson.Gson;
-import com.google.gson.JsonObject;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.core.text.Escape;
-import dev.garrison.core.text.UserJson;
-import dev.garrison.sites.federation.SiteFiles;
 import dev.garrison.sites.server.Attendance;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +29,7 @@ public record RunStatus(
     Instant since,
     Instant heartbeat,
     Instant progress,
-    Attendance sites,
+    @Json.Inline Attendance sites,
     Map<String, String> notes,
     String reason) {
   /** The file's name in a run's folder. */
@@ -46,7 +38,15 @@ public record RunStatus(
   /** A server that writes nothing for so long is dead. */
   public static final Duration DEAD_AFTER = Duration.ofSeconds(15);
 
+  private static final StoredJson<RunStatus> JSON =
+      new StoredJson<>(
+          RunStatus.class,
+          StoredFormat.STATUS,
+          Json.INDENTED,
+          "start the server again, which replaces it");
+
   /** A run's states. A server never writes stalled or dead: its reader infers them. */
+  @Json.Hyphenated
   public enum State {
     WAITING,
     TRAINING,
@@ -73,53 +73,13 @@ public record RunStatus(
   }
 
   /** The status in a run's folder; empty for a run without real sites, or of an earlier release. */
-  public static Optional<RunStatus> read(Path dir) throws IOException {
-    Path file = dir.resolve(FILE);
-    UserJson json;
-    try {
-      json = UserJson.parse(file.toString(), Files.readString(file));
-    } catch (NoSuchFileException none) {
-      return Optional.empty();
-    }
-    StoredFormat.STATUS.check(file, json.get(StoredFormat.KEY).word());
-    return Optional.of(
-        new RunStatus(
-            Enums.getIfPresent(State.class, Ascii.toUpperCase(json.get("state").text()))
-                .toJavaUtil()
-                .orElseThrow(() -> json.get("state").expected("a run's state")),
-            SiteFiles.instant(json.get("since")),
-            SiteFiles.instant(json.get("heartbeat")),
-            SiteFiles.instant(json.get("progress")),
-            new Attendance(
-                (long) json.get("step").real(),
-                json.get("needed").integer(),
-                names(json, "present"),
-                names(json, "absent"),
-                names(json, "owing")),
-            ImmutableMap.copyOf(Maps.transformValues(json.get("notes").members(), UserJson::text)),
-            json.get("reason").text()));
-  }
-
-  private static List<String> names(UserJson json, String key) {
-    return json.get(key).items().stream().map(UserJson::text).toList();
+  public static Optional<RunStatus> read(Path dir) {
+    return JSON.find(dir.resolve(FILE));
   }
 
   /** The file's text. */
   public String toJson() {
-    Gson gson = new Gson();
-    JsonObject json = StoredFormat.STATUS.newObject();
-    json.addProperty("state", state.word());
-    json.addProperty("since", since.toString());
-    json.addProperty("heartbeat", heartbeat.toString());
-    json.addProperty("progress", progress.toString());
-    json.addProperty("step", sites.step());
-    json.addProperty("needed", sites.needed());
-    json.add("present", gson.toJsonTree(sites.present()));
-    json.add("absent", gson.toJsonTree(sites.absent()));
-    json.add("owing", gson.toJsonTree(sites.owing()));
-    json.add("notes", gson.toJsonTree(notes));
-    json.addProperty("reason", reason);
-    return SiteFiles.text(json);
+    return JSON.text(this);
   }
 
   /**

@@ -1,30 +1,48 @@
 package dev.garrison.results.scores;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.google.common.base.Preconditions;
 import com.google.common.collect.Streams;
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
+import com.google.gson.annotations.SerializedName;
 import dev.garrison.core.UserException;
-import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
+import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.results.records.EvaluationLine;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
  * All scores of a run's model at one step, and the warnings about it: {@code scores.json}.
  * Immutable.
+ *
+ * @param step of the scored model
+ * @param warnings what may have harmed the training, a line each
+ * @param isPooled whether the test examples are those of all rehearsed sites together
+ * @param test the scores on the test examples; empty if only real sites have such examples
+ * @param validation the scores on the examples that were held out from training, if any were
+ * @param sites the rehearsed sites, in the order of their data
+ * @param lasting the warnings about events during training, which still hold after a resume
+ * @param joint the joint model's scores at those sites, if the sites keep models of their own
+ * @param table empty for other data, for sites, and for a private run
+ * @param unsuspected the scores on the test rows that no suspect supplied, if suspects supplied
+ *     some
  */
-public final class Scorecard {
+public record Scorecard(
+    long step,
+    List<String> warnings,
+    @SerializedName("pooled") boolean isPooled,
+    Optional<Scores> test,
+    Optional<Scores> validation,
+    List<Site> sites,
+    @Json.Default(value = "[]", written = false) List<String> lasting,
+    Optional<List<Site>> joint,
+    Optional<TableCard> table,
+    Optional<Scores> unsuspected) {
   /** The file's name in a run's folder. */
   public static final String FILE = "scores.json";
 
@@ -34,9 +52,9 @@ public final class Scorecard {
   /** Begins the keys of the scores without the test rows of suspects. */
   public static final String UNSUSPECTED = "unsuspected-";
 
-  private static final int FORMAT = 1;
-  private static final Gson GSON =
-      new GsonBuilder().disableHtmlEscaping().serializeSpecialFloatingPointValues().create();
+  private static final StoredJson<Scorecard> JSON =
+      new StoredJson<>(
+          Scorecard.class, StoredFormat.RUN_RECORDS, Json.COMPACT, "restore it, or delete it");
 
   /**
    * A rehearsed site.
@@ -44,56 +62,28 @@ public final class Scorecard {
    * @param name its seat, and the name of its data
    * @param scores on its own test examples
    */
-  public record Site(String name, Scores scores) {
-    /** Requires both parts. */
-    public Site {
-      Objects.requireNonNull(name);
-      Objects.requireNonNull(scores);
-    }
-  }
+  public record Site(String name, Scores scores) {}
 
-  /** The file's contents; scores and lasting warnings that a run lacks are null. */
-  private record Stored(
-      int format,
-      long step,
-      List<String> warnings,
-      boolean pooled,
-      Scores test,
-      Scores validation,
-      List<Site> sites,
-      List<String> lasting,
-      List<Site> joint,
-      TableCard table,
-      Scores unsuspected) {
-    Stored {
-      lasting = lasting == null || lasting.isEmpty() ? null : List.copyOf(lasting);
-      Preconditions.checkArgument(format == FORMAT, "format: %s", format);
-      warnings = List.copyOf(warnings);
-      sites = List.copyOf(sites);
-    }
-  }
-
-  private final Stored stored;
-
-  private Scorecard(Stored stored) {
-    this.stored = stored;
+  /** Copies the lists. */
+  public Scorecard {
+    warnings = List.copyOf(warnings);
+    sites = List.copyOf(sites);
+    lasting = List.copyOf(lasting);
   }
 
   /** A card without sites and warnings. */
   public static Scorecard of(long step, Optional<Scores> test, Optional<Scores> validation) {
     return new Scorecard(
-        new Stored(
-            FORMAT,
-            step,
-            List.of(),
-            false,
-            test.orElse(null),
-            validation.map(Scores::withoutDiagnostics).orElse(null),
-            List.of(),
-            List.of(),
-            null,
-            null,
-            null));
+        step,
+        List.of(),
+        false,
+        test,
+        validation.map(Scores::withoutDiagnostics),
+        List.of(),
+        List.of(),
+        Optional.empty(),
+        Optional.empty(),
+        Optional.empty());
   }
 
   /** A card without any scores. */
@@ -104,18 +94,16 @@ public final class Scorecard {
   /** This card with sites. Their pooled scores serve as test scores if it has none. */
   public Scorecard withSites(List<String> names, Scoring.Parts parts) {
     return new Scorecard(
-        new Stored(
-            FORMAT,
-            step(),
-            warnings(),
-            test().isEmpty(),
-            test().orElse(parts.pooled()),
-            stored.validation(),
-            Streams.zip(names.stream(), parts.each().stream(), Site::new).toList(),
-            lasting(),
-            null,
-            stored.table(),
-            stored.unsuspected()));
+        step,
+        warnings,
+        test.isEmpty(),
+        Optional.of(test.orElse(parts.pooled())),
+        validation,
+        Streams.zip(names.stream(), parts.each().stream(), Site::new).toList(),
+        lasting,
+        Optional.empty(),
+        table,
+        unsuspected);
   }
 
   /**
@@ -124,18 +112,16 @@ public final class Scorecard {
    */
   public Scorecard withPersonal(List<Scores> each) {
     return new Scorecard(
-        new Stored(
-            FORMAT,
-            step(),
-            warnings(),
-            isPooled(),
-            stored.test(),
-            stored.validation(),
-            Streams.zip(sites().stream().map(Site::name), each.stream(), Site::new).toList(),
-            lasting(),
-            sites(),
-            stored.table(),
-            stored.unsuspected()));
+        step,
+        warnings,
+        isPooled,
+        test,
+        validation,
+        Streams.zip(sites.stream().map(Site::name), each.stream(), Site::new).toList(),
+        lasting,
+        Optional.of(sites),
+        table,
+        unsuspected);
   }
 
   /** This card with other warnings. */
@@ -146,35 +132,14 @@ public final class Scorecard {
   /** The same, and says which of them are {@link #lasting}. */
   public Scorecard withWarnings(List<String> warnings, List<String> lasting) {
     return new Scorecard(
-        new Stored(
-            FORMAT,
-            step(),
-            warnings,
-            isPooled(),
-            stored.test(),
-            stored.validation(),
-            sites(),
-            lasting,
-            stored.joint(),
-            stored.table(),
-            stored.unsuspected()));
+        step, warnings, isPooled, test, validation, sites, lasting, joint, table, unsuspected);
   }
 
   /** This card with findings about the run's table. */
-  public Scorecard withTable(TableCard table) {
+  public Scorecard withTable(TableCard findings) {
+    Optional<TableCard> table = Optional.of(findings);
     return new Scorecard(
-        new Stored(
-            FORMAT,
-            step(),
-            warnings(),
-            isPooled(),
-            stored.test(),
-            stored.validation(),
-            sites(),
-            lasting(),
-            stored.joint(),
-            table,
-            stored.unsuspected()));
+        step, warnings, isPooled, test, validation, sites, lasting, joint, table, unsuspected);
   }
 
   /**
@@ -182,59 +147,9 @@ public final class Scorecard {
    * verdict.
    */
   public Scorecard withUnsuspected(Scores scores) {
+    Optional<Scores> unsuspected = Optional.of(scores.withoutDiagnostics());
     return new Scorecard(
-        new Stored(
-            FORMAT,
-            step(),
-            warnings(),
-            isPooled(),
-            stored.test(),
-            stored.validation(),
-            sites(),
-            lasting(),
-            stored.joint(),
-            stored.table(),
-            scores.withoutDiagnostics()));
-  }
-
-  /** Returns those scores; empty unless suspects supplied some of the test rows. */
-  public Optional<Scores> unsuspected() {
-    return Optional.ofNullable(stored.unsuspected());
-  }
-
-  /** Empty for other data, for sites, and for a private run. */
-  public Optional<TableCard> table() {
-    return Optional.ofNullable(stored.table());
-  }
-
-  /** The warnings about events during training, which still hold after a resume. */
-  public List<String> lasting() {
-    return Objects.requireNonNullElse(stored.lasting(), List.of());
-  }
-
-  /** The step of the scored model. */
-  public long step() {
-    return stored.step();
-  }
-
-  /** The scores on the test examples; empty if only real sites have such examples. */
-  public Optional<Scores> test() {
-    return Optional.ofNullable(stored.test());
-  }
-
-  /** Whether the test examples are those of all rehearsed sites together. */
-  public boolean isPooled() {
-    return stored.pooled();
-  }
-
-  /** The scores on the examples that were held out from training, if any were. */
-  public Optional<Scores> validation() {
-    return Optional.ofNullable(stored.validation());
-  }
-
-  /** The rehearsed sites, in the order of their data. */
-  public List<Site> sites() {
-    return stored.sites();
+        step, warnings, isPooled, test, validation, sites, lasting, joint, table, unsuspected);
   }
 
   /** The first site with the worst score, among those where it is defined. */
@@ -250,11 +165,6 @@ public final class Scorecard {
    */
   public List<String> useless() {
     return unsuspected().or(this::test).map(Scores::useless).orElse(List.of());
-  }
-
-  /** What may have harmed the training, a line each. */
-  public List<String> warnings() {
-    return stored.warnings();
   }
 
   /** The scores by their keys in {@code eval}, except accuracy and loss on test and validation. */
@@ -292,7 +202,7 @@ public final class Scorecard {
 
   /** Replaces the file in a run's folder. */
   public void write(Path dir) throws IOException {
-    Durable.write(dir.resolve(FILE), GSON.toJson(stored) + "\n");
+    JSON.write(dir.resolve(FILE), this);
   }
 
   /**
@@ -300,17 +210,7 @@ public final class Scorecard {
    *
    * @throws UserException if it is damaged or has another format
    */
-  public static Optional<Scorecard> read(Path dir) throws IOException {
-    Path file = dir.resolve(FILE);
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    String text = new String(Files.readAllBytes(file), UTF_8);
-    try {
-      return Optional.of(new Scorecard(Objects.requireNonNull(GSON.fromJson(text, Stored.class))));
-    } catch (RuntimeException e) {
-      // Gson wraps what a record's constructor throws in a plain RuntimeException
-      throw new UserException(FILE + " is damaged, or was written by a newer Garrison.", e);
-    }
+  public static Optional<Scorecard> read(Path dir) {
+    return JSON.find(dir, FILE);
   }
 }

@@ -48,10 +48,10 @@ public record Scores(
 
   /** Copies the collections, and checks that the parts fit each other. */
   public Scores {
-    Objects.requireNonNull(constant);
+
     values = ImmutableMap.copyOf(values);
     classes = List.copyOf(classes);
-    classes.forEach(one -> Objects.requireNonNull(one.name()));
+
     for (Diagnostics.Confusion cell : diagnostics.confusions()) {
       Objects.checkIndex(cell.actual(), classes.size());
       Objects.checkIndex(cell.predicted(), classes.size());

@@ -10,18 +10,16 @@ import com.google.common.primitives.Ints;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.text.UserJson;
 import dev.garrison.results.records.MetricsFile;
 import dev.garrison.results.records.ProposalStats;
 import dev.garrison.results.records.ProposalStatsFile;
 import dev.garrison.results.records.StepMetrics;
 import dev.garrison.results.scores.DataNames;
 import dev.garrison.results.scores.Scorecard;
-import dev.garrison.sites.federation.SiteFiles;
 import dev.garrison.sites.federation.SiteStatus;
+import dev.garrison.sites.federation.SitesFile;
 import dev.garrison.sites.federation.Tenure;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -44,7 +42,7 @@ public final class Roster {
   private final List<ProposalStats> stats;
   private final ListMultimap<Integer, ProposalStats> statsBySeat;
   private final List<WorkerRow> seats;
-  private final Optional<UserJson> sites;
+  private final Optional<SitesFile> sites;
   private final boolean rehearsed;
   private final List<Participant> participants;
   private final List<Scorecard.Site> scored;
@@ -57,11 +55,7 @@ public final class Roster {
     seats = WorkerRow.read(dir.resolve("workers.csv"));
     stats = ProposalStatsFile.read(dir);
     statsBySeat = Multimaps.index(stats, ProposalStats::worker);
-    Path file = dir.resolve(Tenure.FILE);
-    sites =
-        Files.exists(file)
-            ? Optional.of(SiteFiles.parse(file, Files.readString(file)))
-            : Optional.empty();
+    sites = SitesFile.JSON.find(dir.resolve(SitesFile.NAME));
     Optional<String> data =
         Optional.ofNullable(identity.getAsJsonObject("experiment"))
             .filter(experiment -> experiment.get("name").getAsString().equals("sites"))
@@ -69,7 +63,7 @@ public final class Roster {
             .map(JsonElement::getAsString)
             .filter(text -> !text.equals("unset"));
     rehearsed = data.isPresent();
-    participants = sites.isPresent() ? sites(Tenure.all(sites.get())) : workers(data);
+    participants = sites.isPresent() ? sites(sites.get().sites()) : workers(data);
   }
 
   private void add(StepMetrics row) {
@@ -198,14 +192,11 @@ public final class Roster {
 
   /** What is known of real sites beside their seats. */
   public List<SiteStatus> statuses() {
-    return sites.map(SiteStatus::all).orElse(List.of());
+    return sites.map(SitesFile::statuses).orElse(List.of());
   }
 
   /** The invited sites that have not joined. */
   public List<String> awaited() {
-    return sites.stream()
-        .flatMap(json -> json.get("awaited").items().stream())
-        .map(UserJson::text)
-        .toList();
+    return sites.map(SitesFile::awaited).orElse(List.of());
   }
 }

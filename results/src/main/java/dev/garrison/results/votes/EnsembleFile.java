@@ -1,15 +1,13 @@
 package dev.garrison.results.votes;
 
-import com.google.gson.JsonArray;
+import com.google.common.base.Preconditions;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
-import com.google.gson.JsonPrimitive;
 import dev.garrison.core.UserException;
-import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.core.text.Escape;
-import dev.garrison.core.text.UserJson;
 import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +27,17 @@ public record EnsembleFile(
   /** The file's name. */
   public static final String NAME = "ensemble-models.json";
 
+  private record Stored(
+      Optional<String> condition, Optional<String> source, int f, List<JsonObject> schemas) {
+    Stored {
+      Preconditions.checkArgument(f >= 0 && schemas.size() > 2L * f);
+    }
+  }
+
+  private static final StoredJson<Stored> JSON =
+      new StoredJson<>(
+          Stored.class, StoredFormat.ENSEMBLE, Json.COMPACT, "copy the whole folder again");
+
   /** Whether a folder holds an ensemble. */
   public static boolean isIn(Path dir) {
     return Files.isRegularFile(dir.resolve(NAME));
@@ -46,33 +55,19 @@ public record EnsembleFile(
    */
   public static EnsembleFile read(Path dir) {
     Path file = dir.resolve(NAME);
-    UserJson stored = UserJson.read(file);
-    if (stored.tree() instanceof JsonObject json
-        && StoredFormat.ENSEMBLE.check(file, json).isPresent()
-        && json.get("f") instanceof JsonPrimitive f
-        && f.toString().matches("\\d{1,9}")
-        && json.get("schemas") instanceof JsonArray schemas
-        && schemas.size() > 2 * f.getAsInt()) {
-      return new EnsembleFile(
-          f.getAsInt(),
-          schemas.asList().stream()
-              .map(one -> Schema.parse(one.toString(), file.toString()))
-              .toList(),
-          stored.find("condition").map(UserJson::text).map(Escape::oneLine),
-          stored.find("source").map(UserJson::text));
-    }
-    throw new UserException(file + ": is damaged; copy the whole folder again");
+    Stored stored = JSON.read(file);
+    return new EnsembleFile(
+        stored.f,
+        stored.schemas.stream().map(one -> Schema.parse(one.toString(), file.toString())).toList(),
+        stored.condition.map(Escape::oneLine),
+        stored.source);
   }
 
   /** Replaces a folder's file. */
   public void write(Path dir) {
-    JsonObject json = StoredFormat.ENSEMBLE.newObject();
-    condition.ifPresent(text -> json.addProperty("condition", text));
-    sourceColumn.ifPresent(name -> json.addProperty("source", name));
-    json.addProperty("f", f);
-    JsonArray all = new JsonArray();
-    schemas.forEach(schema -> all.add(JsonParser.parseString(schema.toJson())));
-    json.add("schemas", all);
-    UncheckedIo.run(() -> Durable.write(dir.resolve(NAME), json + "\n"));
+    List<JsonObject> all =
+        schemas.stream().map(one -> Json.parse(one.toJson(), JsonObject.class)).toList();
+    UncheckedIo.run(
+        () -> JSON.write(dir.resolve(NAME), new Stored(condition, sourceColumn, f, all)));
   }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.cluster.wire.WithheldLoss;
 import dev.garrison.experiments.Evaluation;
-import dev.garrison.sites.federation.Tenure;
+import dev.garrison.sites.federation.SitesFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +48,8 @@ class WithheldLossCurvesTest {
     Optional<Path> eval =
         Optional.of(Files.writeString(dir.resolve("eval"), EvaluationLine.of(0, 0, scores) + "\n"));
     assertEquals(OptionalLong.of(1), RunCurves.read(metrics, eval).diverged());
-    Files.writeString(dir.resolve(Tenure.FILE), Tenure.text(List.of(), List.of(), List.of()));
+    SitesFile.JSON.write(
+        dir.resolve(SitesFile.NAME), new SitesFile(List.of(), List.of(), List.of()));
     assertEquals(OptionalLong.empty(), RunCurves.read(metrics, eval).diverged());
   }
 }

@@ -1,16 +1,15 @@
 package dev.garrison.runner.notes;
 
 import com.google.common.collect.Iterables;
-import com.google.gson.Gson;
-import com.google.gson.JsonParseException;
 import dev.garrison.core.UserException;
-import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
+import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.StoredJson;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * {@code attack.json}: what a reader of a run's scores should know about its attack.
@@ -19,7 +18,7 @@ import java.util.stream.Stream;
  * @param attacked the steps at which a targeted attack acted
  * @param lifespan how long its success lasted after these; empty if that was not seen
  */
-public record AttackNotes(int format, List<String> remarks, List<Steps> attacked, String lifespan) {
+public record AttackNotes(List<String> remarks, List<Steps> attacked, String lifespan) {
   /** The name in a run's folder. */
   public static final String FILE = "attack.json";
 
@@ -30,7 +29,9 @@ public record AttackNotes(int format, List<String> remarks, List<Steps> attacked
   public static final String NEVER_ACTED =
       DID_NOT_APPLY + "no attacker took part in a step of its window";
 
-  private static final int FORMAT = 1;
+  private static final StoredJson<AttackNotes> JSON =
+      new StoredJson<>(
+          AttackNotes.class, StoredFormat.RUN_RECORDS, Json.COMPACT, "restore it, or delete it");
 
   /** Those of a run without the file. */
   public static final AttackNotes NONE = new AttackNotes(List.of(), List.of(), "");
@@ -38,9 +39,10 @@ public record AttackNotes(int format, List<String> remarks, List<Steps> attacked
   /** Consecutive steps, both ends included. */
   public record Steps(long first, long last) {}
 
-  /** In the current format. */
-  public AttackNotes(List<String> remarks, List<Steps> attacked, String lifespan) {
-    this(FORMAT, List.copyOf(remarks), List.copyOf(attacked), lifespan);
+  /** Copies the lists. */
+  public AttackNotes {
+    remarks = List.copyOf(remarks);
+    attacked = List.copyOf(attacked);
   }
 
   /** For people. */
@@ -65,29 +67,12 @@ public record AttackNotes(int format, List<String> remarks, List<Steps> attacked
     if (equals(NONE)) {
       Files.deleteIfExists(dir.resolve(FILE));
     } else {
-      Durable.write(dir.resolve(FILE), new Gson().toJson(this) + "\n");
+      JSON.write(dir.resolve(FILE), this);
     }
   }
 
   /** Reads those of a folder, and refuses a damaged file with a {@link UserException}. */
-  public static AttackNotes read(Path dir) throws IOException {
-    Path file = dir.resolve(FILE);
-    if (!Files.exists(file)) {
-      return NONE;
-    }
-    String problem = FILE + " is damaged, or was written by a newer Garrison.";
-    try {
-      AttackNotes read = new Gson().fromJson(Files.readString(file), AttackNotes.class);
-      if (read == null
-          || read.format != FORMAT
-          || read.lifespan == null
-          || Stream.of(read.remarks, read.attacked)
-              .anyMatch(list -> list == null || list.contains(null))) {
-        throw new UserException(problem);
-      }
-      return read;
-    } catch (JsonParseException e) {
-      throw new UserException(problem, e);
-    }
+  public static AttackNotes read(Path dir) {
+    return JSON.find(dir, FILE).orElse(NONE);
   }
 }

@@ -1,7 +1,7 @@
 package dev.garrison.runner.notes;
 
 import com.google.common.base.Ascii;
-import com.google.gson.JsonObject;
+import dev.garrison.core.files.Json;
 import dev.garrison.runner.stored.SavedRun;
 import java.util.Arrays;
 import java.util.Optional;
@@ -17,6 +17,7 @@ public record Degradation(Kind kind, String why) {
   public static final String KEY = "degraded";
 
   /** The causes. */
+  @Json.Hyphenated
   public enum Kind {
     /** Most steps made no update. */
     SKIPPED,
@@ -42,15 +43,7 @@ public record Degradation(Kind kind, String why) {
   /** What a run recorded when it ended; empty if it did its work, or has not ended. */
   public static Optional<Degradation> of(SavedRun run) {
     return run.get(
-        json ->
-            Optional.ofNullable(json.getAsJsonObject(KEY))
-                .map(
-                    stored ->
-                        new Degradation(
-                            Kind.valueOf(
-                                Ascii.toUpperCase(stored.get("kind").getAsString())
-                                    .replace('-', '_')),
-                            stored.get("why").getAsString())));
+        json -> Optional.ofNullable(json.get(KEY)).map(one -> Json.parse(one, Degradation.class)));
   }
 
   /**
@@ -75,13 +68,5 @@ public record Degradation(Kind kind, String why) {
 
   private static String prefix(Kind kind) {
     return KEY + " (" + kind.label() + "): ";
-  }
-
-  /** Its form in {@code run.json}. */
-  public JsonObject toJson() {
-    JsonObject json = new JsonObject();
-    json.addProperty("kind", kind.label());
-    json.addProperty("why", why);
-    return json;
   }
 }

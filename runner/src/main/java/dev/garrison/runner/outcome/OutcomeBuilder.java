@@ -49,10 +49,6 @@ public final class OutcomeBuilder {
   private Map<Integer, String> nodes = Map.of();
   Optional<Degradation> degradation = Optional.empty();
 
-  private interface Reading {
-    void run() throws IOException;
-  }
-
   /**
    * Begins the outcome of a run that has ended at a step.
    *
@@ -104,7 +100,7 @@ public final class OutcomeBuilder {
   }
 
   /** Takes what the run concluded in its folder. */
-  private void recall(SavedRun run) throws IOException {
+  private void recall(SavedRun run) {
     Path folder = dir.orElseThrow();
     card = Scorecard.empty(step);
     // Earlier releases kept only the counts per class
@@ -126,7 +122,7 @@ public final class OutcomeBuilder {
     }
   }
 
-  private void unlessDamaged(Reading reading) throws IOException {
+  private void unlessDamaged(Runnable reading) {
     try {
       reading.run();
     } catch (UserException e) {

@@ -1,200 +1,171 @@
 package dev.garrison.runner.outcome;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.base.Ascii;
-import com.google.common.base.Preconditions;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
-import com.google.gson.Gson;
-import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
-import com.google.gson.annotations.SerializedName;
-import dev.garrison.core.UserException;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.results.suspects.Suspects;
 import dev.garrison.runner.notes.Degradation;
 import dev.garrison.runner.sources.SourceReport;
 import dev.garrison.runner.stored.PrivacyClaim;
 import dev.garrison.runner.stored.SavedRun;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
-import java.util.stream.Stream;
 
-/** The format of {@code outcome.json}, which docs/outputs.md describes. */
-final class OutcomeFile {
-  private static final Gson GSON =
-      new GsonBuilder().setPrettyPrinting().disableHtmlEscaping().serializeNulls().create();
-
-  /**
-   * The file repeats this time from {@code run.json}, since an earlier release that resumes the run
-   * leaves the file behind.
-   */
+/**
+ * The contents of {@code outcome.json}, which docs/outputs.md describes. A number that is not
+ * finite is null there.
+ *
+ * @param ended repeats the time in {@code run.json}, since an earlier release that resumes the run
+ *     leaves this file behind
+ * @param suspects empty if nobody was examined
+ * @param workers is not read back, and earlier formats have other keys in it
+ */
+@Json.Hyphenated
+record OutcomeFile(
+    int format,
+    @Json.Default(written = false) String ended,
+    boolean hasEnded,
+    long step,
+    long skippedSteps,
+    @Json.Default(value = "0", written = false) double unusedShare,
+    OptionalLong scoredStep,
+    OptionalLong keptStep,
+    Optional<Degradation> degraded,
+    String verdict,
+    List<String> verdictReasons,
+    List<String> warnings,
+    List<String> attackNotes,
+    Map<String, String> notes,
+    Optional<Privacy> privacy,
+    Map<String, OptionalDouble> scores,
+    Map<String, OptionalDouble> baselines,
+    Optional<List<String>> suspects,
+    List<?> workers,
+    @Json.Default(value = "{}", written = false) Map<Integer, String> holdings,
+    @Json.Default(written = false) SourceReport sources) {
+  private static final Json LAYOUT = Json.INDENTED_WITH_NULLS;
+  private static final StoredJson<OutcomeFile> JSON =
+      new StoredJson<>(OutcomeFile.class, StoredFormat.OUTCOME, LAYOUT, "restore it, or delete it");
   private static final String ENDED = "ended";
 
-  private OutcomeFile() {}
+  record Privacy(OptionalDouble epsilon, double delta, boolean simulated, String statement) {}
+
+  private record Worker(
+      String name,
+      OptionalLong id,
+      boolean revoked,
+      boolean compared,
+      Optional<String> finding,
+      boolean faulty,
+      String evidence,
+      OptionalDouble influence,
+      Map<String, OptionalDouble> scores) {}
 
   static String text(RunOutcome outcome, JsonObject description) {
-    JsonObject json = StoredFormat.OUTCOME.newObject();
-    if (description.has(ENDED)) {
-      json.add(ENDED, description.get(ENDED));
-    }
-    json.addProperty("has-ended", outcome.hasEnded());
-    json.addProperty("step", outcome.step());
-    json.addProperty("skipped-steps", outcome.skippedSteps());
-    if (outcome.unusedShare() > 0) {
-      json.addProperty(RunOutcome.UNUSED_SHARE, outcome.unusedShare());
-    }
-    json.add("scored-step", number(outcome.scoredStep()));
-    json.add("kept-step", number(outcome.keptStep()));
-    json.add(Degradation.KEY, outcome.degradation().map(Degradation::toJson).orElse(null));
-    json.addProperty("verdict", Ascii.toLowerCase(outcome.verdict().name()));
-    json.add("verdict-reasons", GSON.toJsonTree(outcome.verdictReasons()));
-    json.add("warnings", GSON.toJsonTree(outcome.warnings()));
-    json.add("attack-notes", GSON.toJsonTree(outcome.attackNotes()));
-    json.add("notes", GSON.toJsonTree(outcome.notes()));
-    json.add("privacy", outcome.privacy().map(claim -> privacy(claim, outcome)).orElse(null));
-    json.add("scores", numbers(outcome.scores()));
-    json.add("baselines", numbers(outcome.baselines()));
-    json.add(
-        "suspects",
-        outcome.workers().isEmpty()
-            ? JsonNull.INSTANCE
-            : GSON.toJsonTree(
-                Stream.concat(
-                        outcome.suspectedSources().stream(),
-                        outcome.suspects().stream().map(WorkerOutcome::name))
-                    .toList()));
-    json.add(
-        "workers", GSON.toJsonTree(outcome.workers().stream().map(OutcomeFile::worker).toList()));
-    outcome
-        .findings()
-        .map(Suspects::holdings)
-        .filter(holdings -> !holdings.isEmpty())
-        .ifPresent(holdings -> json.add("holdings", GSON.toJsonTree(holdings)));
-    outcome
-        .findings()
-        .map(Suspects::nodes)
-        .filter(nodes -> !nodes.isEmpty())
-        .ifPresent(nodes -> json.add("nodes", GSON.toJsonTree(nodes)));
-    outcome.sources().ifPresent(report -> addSources(json, report));
-    return GSON.toJson(json) + "\n";
-  }
-
-  /** A report that was read from format 2 keeps that format and its keys. */
-  private static void addSources(JsonObject json, SourceReport report) {
-    JsonObject sources = GSON.toJsonTree(report).getAsJsonObject();
-    if (report.ranking().stream().allMatch(source -> source.heldOutRows() == null)) {
+    JsonObject json = LAYOUT.tree(of(outcome, description)).getAsJsonObject();
+    List<SourceReport.Entry> ranking =
+        outcome.sources().map(SourceReport::ranking).orElse(List.of());
+    if (outcome.sources().isPresent()
+        && ranking.stream().allMatch(source -> source.heldOutRows() == null)) {
+      // A report that was read from format 2 keeps that format and its keys
       json.addProperty(StoredFormat.KEY, 2);
+      JsonObject sources = json.getAsJsonObject("sources");
       sources.remove("median");
       for (JsonElement source : sources.getAsJsonArray("ranking")) {
         source.getAsJsonObject().keySet().removeAll(List.of("held-out-rows", "error"));
       }
     }
-    json.add("sources", sources);
+    return LAYOUT.text(json) + "\n";
   }
 
-  private static JsonObject privacy(PrivacyClaim claim, RunOutcome outcome) {
-    JsonObject json = new JsonObject();
-    json.add(PrivacyClaim.KEY, number(outcome.epsilon().orElseThrow()));
-    json.addProperty("delta", claim.delta());
-    json.addProperty("simulated", claim.isSimulated());
-    json.addProperty("statement", outcome.privacyStatement().orElseThrow());
-    return json;
+  private static OutcomeFile of(RunOutcome outcome, JsonObject description) {
+    List<String> suspects = new ArrayList<>(outcome.suspectedSources());
+    outcome.suspects().forEach(worker -> suspects.add(worker.name()));
+    return new OutcomeFile(
+        StoredFormat.OUTCOME.current(),
+        description.has(ENDED) ? description.get(ENDED).getAsString() : null,
+        outcome.hasEnded(),
+        outcome.step(),
+        outcome.skippedSteps(),
+        outcome.unusedShare(),
+        outcome.scoredStep(),
+        outcome.keptStep(),
+        outcome.degradation(),
+        Ascii.toLowerCase(outcome.verdict().name()),
+        outcome.verdictReasons(),
+        outcome.warnings(),
+        outcome.attackNotes(),
+        outcome.notes(),
+        outcome.privacy().map(claim -> privacy(claim, outcome)),
+        finite(outcome.scores()),
+        finite(outcome.baselines()),
+        outcome.workers().isEmpty() ? Optional.empty() : Optional.of(suspects),
+        outcome.workers().stream().map(OutcomeFile::worker).toList(),
+        outcome.findings().map(Suspects::holdings).orElse(Map.of()),
+        outcome.sources().orElse(null));
   }
 
-  private static JsonObject worker(WorkerOutcome worker) {
-    JsonObject json = new JsonObject();
-    json.addProperty("name", worker.name());
-    json.add("id", number(worker.id().stream().asLongStream().findFirst()));
-    json.addProperty("revoked", worker.isRevoked());
-    json.addProperty("compared", worker.wasCompared());
-    json.addProperty("finding", worker.finding().orElse(null));
-    json.addProperty("faulty", worker.isFaulty());
-    json.addProperty("evidence", worker.evidence());
-    json.add("influence", number(worker.influence().orElse(Double.NaN)));
-    json.add("scores", numbers(worker.scores()));
-    return json;
+  private static Privacy privacy(PrivacyClaim claim, RunOutcome outcome) {
+    return new Privacy(
+        finite(outcome.epsilon().orElseThrow()),
+        claim.delta(),
+        claim.isSimulated(),
+        outcome.privacyStatement().orElseThrow());
   }
 
-  private static JsonObject numbers(Map<String, Double> values) {
-    JsonObject json = new JsonObject();
-    values.forEach((key, value) -> json.add(key, number(value)));
-    return json;
+  private static Worker worker(WorkerOutcome worker) {
+    return new Worker(
+        worker.name(),
+        worker.id().stream().asLongStream().findFirst(),
+        worker.isRevoked(),
+        worker.wasCompared(),
+        worker.finding(),
+        worker.isFaulty(),
+        worker.evidence(),
+        finite(worker.influence().orElse(Double.NaN)),
+        finite(worker.scores()));
   }
 
-  private static JsonElement number(double value) {
-    return Double.isFinite(value) ? new JsonPrimitive(value) : JsonNull.INSTANCE;
+  private static Map<String, OptionalDouble> finite(Map<String, Double> values) {
+    return Maps.transformValues(values, OutcomeFile::finite);
   }
 
-  private static JsonElement number(OptionalLong value) {
-    return value.isPresent() ? new JsonPrimitive(value.getAsLong()) : JsonNull.INSTANCE;
+  private static OptionalDouble finite(double value) {
+    return Double.isFinite(value) ? OptionalDouble.of(value) : OptionalDouble.empty();
   }
 
   /**
    * Takes the facts that no other file has for certain, if the file exists and belongs to this end
    * of the run.
    *
-   * @throws UserException if it is damaged or has a newer format; then nothing is taken
+   * @throws dev.garrison.core.UserException if it is damaged or has a newer format; then nothing is
+   *     taken
    */
-  static void read(Path dir, SavedRun run, OutcomeBuilder facts) throws IOException {
-    Path file = dir.resolve(RunOutcome.FILE);
-    Stored stored;
-    try {
-      stored =
-          Objects.requireNonNull(
-              GSON.fromJson(new String(Files.readAllBytes(file), UTF_8), Stored.class));
-    } catch (NoSuchFileException none) {
+  static void read(Path dir, SavedRun run, OutcomeBuilder facts) {
+    OutcomeFile stored = JSON.find(dir, RunOutcome.FILE).orElse(null);
+    if (stored == null
+        || stored.ended == null
+        || !new JsonPrimitive(stored.ended).equals(run.get(json -> json.get(ENDED)))) {
       return;
-    } catch (RuntimeException e) {
-      // Gson wraps what a record's constructor throws in a plain RuntimeException
-      throw new UserException(
-          RunOutcome.FILE + " is damaged, or was written by a newer Garrison.", e);
     }
-    if (stored.ended().equals(run.get(json -> json.get(ENDED)))) {
-      facts.step = stored.step();
-      facts.skipped = stored.skipped();
-      facts.unusedShare(stored.unusedShare());
-      stored.notes().forEach(facts::note);
-      Optional.ofNullable(stored.sources()).ifPresent(facts::sources);
-      Optional.ofNullable(stored.holdings()).ifPresent(facts::holdings);
-      Optional.ofNullable(stored.nodes()).ifPresent(facts::nodes);
-      if (stored.scoredStep() != null) {
-        facts.scores(stored.scoredStep(), stored.scores());
-      }
-    }
-  }
-
-  /** The keys that are read back. Only Gson constructs it. */
-  record Stored(
-      int format,
-      JsonPrimitive ended,
-      long step,
-      @SerializedName("skipped-steps") long skipped,
-      @SerializedName(RunOutcome.UNUSED_SHARE) double unusedShare,
-      @SerializedName("scored-step") Long scoredStep,
-      Map<String, Double> scores,
-      Map<String, String> notes,
-      Map<Integer, String> holdings,
-      Map<Integer, String> nodes,
-      SourceReport sources) {
-    Stored {
-      Preconditions.checkArgument(
-          format >= 1 && format <= StoredFormat.OUTCOME.current() && ended != null);
-      scores =
-          ImmutableMap.copyOf(
-              Maps.transformValues(scores, value -> Objects.requireNonNullElse(value, Double.NaN)));
-      notes = ImmutableMap.copyOf(notes);
-    }
+    facts.step = stored.step;
+    facts.skipped = stored.skippedSteps;
+    facts.unusedShare(stored.unusedShare);
+    stored.notes.forEach(facts::note);
+    Optional.ofNullable(stored.sources).ifPresent(facts::sources);
+    facts.holdings(stored.holdings);
+    Map<String, Double> scores = Maps.transformValues(stored.scores, one -> one.orElse(Double.NaN));
+    stored.scoredStep.ifPresent(step -> facts.scores(step, ImmutableMap.copyOf(scores)));
   }
 }

@@ -2,8 +2,9 @@ package dev.garrison.runner.provenance;
 
 import com.google.common.collect.ImmutableList;
 import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
+import dev.garrison.core.files.Json;
+import dev.garrison.results.records.RunChange;
 import dev.garrison.runner.notes.Degradation;
 import dev.garrison.runner.stored.SavedRun;
 import java.util.ArrayList;
@@ -94,9 +95,7 @@ final class History {
   }
 
   JsonArray toJson() {
-    JsonArray json = new JsonArray();
-    parts.forEach(json::add);
-    return json;
+    return Json.INDENTED.tree(parts).getAsJsonArray();
   }
 
   /**
@@ -105,7 +104,7 @@ final class History {
    * @param identity the identity of the part that begins now
    */
   JsonArray changes(JsonObject identity, ResolvedArguments arguments) {
-    JsonArray all = new JsonArray();
+    List<RunChange> all = new ArrayList<>();
     for (int i = 0; i < parts.size(); i++) {
       JsonObject next =
           i + 1 < parts.size() ? parts.get(i + 1).getAsJsonObject(IDENTITY) : identity;
@@ -113,14 +112,9 @@ final class History {
           new Changes(arguments, "before", "after")
               .between(parts.get(i).getAsJsonObject(IDENTITY), next);
       if (!lines.isEmpty()) {
-        JsonObject change = new JsonObject();
-        change.add("step", parts.get(i).get(LAST));
-        JsonArray what = new JsonArray();
-        lines.forEach(what::add);
-        change.add("what", what);
-        all.add((JsonElement) change);
+        all.add(new RunChange(parts.get(i).get(LAST).getAsLong(), lines));
       }
     }
-    return all;
+    return Json.INDENTED.tree(all).getAsJsonArray();
   }
 }

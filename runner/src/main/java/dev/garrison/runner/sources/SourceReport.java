@@ -3,6 +3,7 @@ package dev.garrison.runner.sources;
 import com.google.common.collect.Streams;
 import com.google.gson.annotations.SerializedName;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.sources.Diagnosis;
 import dev.garrison.data.sources.SourceFinding;
@@ -37,8 +38,8 @@ public record SourceReport(
     List<String> suspects,
     String metric,
     List<Score> scores,
-    Double median,
-    String command,
+    @Json.Default Double median,
+    @Json.Default String command,
     List<Entry> ranking) {
   /** The ranking's file in a run's folder. */
   public static final String FILE = "source-findings.csv";
@@ -73,7 +74,8 @@ public record SourceReport(
    * @param on {@link #ALL} or {@link #UNSUSPECTED}
    * @param pooled that of plain training on the pooled rows
    */
-  public record Score(String on, long rows, Double model, Double pooled) {
+  public record Score(
+      String on, long rows, @Json.Default Double model, @Json.Default Double pooled) {
     public static final String ALL = "all";
     public static final String UNSUSPECTED = "unsuspected";
   }
@@ -85,18 +87,17 @@ public record SourceReport(
   public record Entry(
       String name,
       long rows,
-      Integer worker,
+      @Json.Default Integer worker,
       String finding,
       boolean faulty,
       double strength,
       double agreement,
       String evidence,
-      @SerializedName("held-out-rows") Long heldOutRows,
-      Double error) {
+      @SerializedName("held-out-rows") @Json.Default Long heldOutRows,
+      @Json.Default Double error) {
     /** Refuses an entry of a damaged file. */
     public Entry {
-      Objects.requireNonNull(name);
-      Objects.requireNonNull(evidence);
+
       Objects.requireNonNull(Diagnosis.ofKey(finding));
     }
 

@@ -1,9 +1,9 @@
 package dev.garrison.runner.stored;
 
-import com.google.gson.JsonObject;
-import dev.garrison.core.files.Durable;
+import com.google.gson.annotations.SerializedName;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.core.text.UserJson;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.experiments.schema.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -19,12 +19,22 @@ import java.util.Optional;
  *     unknown
  * @param omitsSource whether it does without the source, instead of text
  */
-public record FallbackFile(String schemaDigest, boolean takesEmptyRows, boolean omitsSource) {
+public record FallbackFile(
+    @SerializedName("for-schema") String schemaDigest,
+    @SerializedName("empty-rows") boolean takesEmptyRows,
+    @SerializedName("omits-source") @Json.Default("false") boolean omitsSource) {
   /** The subfolder, which is an ordinary run or export. */
   public static final String FOLDER = "text-fallback";
 
   /** The file, relative to the folder of the model with text. */
   public static final String PATH = FOLDER + "/fallback.json";
+
+  private static final StoredJson<FallbackFile> JSON =
+      new StoredJson<>(
+          FallbackFile.class,
+          StoredFormat.TEXT_FALLBACK,
+          Json.COMPACT,
+          "copy the whole folder again");
 
   /** Returns the subfolder of a run or an export, if it is marked. */
   public static Optional<Path> folderIn(Path dir) {
@@ -38,25 +48,11 @@ public record FallbackFile(String schemaDigest, boolean takesEmptyRows, boolean 
 
   /** Reads the file of a run or an export, if there is any. */
   public static Optional<FallbackFile> read(Path dir) {
-    Path file = dir.resolve(PATH);
-    if (!Files.exists(file)) {
-      return Optional.empty();
-    }
-    UserJson json = UserJson.read(file);
-    StoredFormat.TEXT_FALLBACK.check(file, json.get(StoredFormat.KEY).word());
-    return Optional.of(
-        new FallbackFile(
-            json.get("for-schema").text(),
-            json.get("empty-rows").bool(),
-            json.find("omits-source").map(UserJson::bool).orElse(false)));
+    return JSON.find(dir.resolve(PATH));
   }
 
   /** Writes the file of a run or an export. */
   public void write(Path dir) throws IOException {
-    JsonObject json = StoredFormat.TEXT_FALLBACK.newObject();
-    json.addProperty("for-schema", schemaDigest);
-    json.addProperty("empty-rows", takesEmptyRows);
-    json.addProperty("omits-source", omitsSource);
-    Durable.write(dir.resolve(PATH), json + "\n");
+    JSON.write(dir.resolve(PATH), this);
   }
 }

@@ -256,7 +256,8 @@ public final class SavedRun {
         | ClassCastException
         | IllegalStateException
         | IllegalArgumentException
-        | UnsupportedOperationException e) {
+        | UnsupportedOperationException
+        | JsonParseException e) {
       // How Gson's tree reports a missing property, or one of another type
       throw damaged(file).because(e);
     }

@@ -101,14 +101,10 @@ record CompletedRun(PreparedRun run) {
   }
 
   private boolean wasCompletedAtItsCheckpoint(Path dir) {
-    try {
-      return RunStatus.read(dir)
-          .filter(status -> status.state() == RunStatus.State.COMPLETE)
-          .filter(status -> status.sites().step() == run.firstStep)
-          .isPresent();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return RunStatus.read(dir)
+        .filter(status -> status.state() == RunStatus.State.COMPLETE)
+        .filter(status -> status.sites().step() == run.firstStep)
+        .isPresent();
   }
 
   private Optional<Evaluation> recorded() {

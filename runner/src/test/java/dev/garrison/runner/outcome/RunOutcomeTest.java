@@ -144,7 +144,7 @@ public class RunOutcomeTest {
     RunOutcome recovered = RunOutcome.read(dir);
     assertEquals(fresh.toJson(), recovered.toJson());
     assertTrue(
-        Iterables.getOnlyElement(recovered.problems()).startsWith("outcome.json is damaged"));
+        Iterables.getOnlyElement(recovered.problems()).startsWith("outcome.json: is damaged"));
   }
 
   @Test

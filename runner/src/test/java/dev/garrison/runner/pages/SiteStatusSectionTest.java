@@ -4,10 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.cluster.wire.proto.Evaluated;
-import dev.garrison.sites.federation.SiteFiles;
 import dev.garrison.sites.federation.SiteScores;
 import dev.garrison.sites.federation.SiteStatus;
-import dev.garrison.sites.federation.Tenure;
+import dev.garrison.sites.federation.SitesFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -28,9 +27,8 @@ class SiteStatusSectionTest {
         List.of(
             new SiteStatus("judge", "1", true, "", scores),
             new SiteStatus("gone", "2", false, "it has left: <img src=x>", Optional.empty()));
-    List<SiteStatus> stored =
-        SiteStatus.all(
-            SiteFiles.parse(Path.of(Tenure.FILE), Tenure.text(List.of(), List.of(), sites)));
+    String text = SitesFile.JSON.text(new SitesFile(List.of(), List.of(), sites));
+    List<SiteStatus> stored = SitesFile.JSON.parse(Path.of(SitesFile.NAME), text).statuses();
     assertEquals(sites, stored);
     Html page = new Html("run");
     new SiteStatusSection(stored).tables(page);

@@ -16,6 +16,7 @@ import dev.garrison.results.records.StepMetrics;
 import dev.garrison.results.suspects.Finding;
 import dev.garrison.results.suspects.Suspects;
 import dev.garrison.runner.outcome.Inequalities;
+import dev.garrison.sites.federation.SitesFile;
 import dev.garrison.sites.federation.Tenure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,9 +49,9 @@ class SuspectsSectionTest {
   /** Seat 0 changes hands within a window, and seat 3 falls silent. */
   @BeforeEach
   void writeRun() throws IOException {
-    Files.writeString(
-        folder.resolve(Tenure.FILE),
-        Tenure.text(
+    SitesFile.JSON.write(
+        folder.resolve(SitesFile.NAME),
+        new SitesFile(
             List.of(
                 site("<liar>", 0, 0, 0.8).ended(11),
                 site("heir", 0, 11, 0.8),

@@ -115,7 +115,7 @@ class ReportTest {
 
     Files.writeString(folder.resolve("run").resolve(ClassScores.FILE), "{\"format\": 2}");
     assertTrue(
-        RunPage.of(folder.resolve("run")).orElseThrow().toString().contains("newer Garrison"));
+        RunPage.of(folder.resolve("run")).orElseThrow().toString().contains("upgrade Garrison"));
   }
 
   private static long count(List<String> rows, String targetAndPrediction) {

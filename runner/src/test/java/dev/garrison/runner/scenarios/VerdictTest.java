@@ -114,7 +114,7 @@ class VerdictTest {
     }
 
     Files.writeString(dir.resolve(Scorecard.FILE), "{");
-    assertInOrder(page(dir), "This model is useless", "scores.json is damaged");
+    assertInOrder(page(dir), "This model is useless", "scores.json: is damaged");
     // Earlier releases left only the counts per class
     Files.delete(dir.resolve(Scorecard.FILE));
     assertInOrder(page(dir), "This model is useless", "Scores per class");

@@ -2,8 +2,6 @@ package dev.garrison.sites.federation;
 
 import com.google.common.collect.Streams;
 import com.google.common.net.HostAndPort;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.PrivateFolder;
@@ -12,8 +10,6 @@ import dev.garrison.cluster.tls.TlsContexts;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.files.StoredFormat;
-import dev.garrison.core.text.UserJson;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.Closeable;
@@ -99,7 +95,7 @@ public final class Federation {
             CertificateAuthority made = CertificateAuthority.create(secret(8));
             folder.writeText(AUTHORITY_KEY, made.privateKey());
             folder.writeText(AUTHORITY, made.certificate());
-            folder.writeText(MEMBERS, toText(List.of()));
+            folder.writeText(MEMBERS, MembersFile.text(List.of()));
           }
           return new Federation(folder, clock);
         });
@@ -138,27 +134,15 @@ public final class Federation {
     if (known.isPresent()) {
       return new ArrayList<>(known.get().members());
     }
-    List<Member> members = new ArrayList<>();
-    for (UserJson json :
-        SiteFiles.parse(folder.path().resolve(MEMBERS), text).get("members").items()) {
-      members.add(Member.read(members.size(), json));
-    }
+    List<Member> members = MembersFile.parse(folder.path().resolve(MEMBERS), text);
     parsed = Optional.of(new Parsed(text, List.copyOf(members)));
     return members;
   }
 
   private void write(List<Member> members) throws IOException {
-    String text = toText(members);
+    String text = MembersFile.text(members);
     folder.writeText(MEMBERS, text);
     parsed = Optional.of(new Parsed(text, List.copyOf(members)));
-  }
-
-  private static String toText(List<Member> members) {
-    JsonArray list = new JsonArray();
-    members.forEach(member -> list.add(member.toJson()));
-    JsonObject json = StoredFormat.SITES.newObject();
-    json.add("members", list);
-    return SiteFiles.text(json);
   }
 
   /** A value that changes with the members, and is cheap enough to compare at every step. */
@@ -208,7 +192,7 @@ public final class Federation {
               new Member(
                   number,
                   name,
-                  SiteFiles.hash(invitation.token()),
+                  invitation.tokenHash(),
                   invitation.expires(),
                   Optional.empty(),
                   false));
@@ -265,7 +249,7 @@ public final class Federation {
    * @throws StatusRuntimeException with the reason for a refusal, in words for the site
    */
   public String enrol(String token, byte[] key) throws IOException {
-    String hash = SiteFiles.hash(token);
+    String hash = Invitation.hash(token);
     Optional<String> offered = Optional.of(Base64.getEncoder().encodeToString(key));
     return locked(
         folder,

@@ -3,17 +3,19 @@ package dev.garrison.sites.federation;
 import com.google.common.base.Preconditions;
 import com.google.common.hash.Hashing;
 import com.google.common.net.HostAndPort;
-import com.google.gson.JsonObject;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.cluster.tls.TlsContexts;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.NodeAddresses;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.core.text.UserText;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.time.Instant;
@@ -26,6 +28,17 @@ import java.time.Instant;
  */
 public record Invitation(
     String name, HostAndPort address, String authority, String token, Instant expires) {
+  private record Stored(
+      String name,
+      String address,
+      String fingerprint,
+      String token,
+      Instant expires,
+      String authority) {}
+
+  private static final StoredJson<Stored> JSON =
+      new StoredJson<>(Stored.class, StoredFormat.SITES, Json.INDENTED, "ask for the file again");
+
   /**
    * Reads an invitation's file.
    *
@@ -37,16 +50,18 @@ public record Invitation(
       throw new UserException(
           file + ": is not an invitation; name the file that garrison site invite wrote");
     }
-    UserJson json = SiteFiles.parse(file, text);
+    // A site may have edited the address, so the file may have what people type
+    UserJson json = UserJson.parse(file.toString(), text);
+    Stored stored = JSON.parse(file, json.tree().toString());
     Invitation read =
         new Invitation(
-            PeerText.clean(json.get("name").text()),
+            PeerText.clean(stored.name),
             address(json.get("address")),
-            json.get("authority").text(),
-            json.get("token").text(),
-            SiteFiles.instant(json.get("expires")));
+            stored.authority,
+            stored.token,
+            stored.expires);
     try {
-      Preconditions.checkArgument(read.fingerprint().equals(json.get("fingerprint").text()));
+      Preconditions.checkArgument(read.fingerprint().equals(stored.fingerprint));
     } catch (IllegalArgumentException e) {
       throw new UserException(
           file
@@ -81,18 +96,21 @@ public record Invitation(
     }
   }
 
+  /** What is stored in place of the token. */
+  public String tokenHash() {
+    return hash(token);
+  }
+
+  static String hash(String token) {
+    return Hashing.sha256().hashString(token, StandardCharsets.UTF_8).toString();
+  }
+
   /** Writes a file that only its owner can read. */
   public void write(Path file) throws IOException {
-    JsonObject json = StoredFormat.SITES.newObject();
-    json.addProperty("name", name);
-    json.addProperty("address", address.toString());
-    json.addProperty("fingerprint", fingerprint());
-    json.addProperty("token", token);
-    json.addProperty("expires", expires.toString());
-    json.addProperty("authority", authority);
+    Stored stored = new Stored(name, address.toString(), fingerprint(), token, expires, authority);
     Durable.createFolders(file.toAbsolutePath().getParent());
     new PrivateFolder(file.toAbsolutePath().getParent())
-        .writeText(file.getFileName().toString(), SiteFiles.text(json));
+        .writeText(file.getFileName().toString(), JSON.text(stored));
   }
 
   @Override

@@ -1,30 +1,29 @@
 package dev.garrison.sites.federation;
 
 import com.google.common.net.InternetDomainName;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import dev.garrison.cluster.tls.PrivateFolder;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.core.text.UserJson;
+import dev.garrison.core.files.StoredJson;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The DNS names to which sites were invited. The server's certificate has them, because gRPC for
  * Python can send a TLS server name only if it also verifies that name.
  */
-final class InvitedHosts {
+record InvitedHosts(List<String> hosts) {
   private static final String FILE = "hosts.json";
 
-  private InvitedHosts() {}
+  private static final StoredJson<InvitedHosts> JSON =
+      new StoredJson<>(InvitedHosts.class, StoredFormat.SITES, Json.INDENTED, "restore it");
 
   static List<String> read(PrivateFolder folder) throws IOException {
-    return folder.readText(FILE).stream()
-        .flatMap(
-            text ->
-                SiteFiles.parse(folder.path().resolve(FILE), text).get("hosts").items().stream())
-        .map(UserJson::text)
-        .toList();
+    return folder
+        .readText(FILE)
+        .map(text -> JSON.parse(folder.path().resolve(FILE), text).hosts)
+        .orElse(List.of());
   }
 
   /** Records a host, unless it is no DNS name. The caller holds the folder's lock. */
@@ -33,14 +32,10 @@ final class InvitedHosts {
       return;
     }
     String name = InternetDomainName.from(host).toString();
-    List<String> known = read(folder);
+    List<String> known = new ArrayList<>(read(folder));
     if (!known.contains(name)) {
-      JsonArray hosts = new JsonArray();
-      known.forEach(hosts::add);
-      hosts.add(name);
-      JsonObject json = StoredFormat.SITES.newObject();
-      json.add("hosts", hosts);
-      folder.writeText(FILE, SiteFiles.text(json));
+      known.add(name);
+      folder.writeText(FILE, JSON.text(new InvitedHosts(known)));
     }
   }
 }

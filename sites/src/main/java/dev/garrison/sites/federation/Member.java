@@ -1,7 +1,5 @@
 package dev.garrison.sites.federation;
 
-import com.google.gson.JsonObject;
-import dev.garrison.core.text.UserJson;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -30,25 +28,5 @@ public record Member(
       return revoked ? "revoked" : "enrolled";
     }
     return (isActive(now) ? "invited until " : "expired at ") + expires;
-  }
-
-  static Member read(int number, UserJson json) {
-    return new Member(
-        number,
-        json.get("name").text(),
-        json.get("token-sha256").text(),
-        SiteFiles.instant(json.get("expires")),
-        json.find("key").map(UserJson::text),
-        json.get("revoked").bool());
-  }
-
-  JsonObject toJson() {
-    JsonObject json = new JsonObject();
-    json.addProperty("name", name);
-    json.addProperty("token-sha256", tokenHash);
-    json.addProperty("expires", expires.toString());
-    key.ifPresent(some -> json.addProperty("key", some));
-    json.addProperty("revoked", revoked);
-    return json;
   }
 }

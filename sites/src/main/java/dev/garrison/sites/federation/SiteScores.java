@@ -1,15 +1,14 @@
 package dev.garrison.sites.federation;
 
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Maps;
-import com.google.gson.JsonObject;
 import dev.garrison.cluster.wire.WithheldLoss;
 import dev.garrison.cluster.wire.proto.Evaluated;
-import dev.garrison.core.text.UserJson;
+import dev.garrison.core.files.Json;
 import dev.garrison.experiments.Evaluation;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.SortedMap;
 import java.util.regex.Pattern;
 
 /**
@@ -19,7 +18,7 @@ import java.util.regex.Pattern;
  * @param metrics further finite scores, whose names are safe in a result line and a file
  */
 public record SiteScores(
-    long step, Evaluation evaluation, ImmutableSortedMap<String, Double> metrics) {
+    long step, @Json.Inline Evaluation evaluation, SortedMap<String, Double> metrics) {
   /** The most named scores of one site. */
   public static final int MOST_METRICS = 16;
 
@@ -47,28 +46,5 @@ public record SiteScores(
                     .sorted(Map.Entry.comparingByKey())
                     .limit(MOST_METRICS)
                     .toList())));
-  }
-
-  JsonObject toJson() {
-    JsonObject json = new JsonObject();
-    json.addProperty("step", step);
-    if (Double.isFinite(evaluation.loss())) {
-      json.addProperty("loss", evaluation.loss());
-    }
-    evaluation.accuracy().ifPresent(accuracy -> json.addProperty("accuracy", accuracy));
-    JsonObject named = new JsonObject();
-    metrics.forEach(named::addProperty);
-    json.add("metrics", named);
-    return json;
-  }
-
-  static SiteScores read(UserJson json) {
-    return new SiteScores(
-        (long) json.get("step").real(),
-        new Evaluation(
-            json.find("loss").map(UserJson::real).orElse(Double.NaN),
-            json.find("accuracy").stream().mapToDouble(UserJson::real).findAny()),
-        ImmutableSortedMap.copyOf(
-            Maps.transformValues(json.get("metrics").members(), UserJson::real)));
   }
 }

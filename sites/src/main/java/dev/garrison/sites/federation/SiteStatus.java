@@ -1,8 +1,6 @@
 package dev.garrison.sites.federation;
 
-import com.google.gson.JsonObject;
-import dev.garrison.core.text.UserJson;
-import java.util.List;
+import dev.garrison.core.files.Json;
 import java.util.Optional;
 
 /**
@@ -13,17 +11,14 @@ import java.util.Optional;
  * @param scores its latest
  * @param privacyUnit what it says that its privacy budget protects; empty for a row
  */
+@Json.Hyphenated
 public record SiteStatus(
     String name,
     String member,
     boolean evaluatesOnly,
     String note,
     Optional<SiteScores> scores,
-    String privacyUnit) {
-  static final String KEY = "statuses";
-
-  /** Takes every component. */
-  public SiteStatus {}
+    @Json.Default(value = "''", written = false) String privacyUnit) {
 
   /** A status without a privacy unit. */
   public SiteStatus(
@@ -54,36 +49,5 @@ public record SiteStatus(
   /** The same with another privacy unit. */
   public SiteStatus protecting(String unit) {
     return new SiteStatus(name, member, evaluatesOnly, note, scores, unit);
-  }
-
-  JsonObject toJson() {
-    JsonObject json = new JsonObject();
-    json.addProperty("name", name);
-    json.addProperty("member", member);
-    json.addProperty("evaluates-only", evaluatesOnly);
-    json.addProperty("note", note);
-    scores.ifPresent(some -> json.add("scores", some.toJson()));
-    if (!privacyUnit.isEmpty()) {
-      json.addProperty("privacy-unit", privacyUnit);
-    }
-    return json;
-  }
-
-  /** The statuses in a parsed file; one of 0.2.0 has none. */
-  public static List<SiteStatus> all(UserJson file) {
-    return file.find(KEY).stream()
-        .flatMap(list -> list.items().stream())
-        .map(SiteStatus::read)
-        .toList();
-  }
-
-  private static SiteStatus read(UserJson json) {
-    return new SiteStatus(
-        json.get("name").text(),
-        json.get("member").text(),
-        json.get("evaluates-only").bool(),
-        json.get("note").text(),
-        json.find("scores").map(SiteScores::read),
-        json.find("privacy-unit").map(UserJson::text).orElse(""));
   }
 }

@@ -1,11 +1,13 @@
 package dev.garrison.sites.member;
 
-import com.google.gson.JsonObject;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.hash.Hashing;
 import dev.garrison.cluster.tls.PrivateFolder;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.core.text.UserJson;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.sites.federation.SiteFiles;
 import java.io.IOException;
 import java.util.Optional;
 
@@ -17,6 +19,9 @@ import java.util.Optional;
  */
 record DataVersion(int train, int test, String schema, String contents) {
   private static final String FILE = "data.json";
+  private static final StoredJson<DataVersion> JSON =
+      new StoredJson<>(
+          DataVersion.class, StoredFormat.HOME_RECORDS, Json.INDENTED, "restore it, or delete it");
 
   static DataVersion of(Experiment experiment) {
     return of(experiment, experiment.train().size(), experiment.test().size());
@@ -28,31 +33,16 @@ record DataVersion(int train, int test, String schema, String contents) {
         train,
         test,
         experiment.schema().digest(),
-        SiteFiles.hash(experiment.fingerprint().toJson().toString()));
-  }
-
-  static DataVersion parse(UserJson json) {
-    return new DataVersion(
-        json.get("train").integer(),
-        json.get("test").integer(),
-        json.get("schema").text(),
-        json.get("contents").text());
-  }
-
-  JsonObject toJson() {
-    JsonObject json = StoredFormat.HOME_RECORDS.newObject();
-    json.addProperty("train", train);
-    json.addProperty("test", test);
-    json.addProperty("schema", schema);
-    json.addProperty("contents", contents);
-    return json;
+        Hashing.sha256()
+            .hashString(experiment.fingerprint().toJson().toString(), UTF_8)
+            .toString());
   }
 
   /** Stores this version, and describes how it differs from the one before. */
   Optional<String> replace(PrivateFolder home) throws IOException {
     Optional<DataVersion> before =
-        home.readText(FILE).map(text -> parse(HomeFiles.parse(home.path().resolve(FILE), text)));
-    home.writeText(FILE, SiteFiles.text(toJson()));
+        home.readText(FILE).map(text -> JSON.parse(home.path().resolve(FILE), text));
+    home.writeText(FILE, JSON.text(this));
     return before.flatMap(this::changeSince);
   }
 

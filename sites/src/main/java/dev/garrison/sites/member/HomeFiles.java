@@ -5,8 +5,6 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.ProcessLock;
-import dev.garrison.core.files.StoredFormat;
-import dev.garrison.core.text.UserJson;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,13 +28,6 @@ final class HomeFiles {
           "home", dir, "is not a site's home; name the folder that the site joined with");
     }
     return new PrivateFolder(dir.toAbsolutePath());
-  }
-
-  /** Parses a record, and refuses one of a later format. */
-  static UserJson parse(Path file, String text) {
-    UserJson json = UserJson.parse(file.toString(), text);
-    StoredFormat.HOME_RECORDS.check(file, json.get(StoredFormat.KEY).word());
-    return json;
   }
 
   /** Creates an empty private file unless it exists. It never replaces one that is in use. */

@@ -3,8 +3,8 @@ package dev.garrison.sites.member;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.cluster.tls.PrivateFolder;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.sites.federation.SiteFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,12 +50,9 @@ record HomeFormat(int number, boolean sealed) {
     return new HomeFormat(Math.max(number, other.number), sealed || other.sealed);
   }
 
-  void addTo(JsonObject site) {
-    site.addProperty(StoredFormat.KEY, number);
-    site.remove(SEALED);
-    if (number > 1 && !sealed) {
-      site.addProperty(SEALED, false);
-    }
+  /** Whether the file must say that it is not sealed. */
+  boolean saysUnsealed() {
+    return number > 1 && !sealed;
   }
 
   /** Raises a home to this format. A missing or damaged file stays as it is. */
@@ -63,8 +60,13 @@ record HomeFormat(int number, boolean sealed) {
     JsonObject site = ForeignFiles.read(home.resolve(SiteHome.FILE));
     HomeFormat stored = read(home);
     if (site.has(StoredFormat.KEY) && !and(stored).equals(stored)) {
-      and(stored).addTo(site);
-      new PrivateFolder(home).writeText(SiteHome.FILE, SiteFiles.text(site));
+      // Only the marks change, so the keys of any site stay
+      site.addProperty(StoredFormat.KEY, and(stored).number);
+      site.remove(SEALED);
+      if (and(stored).saysUnsealed()) {
+        site.addProperty(SEALED, false);
+      }
+      new PrivateFolder(home).writeText(SiteHome.FILE, Json.INDENTED.text(site) + "\n");
     }
   }
 }

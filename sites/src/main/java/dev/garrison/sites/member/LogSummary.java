@@ -4,20 +4,16 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
-import dev.garrison.core.files.StoredFormat;
-import dev.garrison.core.text.UserJson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** The log of a Java or Python site, with its sends summed by run and kind. */
 public final class LogSummary {
@@ -61,30 +57,17 @@ public final class LogSummary {
   }
 
   private void add(Path file, String line) {
-    Optional<String> format = Optional.empty();
-    try {
-      UserJson json = UserJson.parse(file.toString(), line);
-      format = Optional.of(json.get(StoredFormat.KEY).word());
-      add(json);
-    } catch (UserException | DateTimeException damaged) {
-      unreadable++;
-    }
-    format.ifPresent(version -> StoredFormat.HOME_RECORDS.check(file, version));
+    LogLine.JSON.parseIntact(file, line).ifPresentOrElse(this::add, () -> unreadable++);
   }
 
-  private void add(UserJson line) {
-    Instant time = Instant.parse(line.get("time").text());
-    String run = line.get("run").text();
-    String kind = line.get("kind").text();
-    charges.add(run, kind, line);
-    Optional<UserJson> bytes = line.find("bytes");
-    if (bytes.isPresent()) {
-      sends.merge(
-          List.of(run, kind),
-          new Sends(run, kind, 1, (long) bytes.get().real(), time, time),
-          Sends::plus);
+  private void add(LogLine line) {
+    charges.add(line);
+    if (line.bytes().isPresent()) {
+      long bytes = line.bytes().getAsLong();
+      Sends one = new Sends(line.run(), line.kind(), 1, bytes, line.time(), line.time());
+      sends.merge(List.of(line.run(), line.kind()), one, Sends::plus);
     } else {
-      events.add(new Event(time, run, kind, line.find("text").map(UserJson::text).orElse("")));
+      events.add(new Event(line.time(), line.run(), line.kind(), line.text().orElse("")));
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.garrison.sites.member;
 
 import dev.garrison.core.UserException;
-import dev.garrison.core.text.UserJson;
 import dev.garrison.experiments.privacy.PrivacyAccount;
 import dev.garrison.experiments.privacy.PrivacyLedger;
 import java.io.IOException;
@@ -9,15 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 
 /** What a home's log proves about its ledger. The Python package reads the same. One thread. */
 public final class LoggedCharges {
-  /** The key of an update's line for the ledger's number of gradients. */
-  static final String GRADIENTS = "gradients";
-
-  /** The key for the run's part of the ledger's sum. */
-  static final String RUN_COST = "run-cost";
 
   private final Map<String, Double> runCosts = new HashMap<>();
   private boolean budgeted;
@@ -41,16 +34,13 @@ public final class LoggedCharges {
     return account;
   }
 
-  void add(String run, String kind, UserJson line) {
-    Optional<UserJson> count = line.find(GRADIENTS);
-    if (kind.equals("limits")) {
-      budgeted |=
-          line.find("text").map(UserJson::text).orElse("").matches("(--)?privacy.budget .*");
-    } else if (kind.equals("update") && (budgeted || count.isPresent())) {
+  void add(LogLine line) {
+    if (line.kind().equals("limits")) {
+      budgeted |= line.text().orElse("").matches("(--)?privacy.budget .*");
+    } else if (line.kind().equals("update") && (budgeted || line.gradients().isPresent())) {
       // An update of release 0.3.0 has no count, and took at least one gradient
-      gradients =
-          count.isPresent() ? Math.max(gradients, (long) count.get().real()) : gradients + 1;
-      runCosts.merge(run, line.find(RUN_COST).map(UserJson::real).orElse(0.0), Math::max);
+      gradients = Math.max(gradients, line.gradients().orElse(gradients + 1));
+      runCosts.merge(line.run(), line.runCost().orElse(0), Math::max);
     }
   }
 

@@ -1,7 +1,6 @@
 package dev.garrison.sites.member;
 
 import com.google.common.io.MoreFiles;
-import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import dev.garrison.cluster.sites.proto.EnrolRequest;
 import dev.garrison.cluster.tls.Credentials;
@@ -10,10 +9,10 @@ import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.cluster.tls.TlsContexts;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.core.text.UserJson;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.sites.federation.Invitation;
-import dev.garrison.sites.federation.SiteFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,12 +30,30 @@ final class SiteHome {
   private static final String SCHEMA = "server-schema.json";
   private static final String BUDGET = "privacy-budget";
 
+  @Json.Hyphenated
+  private record Stored(
+      int format,
+      @Json.Default(value = "true", written = false) boolean sealed,
+      @Json.Default(value = "false", written = false) boolean privacyBudget,
+      @Json.Inline Optional<Keys> keys) {}
+
+  @Json.Hyphenated
+  private record Keys(
+      String privateKey, String publicKey, String tokenSha256, Optional<String> certificate) {}
+
+  private static final StoredJson<Stored> JSON =
+      new StoredJson<>(
+          Stored.class,
+          StoredFormat.HOME,
+          Json.INDENTED,
+          "restore it, or ask for a new invitation and name a new home");
+
   private final PrivateFolder folder;
   private final Invitation invitation;
   private final String privateKey;
   private final byte[] publicKey;
   private Optional<Credentials> credentials = Optional.empty();
-  private HomeFormat format = HomeFormat.FIRST;
+  private HomeFormat format;
   private boolean budgeted;
 
   /**
@@ -46,37 +63,28 @@ final class SiteHome {
     this.invitation = invitation;
     folder = new PrivateFolder(dir.toAbsolutePath());
     folder.adopt();
-    Optional<UserJson> stored =
-        folder.readText(FILE).map(text -> UserJson.parse(dir.resolve(FILE).toString(), text));
-    if (stored.isPresent()) {
-      StoredFormat.HOME.check(dir.resolve(FILE), stored.get().get(StoredFormat.KEY).word());
-      format = HomeFormat.read(dir);
-      budgeted = stored.get().find(BUDGET).map(UserJson::bool).orElse(false);
-    }
+    Path file = dir.resolve(FILE);
+    Optional<Stored> stored = folder.readText(FILE).map(text -> JSON.parse(file, text));
+    format = HomeFormat.read(dir);
+    budgeted = stored.isPresent() && stored.get().privacyBudget;
     // A Python site with limits writes this file without a key
-    if (stored.isEmpty()
-        || Set.of(StoredFormat.KEY, BUDGET).containsAll(stored.get().members().keySet())) {
+    if (Set.of(StoredFormat.KEY, BUDGET).containsAll(ForeignFiles.read(file).keySet())) {
       Enrolment key = new Enrolment();
       privateKey = key.privateKey();
       publicKey = Base64.getDecoder().decode(key.request());
       write();
       return;
     }
+    Keys keys = stored.flatMap(Stored::keys).orElseThrow(() -> JSON.damaged(file, "it has no key"));
     try {
-      privateKey = stored.get().get("private-key").text();
-      publicKey = Base64.getDecoder().decode(stored.get().get("public-key").text());
-      if (stored.get().get("token-sha256").text().equals(SiteFiles.hash(invitation.token()))) {
+      privateKey = keys.privateKey;
+      publicKey = Base64.getDecoder().decode(keys.publicKey);
+      if (keys.tokenSha256.equals(invitation.tokenHash())) {
         credentials =
-            stored
-                .get()
-                .find("certificate")
-                .map(pem -> new Credentials(invitation.authority(), pem.text(), privateKey));
+            keys.certificate.map(pem -> new Credentials(invitation.authority(), pem, privateKey));
       }
     } catch (IllegalArgumentException e) {
-      throw new UserException(
-          dir.resolve(FILE)
-              + ": is damaged; restore it, or ask for a new invitation and name a new home",
-          e);
+      throw JSON.damaged(file, "its keys are unusable").because(e);
     }
   }
 
@@ -108,17 +116,17 @@ final class SiteHome {
   }
 
   private void write() throws IOException {
-    JsonObject json = new JsonObject();
     // Saving a model may have raised it meanwhile
-    format.and(HomeFormat.read(folder.path())).addTo(json);
-    if (budgeted) {
-      json.addProperty(BUDGET, true);
-    }
-    json.addProperty("private-key", privateKey);
-    json.addProperty("public-key", Base64.getEncoder().encodeToString(publicKey));
-    json.addProperty("token-sha256", SiteFiles.hash(invitation.token()));
-    credentials.ifPresent(own -> json.addProperty("certificate", own.certificate()));
-    folder.writeText(FILE, SiteFiles.text(json));
+    HomeFormat raised = format.and(HomeFormat.read(folder.path()));
+    Keys keys =
+        new Keys(
+            privateKey,
+            Base64.getEncoder().encodeToString(publicKey),
+            invitation.tokenHash(),
+            credentials.map(Credentials::certificate));
+    Stored stored =
+        new Stored(raised.number(), !raised.saysUnsealed(), budgeted, Optional.of(keys));
+    folder.writeText(FILE, JSON.text(stored));
   }
 
   PrivateFolder folder() {
@@ -132,8 +140,7 @@ final class SiteHome {
   void excludeOlderReleases() throws IOException {
     format = format.and(HomeFormat.WITH_LIMITS);
     write();
-    Set<String> names =
-        new HashSet<>(Set.of("v1-" + SiteFiles.hash(invitation.token()).substring(0, 16)));
+    Set<String> names = new HashSet<>(Set.of("v1-" + invitation.tokenHash().substring(0, 16)));
     for (Path entry : MoreFiles.listFiles(folder.path())) {
       String name = entry.getFileName().toString();
       if (name.matches("v1-[0-9a-f]{16}") && Files.isDirectory(entry)) {

@@ -7,11 +7,12 @@ import com.google.common.collect.Maps;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.cluster.tls.PrivateFolder;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.text.UserJson;
-import dev.garrison.sites.federation.SiteFiles;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -99,7 +100,9 @@ public final class SiteLimits {
     if (text.isEmpty()) {
       return NONE;
     }
-    UserJson json = HomeFiles.parse(home.path().resolve(FILE), text.get());
+    Path file = home.path().resolve(FILE);
+    UserJson json = UserJson.parse(file.toString(), text.get());
+    StoredFormat.HOME_RECORDS.check(file, json.get(StoredFormat.KEY).word());
     json.allowOnly(
         Stream.concat(Stream.of(StoredFormat.KEY), Stream.of(Limit.values()).map(Limit::option))
             .toArray(String[]::new));
@@ -133,7 +136,7 @@ public final class SiteLimits {
                 json.add(
                     limit.option(),
                     limit.isSwitch() ? new JsonPrimitive(true) : new JsonPrimitive(number(limit))));
-    home.writeText(FILE, SiteFiles.text(json));
+    home.writeText(FILE, Json.INDENTED.text(json) + "\n");
   }
 
   private BigDecimal number(Limit limit) {

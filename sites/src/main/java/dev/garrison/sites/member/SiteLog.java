@@ -2,12 +2,10 @@ package dev.garrison.sites.member;
 
 import com.google.common.base.Ascii;
 import com.google.common.io.MoreFiles;
-import com.google.gson.JsonObject;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.DurableLog;
-import dev.garrison.core.files.StoredFormat;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,6 +14,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 
 /**
@@ -83,37 +83,29 @@ final class SiteLog implements Closeable {
   }
 
   synchronized void event(Event kind, String text) {
-    JsonObject line = line(kind);
-    line.addProperty("text", text);
-    append(line);
+    append(kind, OptionalLong.empty(), OptionalLong.empty(), Optional.of(text));
   }
 
   /** To be called before the first byte leaves. */
   synchronized void send(Send kind, OptionalLong step, long bytes, String text) {
-    JsonObject line = line(kind);
-    step.ifPresent(number -> line.addProperty("step", number));
-    line.addProperty("bytes", bytes);
-    if (kind == Send.UPDATE && gradients > 0) {
-      line.addProperty(LoggedCharges.GRADIENTS, gradients);
-      line.addProperty(LoggedCharges.RUN_COST, runCost);
-    }
-    if (!text.isEmpty()) {
-      line.addProperty("text", text);
-    }
-    append(line);
+    append(
+        kind, step, OptionalLong.of(bytes), text.isEmpty() ? Optional.empty() : Optional.of(text));
   }
 
-  private JsonObject line(Enum<?> kind) {
-    JsonObject line = StoredFormat.HOME_RECORDS.newObject();
-    line.addProperty("time", Instant.now().truncatedTo(ChronoUnit.MILLIS).toString());
-    line.addProperty("run", run);
-    line.addProperty("kind", Ascii.toLowerCase(kind.name()));
-    return line;
-  }
-
-  private void append(JsonObject line) {
+  private void append(Enum<?> kind, OptionalLong step, OptionalLong bytes, Optional<String> text) {
+    boolean charged = kind == Send.UPDATE && gradients > 0;
+    LogLine line =
+        new LogLine(
+            Instant.now().truncatedTo(ChronoUnit.MILLIS),
+            run,
+            Ascii.toLowerCase(kind.name()),
+            step,
+            bytes,
+            charged ? OptionalLong.of(gradients) : OptionalLong.empty(),
+            charged ? OptionalDouble.of(runCost) : OptionalDouble.empty(),
+            text);
     try {
-      out.append((torn ? "\n" : "") + line + "\n");
+      out.append((torn ? "\n" : "") + LogLine.JSON.text(line));
       torn = false;
     } catch (IOException e) {
       torn = true;

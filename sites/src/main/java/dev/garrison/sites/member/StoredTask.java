@@ -1,6 +1,5 @@
 package dev.garrison.sites.member;
 
-import com.google.gson.JsonObject;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.garrison.cluster.sites.proto.Task;
@@ -8,10 +7,10 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.core.text.UserJson;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.sites.federation.SiteFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -29,6 +28,14 @@ record StoredTask(Task task, ByteString files, long step, PluginSpec data, DataV
   private static final String FILE = "task.json";
   private static final String MESSAGE = "task.binpb";
 
+  private record Stored(String run, long step, String data, Examples examples) {}
+
+  private record Examples(int format, @Json.Inline DataVersion version) {}
+
+  private static final StoredJson<Stored> JSON =
+      new StoredJson<>(
+          Stored.class, StoredFormat.HOME_RECORDS, Json.INDENTED, "restore it from a backup");
+
   /** The same examples, from whichever folder a later command is given. */
   static PluginSpec absolute(PluginSpec given, PluginRegistry registry) {
     PluginSpec data = given;
@@ -42,12 +49,8 @@ record StoredTask(Task task, ByteString files, long step, PluginSpec data, DataV
   }
 
   void write(Path dir) throws IOException {
-    JsonObject json = StoredFormat.HOME_RECORDS.newObject();
-    json.addProperty("run", task.getRun());
-    json.addProperty("step", step);
-    json.addProperty("data", data.toString());
-    json.add("examples", version.toJson());
-    Files.writeString(dir.resolve(FILE), SiteFiles.text(json));
+    Examples examples = new Examples(StoredFormat.HOME_RECORDS.current(), version);
+    JSON.write(dir.resolve(FILE), new Stored(task.getRun(), step, data.toString(), examples));
     try (OutputStream out = Files.newOutputStream(dir.resolve(MESSAGE))) {
       task.writeDelimitedTo(out);
       files.writeTo(out);
@@ -55,7 +58,7 @@ record StoredTask(Task task, ByteString files, long step, PluginSpec data, DataV
   }
 
   static StoredTask read(Path dir) throws IOException {
-    UserJson json = HomeFiles.parse(dir.resolve(FILE), Files.readString(dir.resolve(FILE)));
+    Stored stored = JSON.read(dir.resolve(FILE));
     try (InputStream in = Files.newInputStream(dir.resolve(MESSAGE))) {
       Task task = Task.parseDelimitedFrom(in);
       ByteString files = ByteString.readFrom(in);
@@ -63,11 +66,7 @@ record StoredTask(Task task, ByteString files, long step, PluginSpec data, DataV
         throw new InvalidProtocolBufferException("it is cut off");
       }
       return new StoredTask(
-          task,
-          files,
-          (long) json.get("step").real(),
-          PluginSpec.parse(json.get("data").text()),
-          DataVersion.parse(json.get("examples")));
+          task, files, stored.step, PluginSpec.parse(stored.data), stored.examples.version);
     } catch (InvalidProtocolBufferException e) {
       throw new UserException(dir.resolve(MESSAGE) + ": is damaged; restore it from a backup", e);
     }

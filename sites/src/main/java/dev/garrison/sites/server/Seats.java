@@ -7,11 +7,10 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Bytes;
 import com.google.common.primitives.Floats;
-import dev.garrison.core.text.UserJson;
 import dev.garrison.sites.federation.Member;
-import dev.garrison.sites.federation.SiteFiles;
 import dev.garrison.sites.federation.SiteScores;
 import dev.garrison.sites.federation.SiteStatus;
+import dev.garrison.sites.federation.SitesFile;
 import dev.garrison.sites.federation.Tenure;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -282,10 +281,11 @@ final class Seats {
 
   /** The text of {@code sites.json}. */
   synchronized String text() {
-    return Tenure.text(
-        Stream.concat(held.values().stream(), former.stream()).toList(),
-        Lists.transform(unseated(), Member::name),
-        statuses.values());
+    return SitesFile.JSON.text(
+        new SitesFile(
+            Stream.concat(held.values().stream(), former.stream()).toList(),
+            Lists.transform(unseated(), Member::name),
+            List.copyOf(statuses.values())));
   }
 
   /** Checkpoints hold only floats, so a text takes one for each byte. */
@@ -306,11 +306,11 @@ final class Seats {
   /** Restores the seats; returns the rest of the state. A rehearsal's state has no seats. */
   synchronized Map<String, float[]> restore(Map<String, float[]> state) {
     if (state.containsKey(TENURES)) {
-      UserJson file = SiteFiles.parse(Path.of(TENURES), decode(state.get(TENURES)));
-      SiteStatus.all(file).forEach(status -> statuses.put(status.member(), status));
+      SitesFile file = SitesFile.JSON.parse(Path.of(TENURES), decode(state.get(TENURES)));
+      file.statuses().forEach(status -> statuses.put(status.member(), status));
       // A checkpoint of 0.2.0 has no identity
       run = state.containsKey(RUN) ? decode(state.get(RUN)) : run;
-      for (Tenure tenure : Tenure.all(file)) {
+      for (Tenure tenure : file.sites()) {
         if (tenure.until().isPresent()) {
           former.add(tenure);
         } else if (tenure.seat() < count) {

@@ -62,7 +62,8 @@ class SiteHomeTest {
     JsonObject json = JsonParser.parseString(Files.readString(file)).getAsJsonObject();
     json.addProperty(key, "?");
     Files.writeString(file, json.toString());
-    assertRefused("is damaged; restore it", () -> new SiteHome(dir, invitation));
+    assertRefused(
+        "is damaged (its keys are unusable); restore it", () -> new SiteHome(dir, invitation));
     assertEquals(json.toString(), Files.readString(file));
   }
 

@@ -1,8 +1,8 @@
 package dev.garrison.tools.predict;
 
-import com.google.gson.Gson;
 import dev.garrison.core.Failure;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.files.Json;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.runner.training.TrainedModel;
@@ -51,7 +51,7 @@ public final class Voter {
               model.schema(),
               ModelClaims.Origin.of(dir.toRealPath(), model.schema()),
               ModelLinks.externalFiles(named, dir));
-      Files.writeString(results.resolve(CLAIMS), new Gson().toJson(claims));
+      Files.writeString(results.resolve(CLAIMS), Json.COMPACT.text(claims));
     }
   }
 }

@@ -4,9 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
 import com.google.common.io.MoreFiles;
-import com.google.gson.Gson;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.text.Escape;
 import dev.garrison.runner.process.ChildJvm;
 import java.io.IOException;
@@ -78,7 +78,7 @@ final class VoterProcess {
         .forEach(text -> LOG.warn("{}: {}", model, text));
     return new Ballot(
         model.toString(),
-        new Gson().fromJson(Files.readString(results.resolve(Voter.CLAIMS)), ModelClaims.class),
+        Json.parse(Files.readString(results.resolve(Voter.CLAIMS)), ModelClaims.class),
         results.resolve(Voter.VOTES));
   }
 

@@ -259,7 +259,7 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
   /**
    * Prints the resets after {@code start} that can explain a step; returns whether there are any.
    */
-  private boolean reportResets(long start, long differentStep) throws IOException {
+  private boolean reportResets(long start, long differentStep) {
     List<String> warnings;
     try {
       warnings = Scorecard.read(dir).map(Scorecard::warnings).orElse(List.of());

@@ -3,6 +3,7 @@ package dev.garrison.tools.signsgd;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.NearestName;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Json;
 import dev.garrison.experiments.datasets.ImagenetFiles;
 import dev.garrison.experiments.datasets.MnistFiles;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The data sets of the study, and the nets for each of them. */
+@Json.Hyphenated
 public enum DataName {
   /** Linear regression: 20 features, one real value. */
   LINREG("linregnet"),

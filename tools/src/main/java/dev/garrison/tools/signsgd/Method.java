@@ -1,11 +1,13 @@
 package dev.garrison.tools.signsgd;
 
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Json;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
 /** The optimizers that the study compares. */
+@Json.Hyphenated
 public enum Method {
   /** Sum of the workers' proposals. */
   DISTSGD,

@@ -1,5 +1,6 @@
 package dev.garrison.tools.signsgd;
 
+import dev.garrison.core.files.Json;
 import dev.garrison.experiments.Evaluation;
 import java.util.Collection;
 import java.util.Locale;
@@ -13,7 +14,12 @@ import java.util.Locale;
  * @param testLoss loss on all test examples
  * @param testAcc accuracy on all test examples
  */
-public record Scores(double trainingLoss, double trainingAcc, double testLoss, double testAcc) {
+@Json.Hyphenated
+public record Scores(
+    double trainingLoss,
+    @Json.Default(value = "NaN", written = false) double trainingAcc,
+    double testLoss,
+    @Json.Default(value = "NaN", written = false) double testAcc) {
   static Scores of(Evaluation training, Evaluation test) {
     return new Scores(
         training.loss(),

@@ -1,5 +1,7 @@
 package dev.garrison.tools.signsgd;
 
+import com.google.gson.annotations.SerializedName;
+import dev.garrison.core.files.Json;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
 import java.math.BigDecimal;
@@ -23,16 +25,17 @@ import java.util.Optional;
  * @param epochs number of epochs
  * @param seed the seed of everything: data, shares, batches, weights, choice of adversaries
  */
+@Json.Hyphenated
 public record Study(
     int nprocs,
-    DataName data,
+    @SerializedName("dataset") DataName data,
     String net,
     Method optimizer,
-    int blind,
+    @SerializedName("blind-inv") int blind,
     int byzantine,
     double lr,
-    int decayStep,
-    double decayRate,
+    @SerializedName("lr-decay-step") int decayStep,
+    @SerializedName("lr-decay-rate") double decayRate,
     double momentum,
     double weightDecay,
     int epochs,

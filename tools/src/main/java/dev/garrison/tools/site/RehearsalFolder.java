@@ -1,21 +1,19 @@
 package dev.garrison.tools.site;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.collect.ImmutableSet;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
 import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
-import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.Json;
 import dev.garrison.core.files.ProcessLock;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.core.text.UserJson;
+import dev.garrison.core.files.StoredJson;
 import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.sites.federation.Federation;
@@ -28,6 +26,7 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +44,14 @@ final class RehearsalFolder implements Closeable {
   /** What a user may have to change in order to go on. */
   private static final ImmutableSet<String> PATIENCE =
       ImmutableSet.of("min-sites", "step-timeout", "max-wait", "no-progress");
+
+  private static final String REMEDY = "add --overwrite to start again, or name another --dir";
+
+  /** The stored settings, and the hashes of the command's scripts by their names. */
+  private record Description(String settings, Map<String, String> files) {}
+
+  private static final StoredJson<Description> JSON =
+      new StoredJson<>(Description.class, StoredFormat.REHEARSAL, Json.COMPACT, REMEDY);
 
   private final RehearsalPlan plan;
   private final Path dir;
@@ -124,7 +131,7 @@ final class RehearsalFolder implements Closeable {
     } else {
       compareWith(file);
     }
-    Durable.write(file, (description() + "\n").getBytes(UTF_8));
+    JSON.write(file, description());
   }
 
   private static boolean isResult(Path entry) {
@@ -141,25 +148,23 @@ final class RehearsalFolder implements Closeable {
   }
 
   private void compareWith(Path file) throws IOException {
-    String remedy = "add --overwrite to start again, or name another --dir";
+
     if (!Files.isRegularFile(file) || !Files.isRegularFile(initial())) {
       throw new UserException(dir + ": the rehearsal there lacks some of its files")
-          .withRemedy(remedy);
+          .withRemedy(REMEDY);
     }
-    UserJson stored = UserJson.read(file);
-    StoredFormat.REHEARSAL.check(file, stored.get(StoredFormat.KEY).word());
-    if (!stored.get("settings").text().equals(settings())) {
+    Description stored = JSON.read(file);
+    if (!stored.settings.equals(settings())) {
       throw new UserException(
-              "%s: has a rehearsal with other settings (%s)"
-                  .formatted(dir, stored.get("settings").text()))
-          .withRemedy(remedy);
+              "%s: has a rehearsal with other settings (%s)".formatted(dir, stored.settings))
+          .withRemedy(REMEDY);
     }
-    for (Map.Entry<String, UserJson> script : stored.get("files").members().entrySet()) {
-      if (!hash(script.getKey()).equals(Optional.of(script.getValue().text()))) {
+    for (Map.Entry<String, String> script : stored.files.entrySet()) {
+      if (!hash(script.getKey()).equals(Optional.of(script.getValue()))) {
         if (isComplete()) {
           throw new UserException(
                   "%s: has a complete rehearsal of an earlier %s".formatted(dir, script.getKey()))
-              .withRemedy(remedy);
+              .withRemedy(REMEDY);
         }
         System.err.printf(
             "warn: %s has changed, and the rounds so far are of the earlier one; --overwrite starts again%n",
@@ -168,15 +173,12 @@ final class RehearsalFolder implements Closeable {
     }
   }
 
-  private JsonObject description() throws IOException {
-    JsonObject files = new JsonObject();
+  private Description description() throws IOException {
+    Map<String, String> files = new LinkedHashMap<>();
     for (String word : plan.command()) {
-      hash(word).ifPresent(hash -> files.addProperty(word, hash));
+      hash(word).ifPresent(hash -> files.put(word, hash));
     }
-    JsonObject json = StoredFormat.REHEARSAL.newObject();
-    json.addProperty("settings", settings());
-    json.add("files", files);
-    return json;
+    return new Description(settings(), files);
   }
 
   private String settings() {

@@ -51,7 +51,7 @@ final class Monitor {
     this.clock = clock;
   }
 
-  Optional<RunStatus> status() throws IOException {
+  Optional<RunStatus> status() {
     return RunStatus.read(dir).map(written -> written.at(clock.instant(), stalledAfter));
   }
 

@@ -390,7 +390,7 @@ class PlotTest {
     Files.writeString(folder.resolve("signum-0-0-0.1-1").resolve("signsgd.json"), "{}");
     Outcome json = plot("10 logreg signum loss --results %s%splot".formatted(folder, NET));
     assertTrue(
-        json.err().contains("signsgd.json: not what bin/signsgd writes (no \"nprocs\"); move it"),
+        json.err().contains("signsgd.json: is damaged (the key \"nprocs\" is missing); move it"),
         json.err());
   }
 

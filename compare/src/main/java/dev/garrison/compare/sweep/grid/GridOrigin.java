@@ -2,6 +2,7 @@ package dev.garrison.compare.sweep.grid;
 
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
+import dev.garrison.core.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +14,7 @@ import java.nio.file.Path;
  * @param relativeGrid the file's path from the sweep's folder
  * @param gridHash the SHA-256 of its contents
  */
-public record GridOrigin(String relativeGrid, String gridHash) {
+public record GridOrigin(@Json.Default String relativeGrid, @Json.Default String gridHash) {
   /** Describes a grid as it is now. A pipe has no lasting place and cannot be read again. */
   public static GridOrigin of(Path folder, Path grid) throws IOException {
     return Files.isRegularFile(grid)

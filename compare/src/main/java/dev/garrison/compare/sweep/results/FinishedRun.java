@@ -8,7 +8,6 @@ import dev.garrison.compare.assessment.Assessment;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.folders.RunRecords;
 import dev.garrison.compare.sweep.store.StoredRun;
-import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.records.StepMetrics;
 import dev.garrison.results.scores.Scores;
@@ -73,7 +72,7 @@ record FinishedRun(
   }
 
   List<String> attackRemarks() {
-    return UncheckedIo.get(() -> AttackNotes.read(stored.folder()).remarks());
+    return AttackNotes.read(stored.folder()).remarks();
   }
 
   boolean skippedMostSteps() {
@@ -85,7 +84,7 @@ record FinishedRun(
   }
 
   Assessment model(boolean validation) {
-    return UncheckedIo.get(() -> stored.assessment(validation));
+    return stored.assessment(validation);
   }
 
   boolean isUseless() {

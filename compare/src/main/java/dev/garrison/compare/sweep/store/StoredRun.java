@@ -162,7 +162,7 @@ public record StoredRun(Path folder) {
   }
 
   /** A finished run's scores on its validation examples, or else on its test examples. */
-  public Assessment assessment(boolean validation) throws IOException {
+  public Assessment assessment(boolean validation) {
     Result result = result();
     return result.diverged()
         ? Assessment.DIVERGED

@@ -43,7 +43,7 @@ class QueryTest {
       Files.writeString(run.resolve("run.json"), "{run: {evaluation: {delta: 1}}}");
       Files.writeString(
           run.resolve("result.json"),
-          "{step: 2, scores: {'top1-X-acc': %s, loss: 1, 'validation-top1-X-acc': %s}}"
+          "{step: 2, diverged: false, seconds: 0, proposalBytes: 0, machine: {}, scores: {'top1-X-acc': %s, loss: 1, 'validation-top1-X-acc': %s}}"
               .formatted(last + 0.02 * seed, validation));
       Files.writeString(
           run.resolve("eval"),
@@ -121,7 +121,9 @@ class QueryTest {
 
   @Test
   void aRunThatDivergedCountsAsZero() throws IOException {
-    Files.writeString(folder.resolve("ax1/result.json"), "{step: 1, diverged: true, scores: {}}");
+    Files.writeString(
+        folder.resolve("ax1/result.json"),
+        "{step: 1, diverged: true, seconds: 0, proposalBytes: 0, machine: {}, scores: {}}");
     assertEquals("0.3500", table("--worst attack").rows().get(0).get(3));
   }
 

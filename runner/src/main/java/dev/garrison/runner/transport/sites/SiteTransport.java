@@ -13,7 +13,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
-import dev.garrison.core.text.UserJson;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.OneDnn;
@@ -41,6 +40,7 @@ import dev.garrison.sites.federation.Federation;
 import dev.garrison.sites.federation.SiteLoss;
 import dev.garrison.sites.federation.SiteMethods;
 import dev.garrison.sites.federation.SiteScores;
+import dev.garrison.sites.federation.SitesFile;
 import dev.garrison.sites.federation.Tenure;
 import dev.garrison.sites.server.SitePool;
 import java.io.IOException;
@@ -267,7 +267,7 @@ public final class SiteTransport implements Transport {
     pool.deliver(step, model);
     if (!written.isEmpty()) {
       SiteSizes.note(
-          Tenure.all(UserJson.parse(Tenure.FILE, written)).stream()
+          SitesFile.JSON.parse(Path.of(SitesFile.NAME), written).sites().stream()
               .filter(tenure -> tenure.until().isEmpty())
               .mapToLong(Tenure::examples),
           overruled,
@@ -377,7 +377,7 @@ public final class SiteTransport implements Transport {
             written = text;
             noteUnits();
             try {
-              Durable.write(dir.resolve(Tenure.FILE), text);
+              Durable.write(dir.resolve(SitesFile.NAME), text);
             } catch (IOException e) {
               LOG.warn("the run's page shows the sites as they were: {}", Reason.withFile(e));
             }
