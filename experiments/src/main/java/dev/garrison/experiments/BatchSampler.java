@@ -4,7 +4,9 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /**
  * Fills the batches of one worker. The batch of a step is a pure function of the constructor's
@@ -70,5 +72,22 @@ public final class BatchSampler implements AutoCloseable {
   @Override
   public void close() {
     stream.close();
+  }
+
+  /**
+   * Batches in the order {@link BatchOrder#CONSECUTIVE}. After the shard's last example comes its
+   * first.
+   */
+  private static final class Stretches extends ShardPlan {
+
+    Stretches(int[] shard, Seed seed) {
+      super(IntStream.of(shard).sorted().toArray(), seed);
+    }
+
+    @Override
+    public void examples(long number, int[] indices) {
+      long first = seed.derive("stretch", number).random().nextInt(shard.length);
+      Arrays.setAll(indices, slot -> shard[(int) ((first + slot) % shard.length)]);
+    }
   }
 }

@@ -8,8 +8,11 @@ import java.io.InterruptedIOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
+import java.util.function.ToLongFunction;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkEnv;
 import org.apache.spark.TaskContext;
@@ -20,6 +23,8 @@ import org.apache.spark.TaskContext;
  */
 final class Child implements AutoCloseable {
   private static final int GLANCE_MILLIS = 500;
+
+  private static final String OVERHEAD = "spark.executor.memoryOverhead";
 
   private final Process process;
   private final Thread reader;
@@ -41,7 +46,7 @@ final class Child implements AutoCloseable {
     if (TaskContext.get() != null) {
       SparkConf conf = SparkEnv.get().conf();
       // The JVM reads this variable first, so the user's options win
-      ChildMemory.option(conf::get, conf::getSizeAsMb)
+      memoryOption(conf::get, conf::getSizeAsMb)
           .ifPresent(
               option ->
                   builder
@@ -137,5 +142,24 @@ final class Child implements AutoCloseable {
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
+  }
+
+  /**
+   * Returns a JVM option with the task's share of the overhead, where the executor's container has
+   * a limit. Without it, the child would size its heap by the whole container.
+   *
+   * @param setting Spark's value for a key, or else a default
+   * @param mebibytes its size for a key
+   */
+  static Optional<String> memoryOption(
+      BinaryOperator<String> setting, ToLongFunction<String> mebibytes) {
+    if (setting.apply(OVERHEAD, "").isEmpty()
+        || !setting.apply("spark.master", "").matches("yarn|k8s:.*")) {
+      return Optional.empty();
+    }
+    int tasks =
+        Integer.parseInt(setting.apply("spark.executor.cores", "1"))
+            / Integer.parseInt(setting.apply("spark.task.cpus", "1"));
+    return Optional.of("-XX:MaxRAM=" + mebibytes.applyAsLong(OVERHEAD) / Math.max(1, tasks) + "m");
   }
 }

@@ -23,6 +23,6 @@ class ChildMemoryTest {
             "2");
     assertEquals(
         Optional.ofNullable(option),
-        ChildMemory.option(conf::getOrDefault, key -> Long.parseLong(conf.get(key))));
+        Child.memoryOption(conf::getOrDefault, key -> Long.parseLong(conf.get(key))));
   }
 }

@@ -100,4 +100,17 @@ public record Copies(List<Indices> batches, WorstCase worst, List<Double> code) 
     }
     return parts.buildOrThrow();
   }
+
+  /**
+   * Refuses an even number of copies, since half of them would already make a tie.
+   *
+   * @param name of the argument
+   */
+  static void checkOdd(String name, int copies) {
+    if (copies % 2 == 0) {
+      throw new IllegalArgumentException(
+          "%s: expected an odd number, since half of an even one can make a tie; got %d"
+              .formatted(name, copies));
+    }
+  }
 }

@@ -27,7 +27,7 @@ public final class Groups implements BatchAssignment {
   public Groups(
       @Arg(name = "size", value = "3", min = 3, help = "workers of a group, an odd number")
           int size) {
-    Replication.checkOdd("size", size);
+    Copies.checkOdd("size", size);
     this.size = size;
   }
 

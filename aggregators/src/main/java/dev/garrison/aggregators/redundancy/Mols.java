@@ -29,7 +29,7 @@ public final class Mols implements BatchAssignment {
   public Mols(
       @Arg(name = "replication", value = "3", min = 3, help = "copies of a batch, an odd number")
           int replication) {
-    Replication.checkOdd("replication", replication);
+    Copies.checkOdd("replication", replication);
     this.replication = replication;
   }
 

@@ -39,7 +39,7 @@ public final class Ramanujan implements BatchAssignment {
     this.kind = kind;
     this.blocks = blocks;
     if (kind == 1) {
-      Replication.checkOdd("m", blocks);
+      Copies.checkOdd("m", blocks);
     }
   }
 

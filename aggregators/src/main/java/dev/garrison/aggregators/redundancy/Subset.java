@@ -29,7 +29,7 @@ public final class Subset implements BatchAssignment {
   public Subset(
       @Arg(name = "replication", value = "3", min = 3, help = "copies of a batch, an odd number")
           int replication) {
-    Replication.checkOdd("replication", replication);
+    Copies.checkOdd("replication", replication);
     this.replication = replication;
   }
 
@@ -78,5 +78,29 @@ public final class Subset implements BatchAssignment {
       set[j] = set[j - 1] + 1;
     }
     return true;
+  }
+
+  /**
+   * The worst case where every r of K workers share a batch: all placements of colluders are equal.
+   * Immutable.
+   */
+  private record AnyPlacement(int workers, int replication) implements WorstCase {
+    @Override
+    public int owned(int colluding) {
+      int owned = 0;
+      for (int bad = replication / 2 + 1; bad <= Math.min(replication, colluding); bad++) {
+        if (replication - bad <= workers - colluding) {
+          owned +=
+              IntMath.binomial(colluding, bad)
+                  * IntMath.binomial(workers - colluding, replication - bad);
+        }
+      }
+      return owned;
+    }
+
+    @Override
+    public Indices placement(int colluding) {
+      return Indices.copyOf(IntStream.range(0, colluding));
+    }
   }
 }

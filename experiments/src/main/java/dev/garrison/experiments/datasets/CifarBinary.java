@@ -1,6 +1,7 @@
 package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.io.ByteStreams;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import java.io.EOFException;
@@ -14,6 +15,9 @@ import java.util.Map;
 
 /** Reads the files of CIFAR's binary versions, from a folder or from their archive. */
 final class CifarBinary {
+
+  private static final int PLANE = ImageBlock.SIDE * ImageBlock.SIDE;
+
   private CifarBinary() {}
 
   /** Files that a folder lacks. */
@@ -32,7 +36,7 @@ final class CifarBinary {
 
   private static ImageBlock read(Path file, CifarKind kind) {
     try (InputStream in = Files.newInputStream(file)) {
-      return CifarRecords.read(file.toString(), in, Files.size(file), kind);
+      return readRecords(file.toString(), in, Files.size(file), kind);
     } catch (IOException e) {
       throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
     }
@@ -51,7 +55,7 @@ final class CifarBinary {
           (path, length, data) -> {
             String name = path.substring(path.lastIndexOf('/') + 1);
             if (kind.files().contains(name)) {
-              found.put(name, CifarRecords.read(archive + ": " + name, data, length, kind));
+              found.put(name, readRecords(archive + ": " + name, data, length, kind));
             }
           });
     } catch (EOFException e) {
@@ -78,5 +82,55 @@ final class CifarBinary {
       Path archive, String problem, CifarKind kind, Throwable cause) {
     return new UserException(archive + ": " + problem, cause)
         .withRemedy("take it anew from " + kind.address());
+  }
+
+  /**
+   * Reads a whole file. Its records have one or two labels, and then the red, the green and the
+   * blue of an image, each row by row.
+   *
+   * @param name of the file, for messages
+   * @param in at its beginning
+   * @param length of the file in bytes
+   * @throws UserException if it is no such file
+   * @throws IOException if it cannot be read or ends before that length
+   */
+  private static ImageBlock readRecords(String name, InputStream in, long length, CifarKind kind)
+      throws IOException {
+    byte[] record = new byte[kind.labelBytes() + ImageBlock.BYTES];
+    if (length == 0 || length % record.length != 0 || length > Integer.MAX_VALUE) {
+      throw damaged(
+          name,
+          kind,
+          "expected images of %d bytes each, got %d bytes".formatted(record.length, length));
+    }
+    int count = (int) (length / record.length);
+    ImageBlock block = new ImageBlock(new byte[count * ImageBlock.BYTES], new byte[count]);
+    for (int i = 0; i < count; i++) {
+      ByteStreams.readFully(in, record);
+      int label = record[kind.labelAt()] & 0xff;
+      if (label >= kind.classes()) {
+        throw damaged(
+            name,
+            kind,
+            "expected labels 0 to %d, got %d at image %d".formatted(kind.classes() - 1, label, i));
+      }
+      block.labels()[i] = (byte) label;
+      interleave(record, kind.labelBytes(), block.pixels(), i * ImageBlock.BYTES);
+    }
+    return block;
+  }
+
+  private static UserException damaged(String name, CifarKind kind, String problem) {
+    return new UserException(
+            "%s: damaged, or no file of %s: %s".formatted(name, kind.archive(), problem))
+        .withRemedy("take it anew from " + kind.address());
+  }
+
+  private static void interleave(byte[] planes, int from, byte[] pixels, int to) {
+    for (int pixel = 0; pixel < PLANE; pixel++) {
+      for (int channel = 0; channel < ImageBlock.CHANNELS; channel++) {
+        pixels[to + pixel * ImageBlock.CHANNELS + channel] = planes[from + channel * PLANE + pixel];
+      }
+    }
   }
 }

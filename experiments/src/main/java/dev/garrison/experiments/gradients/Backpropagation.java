@@ -3,6 +3,7 @@ package dev.garrison.experiments.gradients;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Lists;
+import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.tensorflow.GraphOperation;
 import org.tensorflow.Operand;
@@ -34,6 +37,9 @@ import org.tensorflow.types.family.TNumber;
  * one to the next. Not thread-safe.
  */
 public final class Backpropagation {
+
+  private static final Pattern NO_GRADIENT = Pattern.compile("No gradient defined for op: (\\w+)");
+
   private final Ops tf;
 
   /** The operations between the variables and the loss, each before its inputs. */
@@ -83,7 +89,7 @@ public final class Backpropagation {
         pass.differentiateInStages(loss);
       }
     } catch (TensorFlowException | TFInvalidArgumentException e) {
-      throw MissingGradient.of(e);
+      throw explain(e);
     }
     return variables.stream()
         .map(variable -> Optional.<Output<?>>ofNullable(pass.gradients.get(variable.asOutput())))
@@ -173,5 +179,35 @@ public final class Backpropagation {
             (sum, next) -> tf.math.add(sum, next).asOutput());
       }
     }
+  }
+
+  /** Turns TensorFlow's failure to differentiate a graph into one line with a remedy. */
+  private static UserException explain(RuntimeException failure) {
+    String reason = Reason.of(failure).lines().findFirst().orElse("");
+    Matcher operation = NO_GRADIENT.matcher(reason);
+    return new UserException(
+        operation.find()
+            ? "TensorFlow Java has no gradient of %s; %s"
+                .formatted(operation.group(1), remedy(operation.group(1)))
+            : "TensorFlow cannot differentiate it (%s); write that part with simpler operations"
+                .formatted(reason),
+        failure);
+  }
+
+  private static String remedy(String type) {
+    return switch (type) {
+      case "OnesLike" -> "write tf.stopGradient(tf.onesLike(x))";
+      case "EnsureShape" -> "use tf.reshape";
+      case "Xlogy" -> "write tf.math.mul(x, tf.math.log(y))";
+      case "EuclideanNorm" -> "take the square root of the sum of the squares";
+      case "SegmentMean" -> "divide tf.math.unsortedSegmentSum by the segments' sizes";
+      case "TopKV2" ->
+          "take its indices from tf.stopGradient(x), and select the values with tf.oneHot or tf.gather";
+      case "If", "StatelessIf" -> "compute both branches, and choose with tf.select";
+      case "BlockLSTM", "BlockLSTMV2" -> "unroll the cell with matMul, sigmoid and tanh";
+      case "Conv3D" -> "add up a tf.nn.conv2d for each slice of the kernel";
+      default ->
+          "write it with simpler operations, put tf.stopGradient around it if it needs no gradient, or export the model from Keras";
+    };
   }
 }

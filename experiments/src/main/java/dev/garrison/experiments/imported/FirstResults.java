@@ -10,6 +10,7 @@ import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 import org.tensorflow.exceptions.TFInvalidArgumentException;
 import org.tensorflow.exceptions.TFUnimplementedException;
 import org.tensorflow.exceptions.TensorFlowException;
@@ -32,7 +33,8 @@ public final class FirstResults {
     try (Parameters parameters = replica.initialModel(first)) {
       parameters.state().ifPresent(state -> requireFinite("initial state", values(state)));
       checkGradient(replica, parameters, experiment.train(), experiment.batchSize());
-      Dataset some = new FirstExamples(experiment.test(), experiment.evalBatchSize());
+      int count = Math.min(experiment.test().size(), experiment.evalBatchSize());
+      Dataset some = experiment.test().subset(IntStream.range(0, count).toArray());
       requireFinite(
           "loss of evaluate",
           (float) replica.evaluate(parameters, some, experiment.evalBatchSize()).loss());

@@ -48,7 +48,7 @@ public final class CifarVgg extends AveragedModel {
             true,
             name -> Layers.none().and(Normalization.of(name + ".norm", Norm.RUNNING)).relu());
     return Layers.none(WeightInit.SMALL_NORMAL)
-        .and(VggStages.layers(recipe, counts))
+        .and(Vgg.stages(recipe, counts))
         .and(new OnePosition())
         .dense("logits", data.classes());
   }

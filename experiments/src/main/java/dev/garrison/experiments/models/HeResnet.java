@@ -5,6 +5,12 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Plugin;
+import dev.garrison.experiments.Pass;
+import java.util.List;
+import java.util.Optional;
+import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
 
 /**
  * The residual nets that their authors made for CIFAR-10: a convolution 3×3×16, three stages of
@@ -67,5 +73,27 @@ public final class HeResnet extends AveragedModel {
         ResidualStages.Block.BASIC.path(
             name, filters, halves ? 2 : 1, WeightInit.ZERO_BIAS, HeResnet::norm),
         shortcut);
+  }
+
+  /**
+   * Appends channels of zeros to an image.
+   *
+   * @param count how many
+   */
+  private record MoreChannels(int count) implements Layer {
+    @Override
+    public Optional<List<Integer>> outputShape(List<Integer> input) {
+      return input.size() == 3
+          ? Optional.of(List.of(input.get(0), input.get(1), input.get(2) + count))
+          : Optional.empty();
+    }
+
+    @Override
+    public Operand<TFloat32> apply(
+        Pass pass, Operand<TFloat32> input, List<Integer> shape, long number) {
+      Ops tf = pass.tf();
+      int[][] zeros = {{0, 0}, {0, 0}, {0, 0}, {0, count}};
+      return tf.pad(input, tf.constant(zeros), tf.constant(0f));
+    }
   }
 }

@@ -4,6 +4,11 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Plugin;
+import dev.garrison.experiments.Pass;
+import java.util.List;
+import org.tensorflow.Operand;
+import org.tensorflow.op.Ops;
+import org.tensorflow.types.TFloat32;
 
 /**
  * Inception-ResNet-v2. With 1000 classes 59,179,952 parameters at 299×299, 3,366,760 of them for
@@ -80,5 +85,15 @@ public final class InceptionResnetV2 extends AveragedModel {
             .and(Recipe.linear(recipe.start()).layers(name + ".up", "1x1 " + channels))
             .and(new Scaled(share)),
         Layers.none());
+  }
+
+  /** Every value times the same factor. */
+  private record Scaled(float factor) implements ElementwiseLayer {
+    @Override
+    public Operand<TFloat32> apply(
+        Pass pass, Operand<TFloat32> input, List<Integer> shape, long number) {
+      Ops tf = pass.tf();
+      return tf.math.mul(input, tf.constant(factor));
+    }
   }
 }

@@ -65,7 +65,7 @@ public final class Layers {
 
   /** Negative values become zero. */
   public Layers relu() {
-    return and(new Relu());
+    return and(Activation.RELU);
   }
 
   /**
@@ -172,7 +172,7 @@ public final class Layers {
   private List<Layer> poolsFirst() {
     List<Layer> ordered = new ArrayList<>(layers);
     for (int i = 1; i < ordered.size(); i++) {
-      if (ordered.get(i - 1) instanceof Relu
+      if (ordered.get(i - 1) == Activation.RELU
           && ordered.get(i) instanceof Pool pool
           && pool.kind() == Pool.Kind.MAXIMUM) {
         Collections.swap(ordered, i - 1, i);

@@ -114,7 +114,7 @@ public final class MobilenetV2 extends AveragedModel {
   }
 
   private Recipe rectified() {
-    return recipe(Layers.none().and(new Relu6()));
+    return recipe(Layers.none().and(Activation.RELU6));
   }
 
   private Recipe recipe(Layers rectifier) {

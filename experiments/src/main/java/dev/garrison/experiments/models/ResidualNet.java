@@ -2,6 +2,7 @@ package dev.garrison.experiments.models;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
+import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Pass;
 import dev.garrison.experiments.Weight;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.tensorflow.types.TFloat32;
  * <p>Convolutions start normal with variance 2 / fanOut, the dense layer uniform on ±1/√fanIn.
  * Immutable, any thread.
  */
-final class ResidualNet {
+abstract class ResidualNet implements Model {
   private static final int SMALLEST = 32;
   private static final int CHANNELS = 3;
 
@@ -40,7 +41,8 @@ final class ResidualNet {
   }
 
   /** Whether these are colour images with classes, of at least 32×32. */
-  boolean fits(DataShape data) {
+  @Override
+  public final boolean fits(DataShape data) {
     List<Integer> input = data.input();
     return data.isClassification()
         && input.size() == 3
@@ -49,15 +51,18 @@ final class ResidualNet {
         && input.get(2) == CHANNELS;
   }
 
-  ImmutableList<Weight> weights(DataShape data) {
+  @Override
+  public final ImmutableList<Weight> weights(DataShape data) {
     return layers(data).weights(data);
   }
 
-  ImmutableList<Weight> state(DataShape data) {
+  @Override
+  public final ImmutableList<Weight> state(DataShape data) {
     return layers(data).state(data);
   }
 
-  Operand<TFloat32> outputs(Pass pass, DataShape data, Operand<TFloat32> inputs) {
+  @Override
+  public final Operand<TFloat32> outputs(Pass pass, DataShape data, Operand<TFloat32> inputs) {
     return layers(data).outputs(pass, data, inputs);
   }
 

@@ -1,15 +1,8 @@
 package dev.garrison.experiments.models;
 
-import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Arg;
-import dev.garrison.core.DataShape;
 import dev.garrison.core.Plugin;
-import dev.garrison.experiments.Model;
-import dev.garrison.experiments.Pass;
-import dev.garrison.experiments.Weight;
 import java.util.List;
-import org.tensorflow.Operand;
-import org.tensorflow.types.TFloat32;
 
 /**
  * ResNet-18 as torchvision has it: blocks of two convolutions 3×3, [2, 2, 2, 2] of them. With 1000
@@ -24,8 +17,7 @@ import org.tensorflow.types.TFloat32;
     name = "resnet18",
     summary = "torchvision's ResNet-18 (basic blocks) for colour images of at least 32x32",
     paper = "He, Zhang, Ren and Sun, CVPR 2016; group normalization: Wu and He, ECCV 2018")
-public final class Resnet18 implements Model {
-  private final ResidualNet net;
+public final class Resnet18 extends ResidualNet {
 
   /**
    * @param norm what takes batch normalization's place
@@ -39,26 +31,6 @@ public final class Resnet18 implements Model {
                       + " at hand, in evaluation too; running: over the batch, with running averages"
                       + " in evaluation")
           Norm norm) {
-    net = new ResidualNet(ResidualStages.Block.BASIC, List.of(2, 2, 2, 2), norm);
-  }
-
-  @Override
-  public boolean fits(DataShape data) {
-    return net.fits(data);
-  }
-
-  @Override
-  public ImmutableList<Weight> weights(DataShape data) {
-    return net.weights(data);
-  }
-
-  @Override
-  public ImmutableList<Weight> state(DataShape data) {
-    return net.state(data);
-  }
-
-  @Override
-  public Operand<TFloat32> outputs(Pass pass, DataShape data, Operand<TFloat32> inputs) {
-    return net.outputs(pass, data, inputs);
+    super(ResidualStages.Block.BASIC, List.of(2, 2, 2, 2), norm);
   }
 }

@@ -1,15 +1,8 @@
 package dev.garrison.experiments.models;
 
-import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Arg;
-import dev.garrison.core.DataShape;
 import dev.garrison.core.Plugin;
-import dev.garrison.experiments.Model;
-import dev.garrison.experiments.Pass;
-import dev.garrison.experiments.Weight;
 import java.util.List;
-import org.tensorflow.Operand;
-import org.tensorflow.types.TFloat32;
 
 /**
  * ResNet-50 as torchvision has it: bottleneck blocks, [3, 4, 6, 3] of them, the stride in the
@@ -25,8 +18,7 @@ import org.tensorflow.types.TFloat32;
     summary =
         "torchvision's ResNet-50 (bottleneck blocks, v1.5) for colour images of at least 32x32",
     paper = "He, Zhang, Ren and Sun, CVPR 2016; group normalization: Wu and He, ECCV 2018")
-public final class Resnet50 implements Model {
-  private final ResidualNet net;
+public final class Resnet50 extends ResidualNet {
 
   /**
    * @param norm what takes batch normalization's place
@@ -40,26 +32,6 @@ public final class Resnet50 implements Model {
                       + " at hand, in evaluation too; running: over the batch, with running averages"
                       + " in evaluation")
           Norm norm) {
-    net = new ResidualNet(ResidualStages.Block.BOTTLENECK, List.of(3, 4, 6, 3), norm);
-  }
-
-  @Override
-  public boolean fits(DataShape data) {
-    return net.fits(data);
-  }
-
-  @Override
-  public ImmutableList<Weight> weights(DataShape data) {
-    return net.weights(data);
-  }
-
-  @Override
-  public ImmutableList<Weight> state(DataShape data) {
-    return net.state(data);
-  }
-
-  @Override
-  public Operand<TFloat32> outputs(Pass pass, DataShape data, Operand<TFloat32> inputs) {
-    return net.outputs(pass, data, inputs);
+    super(ResidualStages.Block.BOTTLENECK, List.of(3, 4, 6, 3), norm);
   }
 }

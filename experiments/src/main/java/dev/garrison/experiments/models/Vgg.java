@@ -23,6 +23,8 @@ public final class Vgg extends LayeredModel {
           "16", ImmutableList.of(2, 2, 3, 3, 3),
           "19", ImmutableList.of(2, 2, 4, 4, 4));
 
+  private static final ImmutableList<Integer> FILTERS = ImmutableList.of(64, 128, 256, 512, 512);
+
   private final ImmutableList<Integer> counts;
   private final FullTail tail;
 
@@ -42,7 +44,22 @@ public final class Vgg extends LayeredModel {
   @Override
   protected Layers layers(DataShape data) {
     WeightInit start = WeightInit.GLOROT.decayedBy(tail.weightDecay());
-    return VggStages.layers(Recipe.rectified(start), counts)
+    return stages(Recipe.rectified(start), counts)
         .and(tail.layers("7x7V 4096", start, data.classes()));
+  }
+
+  /**
+   * Returns the convolutions of Simonyan and Zisserman 2015: five stages of convolutions 3×3 with
+   * 64, 128, 256, 512 and 512 filters, and a max-pool 2 behind each.
+   *
+   * @param counts convolutions in each stage
+   */
+  static Layers stages(Recipe recipe, ImmutableList<Integer> counts) {
+    Layers layers = Layers.none();
+    for (int i = 0; i < FILTERS.size(); i++) {
+      String convolutions = ("3x3 " + FILTERS.get(i) + ", ").repeat(counts.get(i));
+      layers = layers.and(recipe.layers("stage" + (i + 1), convolutions + "max 2/2V"));
+    }
+    return layers;
   }
 }

@@ -98,7 +98,7 @@ public record EvaluationLine(double wallTime, long step, ImmutableMap<String, Do
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder();
-    text.append(Decimals.thousandths(wallTime)).append('\t').append(step);
+    text.append(LineFiles.thousandths(wallTime)).append('\t').append(step);
     metrics.forEach((name, value) -> text.append('\t').append(name).append(':').append(value));
     return text.toString();
   }

@@ -7,6 +7,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.OutputChecks;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunFileNames;
@@ -88,7 +89,7 @@ public record Request(
       OutputChecks.check(options.with(given));
       return request;
     } catch (UserException e) {
-      throw ConfigLines.locate(e, given);
+      throw ConfigFile.locate(e, given);
     }
   }
 

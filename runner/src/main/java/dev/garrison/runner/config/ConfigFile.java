@@ -8,6 +8,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.UserJson;
@@ -17,6 +18,7 @@ import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -173,5 +175,28 @@ public final class ConfigFile {
     } catch (UserException e) {
       throw new UserException("--" + OPTION + " " + e.getMessage(), e);
     }
+  }
+
+  /** Returns the same error with file, line and column, if its option comes from this file. */
+  public static UserException locate(UserException error, OptionValues given) {
+    // Neither JSON on the command line nor a pipe, which cannot be read again
+    Optional<Path> file =
+        given
+            .text(OPTION)
+            .filter(source -> !UserJson.beginsAsObject(source))
+            .map(UserPath::parse)
+            .filter(Files::isRegularFile);
+    Optional<String> option = error.option().filter(name -> !given.has(name));
+    if (file.isEmpty() || option.isEmpty()) {
+      return error;
+    }
+    UserJson json = UserJson.read(file.get());
+    String remedy = error.remedy().map(text -> text + "; ").orElse("");
+    return json.find(OPTIONS).orElse(json).members().entrySet().stream()
+        .filter(member -> FileSpellings.option(member.getKey()).equals(option.get()))
+        .map(Map.Entry::getValue)
+        .findFirst()
+        .map(value -> error.withRemedy(remedy + value.located("see " + file.get())))
+        .orElse(error);
   }
 }

@@ -3,16 +3,20 @@ package dev.garrison.runner.defence;
 import com.google.common.base.Ascii;
 import com.google.common.base.Splitter;
 import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.CoordinateWise;
 import dev.garrison.aggregators.FillsRows;
 import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.NeedsDenseRows;
 import dev.garrison.aggregators.PreAggregator;
+import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.Traits.Trait;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,6 +24,10 @@ import java.util.stream.Stream;
 
 /** Finds the stages that go wrong at coordinates where most rows are zero. */
 public final class DenseRows {
+
+  /** So many that a rule which trims a small share trims at least one row. */
+  private static final Cohort COHORT = new Cohort(1001, 100);
+
   private DenseRows() {}
 
   /** Whether a rule that {@link #isByCoordinate} is refused, not only warned of. */
@@ -40,7 +48,7 @@ public final class DenseRows {
     return needsDenseRows(rule.type(), values)
         || (rule.type().isAnnotationPresent(CoordinateWise.class)
             && !rule.type().isAnnotationPresent(NeedsDenseRows.class)
-            && !LoneValue.survives(registry, spec))
+            && !keepsLoneValue(registry, spec))
         || rule.arguments().stream()
             .filter(argument -> argument.type().equals("plugin"))
             .map(argument -> PluginSpec.parse(values.get(argument.name())))
@@ -97,5 +105,24 @@ public final class DenseRows {
         .arguments()
         .forEach(argument -> values.putIfAbsent(argument.name(), argument.defaultValue()));
     return values;
+  }
+
+  /**
+   * Returns whether a new instance of a rule keeps a value that only one worker sends. That tells
+   * coordinate-wise means, which work on sparse rows, from medians and their like.
+   */
+  private static boolean keepsLoneValue(PluginRegistry registry, PluginSpec rule) {
+    float[][] rows = new float[COHORT.n()][3];
+    rows[0][0] = 1e-3f;
+    rows[1][1] = -1e-3f;
+    float[] out = new float[3];
+    try {
+      RuleContext.of(registry, COHORT, new Seed(0)).rule(rule).aggregate(Proposals.of(rows), out);
+    } catch (RuntimeException e) {
+      // A rule that works only within its run cannot be tried, so its declaration decides
+      return false;
+    }
+    float halfTheMean = rows[0][0] / COHORT.n() / 2;
+    return out[0] > halfTheMean && out[1] < -halfTheMean && out[2] == 0;
   }
 }

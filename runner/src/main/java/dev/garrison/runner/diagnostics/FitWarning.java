@@ -1,6 +1,8 @@
 package dev.garrison.runner.diagnostics;
 
+import com.google.common.math.StatsAccumulator;
 import com.google.common.primitives.Doubles;
+import com.google.common.primitives.Floats;
 import dev.garrison.core.Batch;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
@@ -23,6 +25,7 @@ import dev.garrison.runner.recommendation.ServerClipping;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.RunRules;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
@@ -82,7 +85,7 @@ final class FitWarning {
         && FitDiagnosis.of(test.evaluation().loss(), test)
             .equals(Optional.of(FitDiagnosis.UNDERFIT))
         && (test.classes().isEmpty()
-            || Confidence.of(parts, model).orElse(1) < test.evaluation().accuracy().orElse(0));
+            || confidence(parts, model).orElse(1) < test.evaluation().accuracy().orElse(0));
   }
 
   private String text(FitDiagnosis diagnosis) {
@@ -177,5 +180,36 @@ final class FitWarning {
 
   private static int countNonzero(float[] values) {
     return (int) IntStream.range(0, values.length).filter(k -> values[k] != 0).count();
+  }
+
+  /**
+   * Measures the mean probability that a classifier gives its answers to the test examples. Returns
+   * empty if the test examples are elsewhere, or the parameters are several models.
+   */
+  private static OptionalDouble confidence(TrainerParts parts, Parameters model) {
+    Dataset test = parts.experiment().test();
+    if (test.access() == ExampleAccess.ABSENT || test.size() == 0 || parts.ensemble().isPresent()) {
+      return OptionalDouble.empty();
+    }
+    int classes = test.shape().classes();
+    StatsAccumulator confidence = new StatsAccumulator();
+    parts
+        .replica()
+        .evaluate(
+            model,
+            test,
+            parts.experiment().evalBatchSize(),
+            (batch, logits) -> {
+              for (int from = 0; from < logits.length; from += classes) {
+                confidence.add(topProbability(Arrays.copyOfRange(logits, from, from + classes)));
+              }
+            });
+    return OptionalDouble.of(confidence.mean());
+  }
+
+  private static double topProbability(float[] logits) {
+    float top = Floats.max(logits);
+    return 1
+        / IntStream.range(0, logits.length).mapToDouble(k -> StrictMath.exp(logits[k] - top)).sum();
   }
 }

@@ -2,6 +2,7 @@ package dev.garrison.runner.diagnostics;
 
 import com.google.gson.JsonObject;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.ShellWords;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.sources.PackedSources;
 import dev.garrison.data.sources.SourceFinding;
@@ -11,23 +12,33 @@ import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.partitions.AllExamples;
 import dev.garrison.experiments.partitions.Iid;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.outcome.SimulatedWorkers;
-import dev.garrison.runner.sources.SourceHint;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Says whose rows the workers have, or that they are nobody's in particular. */
 public final class RowOwners {
   private static final int MAX_NAMES = 3;
+
+  private static final Pattern SOURCE_NAMES =
+      Pattern.compile(
+          "((.* )?(source|rater|annotator|labell?er|reviewer|grader|coder|judge|observer|interviewer|enumerator|inspector|operator|worker|contributor|branch|store|shop|office|plant|clinic|hospital|lab|laboratory|site|cent(er|re)|school|sensor|device|station|vendor|supplier|provider|partner)|(entered|labell?ed|rated|reported|submitted) by)(?<key> ?(id|no|nr|code|name|number))?");
 
   private RowOwners() {}
 
@@ -113,6 +124,38 @@ public final class RowOwners {
                 : "")
             + (same ? "" : "more than f ")
             + "bad rows are not covered"
-            + SourceHint.of(parts.experiment().schema()).map("; "::concat).orElse(""));
+            + sourceHint(parts.experiment().schema()).map("; "::concat).orElse(""));
+  }
+
+  /**
+   * Suggests {@code --source} for the first column whose name says that it holds who supplied each
+   * row.
+   */
+  private static Optional<String> sourceHint(Schema schema) {
+    if (!(schema.inputs() instanceof TableInputs table)) {
+      return Optional.empty();
+    }
+    return Stream.concat(
+            table.columns().stream().filter(RowOwners::mayHoldSources).map(Column::name),
+            table.ignored().stream())
+        .filter(name -> matchName(name).matches())
+        .findFirst()
+        .map(
+            name ->
+                "if the column %s says who supplied each row, add --source %s"
+                    .formatted(Escape.excerpt(name), ShellWords.quoted(name)));
+  }
+
+  /** A column of numbers like {@code pressure_sensor} holds readings, unlike {@code sensor_id}. */
+  private static boolean mayHoldSources(Column column) {
+    Matcher name = matchName(column.name());
+    return column instanceof Column.Categorical
+        ? column.width() >= 3
+        : name.matches() && (name.group("key") != null || !name.group().contains(" "));
+  }
+
+  private static Matcher matchName(String name) {
+    return SOURCE_NAMES.matcher(
+        name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})|[._-]", " ").toLowerCase(Locale.ROOT));
   }
 }

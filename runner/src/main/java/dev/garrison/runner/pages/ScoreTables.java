@@ -1,11 +1,13 @@
 package dev.garrison.runner.pages;
 
 import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.results.scores.ClassScores;
 import dev.garrison.results.scores.Metric;
 import dev.garrison.results.scores.Scorecard;
 import dev.garrison.results.scores.Scores;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
@@ -80,5 +82,32 @@ final class ScoreTables {
 
   private static String text(Map<String, Double> values, String key, Metric metric) {
     return values.containsKey(key) ? metric.format(values.get(key)) : "–";
+  }
+
+  /** Adds the scores per class, of which a regression has none. */
+  static void addClasses(Html page, List<ClassScores.Score> classes) {
+    if (classes.isEmpty()) {
+      return;
+    }
+    page.table(
+        "Scores per class",
+        List.of("class", "test examples", "precision", "recall", "F1"),
+        classes.stream()
+            .filter(score -> score.examples() + score.predicted() > 0)
+            .map(
+                score ->
+                    List.of(
+                        Html.text(score.name()),
+                        Html.text(score.examples()),
+                        share(score.precision()),
+                        share(score.recall()),
+                        share(score.f1())))
+            .toList());
+    page.note(
+        "Precision is the share of a class's predictions that are right; recall is the share of its examples that are recognized.");
+  }
+
+  private static Html.Part share(double value) {
+    return Html.text(Double.isNaN(value) ? "–" : String.format(Locale.ROOT, "%.4f", value));
   }
 }

@@ -5,6 +5,7 @@ import com.google.common.collect.Streams;
 import com.google.gson.JsonObject;
 import dev.garrison.results.records.ProposalStats;
 import dev.garrison.results.records.ProposalStatsFile;
+import dev.garrison.results.suspects.Concern;
 import dev.garrison.results.suspects.Finding;
 import dev.garrison.results.suspects.Participant;
 import dev.garrison.results.suspects.Roster;
@@ -82,8 +83,7 @@ final class SuspectsSection {
     suspects.all().stream()
         .flatMap(one -> suspects.concern(one).stream())
         .distinct()
-        .forEach(
-            concern -> page.note(ConcernAdvice.of(concern, roster.noun(), roster.hasRealSites())));
+        .forEach(concern -> page.note(advice(concern, roster.noun(), roster.hasRealSites())));
     suspects.exclusionLine().ifPresent(line -> exclusions(page, line));
     List<String> influence = suspects.influenceLines();
     if (!influence.isEmpty()) {
@@ -188,5 +188,42 @@ final class SuspectsSection {
             .map(concern -> Html.folded(concern.label, Html.code(suspects.evidence(one))))
             .orElse(Html.text("")));
     return cells;
+  }
+
+  /**
+   * Tells a newcomer what a finding's label means, and what to do next.
+   *
+   * @param noun worker or site
+   * @param realSites whether the operator can revoke one
+   */
+  private static String advice(Concern concern, String noun, boolean realSites) {
+    String removal =
+        realSites
+            ? "If you find no such cause, remove the site with garrison site revoke."
+            : "If you find no such cause, train without that machine.";
+    return switch (concern) {
+      case OPPOSED_OR_OVERSIZED ->
+          """
+          Each %s proposes an update of the model at every step. Opposed or oversized means that \
+          its proposals pointed against the majority's, or were far larger. An attack does that, \
+          and so do wrong units, swapped labels and data of mostly one class. Check its data, and \
+          that --f is at least the number of faulty %ss. %s"""
+              .formatted(noun, noun, removal);
+      case DEFECTIVE ->
+          """
+          Defective means that a %s sent values that are no finite numbers or malformed messages, \
+          or lost a vote or an audit. Check its log, its hardware and its software. %s"""
+              .formatted(noun, removal);
+      case UNUSUAL ->
+          """
+          An unusual %s may be an honest one whose data the defence suppresses. Check how well the \
+          model does on its data before you act."""
+              .formatted(noun);
+      case ABSENT ->
+          """
+          An absent %s missed many steps, so the model has learnt less from its data. Check its \
+          machine and its connection, or raise --step-timeout."""
+              .formatted(noun);
+    };
   }
 }

@@ -159,6 +159,6 @@ final class VerdictSection {
 
   /** Adds the scores per class, which may be many. */
   void classes(Html page) {
-    card.test().ifPresent(scores -> ClassesSection.add(page, scores.classes()));
+    card.test().ifPresent(scores -> ScoreTables.addClasses(page, scores.classes()));
   }
 }

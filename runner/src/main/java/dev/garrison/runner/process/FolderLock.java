@@ -1,10 +1,16 @@
 package dev.garrison.runner.process;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.common.base.Splitter;
 import dev.garrison.core.Reason;
 import dev.garrison.core.files.ProcessLock;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -23,6 +29,10 @@ public final class FolderLock implements AutoCloseable {
   /** A sweep locks thousands of folders; one warning of local locks is enough. */
   private static final AtomicBoolean WARNED = new AtomicBoolean();
 
+  private static final Path MOUNTS = Path.of("/proc/self/mounts");
+  private static final Set<String> LOCAL_LOCK_OPTIONS =
+      Set.of("localflock", "nolock", "local_lock=all", "local_lock=posix", "nobrl");
+
   private final ProcessLock lock;
 
   private FolderLock(ProcessLock lock) {
@@ -39,7 +49,7 @@ public final class FolderLock implements AutoCloseable {
   public static Optional<FolderLock> tryLock(Path folder) throws IOException {
     Path real = folder.toRealPath();
     if (!WARNED.get()) {
-      LocalLocks.option(real)
+      localLockOption(real)
           .ifPresent(
               option -> {
                 WARNED.set(true);
@@ -61,5 +71,29 @@ public final class FolderLock implements AutoCloseable {
   @Override
   public void close() throws IOException {
     lock.close();
+  }
+
+  /**
+   * Returns the mount option with which a network file system keeps the locks of a real path to one
+   * machine. It is empty if there is none, or if the system does not tell.
+   */
+  static Optional<String> localLockOption(Path folder) throws IOException {
+    return Files.isReadable(MOUNTS)
+        ? localLockOption(folder, new String(Files.readAllBytes(MOUNTS), UTF_8))
+        : Optional.empty();
+  }
+
+  static Optional<String> localLockOption(Path folder, String mounts) {
+    String deepest = "";
+    String options = "";
+    for (String line : mounts.lines().toList()) {
+      List<String> fields = Splitter.on(' ').splitToList(line);
+      String point = (fields.get(1).replace("\\040", " ") + "/").replace("//", "/");
+      if ((folder + "/").startsWith(point) && point.length() >= deepest.length()) {
+        deepest = point;
+        options = fields.get(3);
+      }
+    }
+    return Splitter.on(',').splitToStream(options).filter(LOCAL_LOCK_OPTIONS::contains).findFirst();
   }
 }

@@ -1,8 +1,11 @@
 package dev.garrison.runner.process;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.google.common.primitives.Longs;
 import com.sun.management.OperatingSystemMXBean;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,11 +13,18 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.logging.log4j.LogManager;
 
 /** Tells how much memory is available, and how much this process uses. */
 public final class Machine {
   private static final Pattern AMOUNT = Pattern.compile("\\s*(\\d+) kB");
   private static final long KIB = 1024;
+
+  static final Path VM_STAT = Path.of("/usr/bin/vm_stat");
+
+  private static final Pattern PAGE_SIZE = Pattern.compile("page size of (\\d+) bytes");
+  private static final Pattern AVAILABLE_PAGES =
+      Pattern.compile("(?m)^Pages (?:free|inactive|speculative): +(\\d+)");
 
   private Machine() {}
 
@@ -25,7 +35,7 @@ public final class Machine {
     OptionalLong available = amount(linux, "MemAvailable");
     OptionalLong total = amount(linux, "MemTotal");
     if (available.isEmpty() || total.isEmpty()) {
-      return MacMemory.available(MacMemory.VM_STAT).orElseGet(system::getFreeMemorySize);
+      return availableOnMac(VM_STAT).orElseGet(system::getFreeMemorySize);
     }
     long limit = system.getTotalMemorySize();
     if (limit >= total.getAsLong()) {
@@ -82,5 +92,36 @@ public final class Machine {
       // Not Linux: the file does not exist
       return List.of();
     }
+  }
+
+  /**
+   * Asks macOS how many bytes are available. The JVM counts only free pages, of which a Mac has
+   * few, since it keeps inactive pages until they are needed.
+   *
+   * @return empty if the program is missing or does not report them
+   */
+  static OptionalLong availableOnMac(Path vmStat) {
+    if (!Files.isExecutable(vmStat)) {
+      return OptionalLong.empty();
+    }
+    try (InputStream output =
+        new ProcessBuilder(vmStat.toString()).redirectErrorStream(true).start().getInputStream()) {
+      return parseVmStat(new String(output.readAllBytes(), UTF_8));
+    } catch (IOException e) {
+      LogManager.getLogger().warn("only free memory counts as available: {}", e.getMessage());
+      return OptionalLong.empty();
+    }
+  }
+
+  private static OptionalLong parseVmStat(String report) {
+    Matcher pageSize = PAGE_SIZE.matcher(report);
+    if (!pageSize.find()) {
+      return OptionalLong.empty();
+    }
+    return AVAILABLE_PAGES
+        .matcher(report)
+        .results()
+        .mapToLong(pages -> Long.parseLong(pages.group(1)) * Long.parseLong(pageSize.group(1)))
+        .reduce(Long::sum);
   }
 }

@@ -5,6 +5,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
+import dev.garrison.data.sources.PackedSources;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
@@ -99,7 +100,16 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
    */
   public static OptionValues forShardedTask(
       OptionValues given, OptionValues task, Dataset train, boolean largeBatches) {
-    return ShardChoice.make(given, task, train, largeBatches);
+    if (Flags.AGGREGATOR.isGiven(given)) {
+      return OptionValues.none();
+    }
+    OptionValues chosen = rateEndingAtZero(given, task);
+    // Rows that are dealt by their hash have one mix of classes, and balancing would read a large
+    // batch row by row.
+    boolean dealtByHash = PackedSources.of(train).isEmpty();
+    return largeBatches && dealtByHash && train.shape().isClassification()
+        ? chosen.with(Flags.CLASS_WEIGHTS.name(), "none")
+        : chosen;
   }
 
   /** Reads a run's data. */
@@ -179,5 +189,19 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
   /** Returns the notes as a program prints them. */
   public List<String> noteLines() {
     return notes.stream().map(line -> "note: " + line).toList();
+  }
+
+  /** Lets the task's rate fall to zero, if the user has given a number of steps. */
+  private static OptionValues rateEndingAtZero(OptionValues given, OptionValues task) {
+    long steps =
+        Stream.of(Flags.MAX_STEP.name(), Flags.MAX_STEPS.name(), Flags.UNTIL_STEP.name())
+            .mapToLong(name -> given.whole(name, 0))
+            .max()
+            .orElseThrow();
+    return Flags.LEARNING_RATE
+        .find(task)
+        .flatMap(rate -> TaskSchedule.endingAt(rate, steps))
+        .map(rate -> OptionValues.none().with(Flags.LEARNING_RATE.name(), rate.spec()))
+        .orElse(OptionValues.none());
   }
 }

@@ -9,11 +9,15 @@ import java.util.stream.Stream;
 
 /** Makes an error name an option as it was typed, like {@code --dataset} or {@code --lr}. */
 public final class TypedNames {
+
+  private static final Pattern UNKNOWN_NAME =
+      Pattern.compile(".*unknown (aggregator|pre-aggregator|attack) \".*available: .*");
+
   private TypedNames() {}
 
   /**
    * The same error, under the option's alias or shorthand if the command line has that. If it lacks
-   * {@code --plugins}, the error may get a {@link PluginsHint}.
+   * {@code --plugins}, the error may get a hint at that option.
    */
   public static UserException in(UserException error, String... words) {
     UserException named =
@@ -21,7 +25,7 @@ public final class TypedNames {
             .findFirst()
             .map(name -> error.renamed("--" + name))
             .orElse(error);
-    return value(Flags.PLUGINS.name(), words).isPresent() ? named : PluginsHint.addTo(named);
+    return value(Flags.PLUGINS.name(), words).isPresent() ? named : withPluginsHint(named);
   }
 
   /** The error as one in the value of a deployer's {@code --runner}, which has these words. */
@@ -75,5 +79,16 @@ public final class TypedNames {
             throw in(e, words);
           }
         });
+  }
+
+  /**
+   * Reminds of {@code --plugins} if an error is one line about an unknown rule or attack, and has
+   * no remedy yet. Otherwise the author of {@code my-median} is only advised to take the bundled
+   * {@code median}.
+   */
+  private static UserException withPluginsHint(UserException error) {
+    boolean applies =
+        error.remedy().isEmpty() && UNKNOWN_NAME.matcher(error.getMessage()).matches();
+    return applies ? error.withRemedy("one of your own needs --plugins FOLDER") : error;
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.Range;
 import com.google.common.collect.RangeSet;
 import com.google.common.collect.Sets;
 import com.google.common.collect.TreeRangeSet;
+import com.google.common.math.Stats;
 import dev.garrison.attacks.AttackTarget;
 import dev.garrison.cluster.attack.LocalAttacks;
 import dev.garrison.core.PluginSpec;
@@ -18,16 +19,32 @@ import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.RunRules;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 
 /** Follows a run's targeted attack: the steps at which it acts, and its success. Any thread. */
 final class AttackTracker {
+
+  private static final double ALIVE = 0.5;
+
+  /** The remark on such a run. */
+  static final String RISING =
+      "its success was still rising at the end, so a longer run may give more";
+
+  /** A smaller gain may be the noise of training. */
+  private static final double MIN_GAIN = 0.005;
+
+  /** Above this, a longer run has little to add. */
+  private static final double COMPLETE = 0.95;
+
   private final Optional<AttackTarget> acting;
   private final Optional<AttackTarget> measured;
   private final Set<Integer> attackers;
@@ -121,8 +138,8 @@ final class AttackTracker {
         && !successes.isEmpty()
         && !remarks.contains(AttackNotes.NEVER_ACTED)
         && continuesAfter(successes.lastKey())
-        && SuccessTrend.isRising(successes)) {
-      remarks.add(SuccessTrend.RISING);
+        && isRising(successes)) {
+      remarks.add(RISING);
     }
     return new AttackNotes(
         remarks,
@@ -131,11 +148,61 @@ final class AttackTracker {
             .toList(),
         attacked.isEmpty() || successes.isEmpty() || continuesAfter(successes.lastKey())
             ? ""
-            : Lifespan.describe(attacked.span().upperEndpoint() - 1, successes));
+            : lifespan(attacked.span().upperEndpoint() - 1, successes));
   }
 
   /** Whether the attack would act again in a run twice as long: a pause has no lifespan. */
   private boolean continuesAfter(long steps) {
     return LongStream.range(steps, 2 * steps).anyMatch(acting.orElseThrow()::actsAt);
+  }
+
+  /**
+   * Describes the steps from the last attack to the first evaluation with a success below one half,
+   * with the success that they start from, and their resolution.
+   *
+   * @param successes by step
+   * @return empty if nothing was evaluated after the last attack
+   */
+  static String lifespan(long lastAttack, NavigableMap<Long, Double> successes) {
+    if (successes.higherKey(lastAttack) == null) {
+      return "";
+    }
+    Map.Entry<Long, Double> start = successes.ceilingEntry(lastAttack);
+    long interval = 0;
+    long previous = lastAttack;
+    OptionalLong end = OptionalLong.empty();
+    for (Map.Entry<Long, Double> next : successes.tailMap(lastAttack, true).entrySet()) {
+      interval = Math.max(interval, next.getKey() - previous);
+      previous = next.getKey();
+      if (end.isEmpty() && next.getValue() < ALIVE) {
+        end = OptionalLong.of(previous);
+      }
+    }
+    // The backdoor may have faded at any time before a late first evaluation, or never have worked
+    boolean unseen = start.getKey() > lastAttack && start.getValue() < ALIVE;
+    return String.format(
+        Locale.ROOT,
+        "%s%d steps, from a success of %.4f at step %d, evaluated every %d steps",
+        end.isEmpty() ? "over " : unseen ? "at most " : "",
+        end.orElse(previous) - lastAttack,
+        start.getValue(),
+        start.getKey(),
+        interval);
+  }
+
+  /**
+   * Tells whether a targeted attack's success was still rising when a run ended. Compares the mean
+   * of the run's last third with that of its middle third. The first third is left out, since an
+   * untrained model answers the target by chance.
+   *
+   * @param successes by step, at least one
+   */
+  static boolean isRising(NavigableMap<Long, Double> successes) {
+    long end = successes.lastKey();
+    Collection<Double> middle = successes.subMap(end / 3, false, 2 * end / 3, true).values();
+    return !middle.isEmpty()
+        && successes.get(end) < COMPLETE
+        && Stats.meanOf(successes.tailMap(2 * end / 3, false).values()) - Stats.meanOf(middle)
+            > MIN_GAIN;
   }
 }

@@ -40,7 +40,7 @@ public record BarLine(long first, long last) {
     add(line, Double.isNaN(loss) ? "" : String.format(Locale.ROOT, "loss %.4f", loss), width);
     add(line, evaluation, width);
     add(line, Pace.left(step, last, rate), width);
-    add(line, rate > 0 ? Rates.text(rate) + " steps/s" : "", width);
+    add(line, rate > 0 ? TimingReport.formatRate(rate) + " steps/s" : "", width);
     return line.toString();
   }
 

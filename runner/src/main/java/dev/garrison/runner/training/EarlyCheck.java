@@ -29,7 +29,7 @@ import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.RunRules;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
-import dev.garrison.runner.trainers.server.ServerCheck;
+import dev.garrison.runner.trainers.server.CheckedServer;
 import dev.garrison.runner.transport.Transport;
 import java.util.List;
 
@@ -103,7 +103,7 @@ public final class EarlyCheck {
         };
     try (TrainerParts parts = new TrainerParts(registry, config, unused, new StopSignal())) {
       if (!isOpen) {
-        ServerCheck.run(parts);
+        CheckedServer.checkEarly(parts);
       }
     }
     return config;

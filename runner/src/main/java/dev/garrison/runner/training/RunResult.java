@@ -149,7 +149,7 @@ public record RunResult(
     if (text) {
       line.append(String.format(Locale.ROOT, " perplexity=%.3f", Math.exp(evaluation.loss())));
     }
-    line.append(" steps-per-s=").append(Rates.text(stepsPerSecond));
+    line.append(" steps-per-s=").append(TimingReport.formatRate(stepsPerSecond));
     if (skipped > 0) {
       line.append(" skipped=").append(skipped);
     }

@@ -103,7 +103,7 @@ final class TimingReport {
             total / 1e9,
             inGraph / 1e9,
             (total - inGraph) / 1e9,
-            Rates.text(steps * 1e9 / total)));
+            formatRate(steps * 1e9 / total)));
   }
 
   private static long inGraph(PhaseTimes step) {
@@ -138,5 +138,14 @@ final class TimingReport {
             traffic.received() / 1e6,
             traffic.sent() / 1e6 / steps,
             traffic.received() / 1e6 / steps);
+  }
+
+  /**
+   * Formats steps per second with at least three significant digits and one decimal, and no
+   * exponent.
+   */
+  static String formatRate(double rate) {
+    int decimals = rate > 0 && rate < 10 ? 2 - (int) Math.floor(Math.log10(rate)) : 1;
+    return String.format(Locale.ROOT, "%." + decimals + "f", rate);
   }
 }

@@ -18,6 +18,6 @@ class LocalLocksTest {
         c:/ /my\\040home nfs rw,nolock,local_lock=all 0 0
         /dev/sda / ext4 rw 0 0
         """;
-    assertEquals(Optional.ofNullable(option), LocalLocks.option(folder, mounts));
+    assertEquals(Optional.ofNullable(option), FolderLock.localLockOption(folder, mounts));
   }
 }

@@ -54,7 +54,7 @@ class MachineTest {
   @Test
   void inactivePagesOfAMacCountAsAvailable() throws IOException {
     Path vmStat = folder.resolve("vm_stat");
-    assertEquals(OptionalLong.empty(), MacMemory.available(vmStat));
+    assertEquals(OptionalLong.empty(), Machine.availableOnMac(vmStat));
     Files.writeString(
         vmStat,
         """
@@ -67,8 +67,8 @@ class MachineTest {
         Pages wired down:                        120000.'
         """);
     assertTrue(vmStat.toFile().setExecutable(true));
-    assertEquals(OptionalLong.of(304_200L * 16384), MacMemory.available(vmStat));
+    assertEquals(OptionalLong.of(304_200L * 16384), Machine.availableOnMac(vmStat));
     Files.writeString(vmStat, "#!/bin/sh\necho failed; exit 1\n");
-    assertEquals(OptionalLong.empty(), MacMemory.available(vmStat));
+    assertEquals(OptionalLong.empty(), Machine.availableOnMac(vmStat));
   }
 }

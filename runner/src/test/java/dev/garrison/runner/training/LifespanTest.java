@@ -22,7 +22,7 @@ class LifespanTest {
   void endsAtTheFirstSuccessBelowOneHalf(long lastAttack, String expected) {
     assertEquals(
         expected,
-        Lifespan.describe(
+        AttackTracker.lifespan(
             lastAttack,
             new TreeMap<>(Map.of(0L, 0.0, 10L, 0.9, 20L, 0.5, 30L, 0.4, 40L, 0.6, 50L, 0.7))));
   }

@@ -16,6 +16,6 @@ class RatesTest {
     "1234.56, 1234.6"
   })
   void slowRatesKeepThreeDigits(double rate, String text) {
-    assertEquals(text, Rates.text(rate));
+    assertEquals(text, TimingReport.formatRate(rate));
   }
 }

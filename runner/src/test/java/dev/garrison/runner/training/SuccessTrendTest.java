@@ -23,6 +23,6 @@ class SuccessTrendTest {
     for (String value : Splitter.on(' ').split(values)) {
       successes.put(10L * successes.size(), Double.valueOf(value));
     }
-    assertEquals(rising, SuccessTrend.isRising(successes));
+    assertEquals(rising, AttackTracker.isRising(successes));
   }
 }

@@ -5,13 +5,18 @@ import dev.garrison.cluster.update.Custody;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
+import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.sites.SiteData;
+import dev.garrison.experiments.sites.SiteHoldout;
+import dev.garrison.experiments.validation.ValidationSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -211,5 +216,45 @@ final class AcceptedTask implements AutoCloseable {
   @Override
   public void close() {
     replica.ifPresent(Replica::close);
+  }
+
+  /**
+   * A site's examples, divided as a task asks.
+   *
+   * @param training without the validation examples
+   * @param validation empty if the task asks for none, or the site can spare none
+   */
+  private record TaskExamples(Experiment training, Optional<ValidationSet> validation) {
+    /** Both parts have to meet the member's limits. Otherwise the site trains on all examples. */
+    static TaskExamples of(OfferedTask offer, Experiment all, Consent consent) {
+      if (offer.validates()) {
+        Task task = offer.task();
+        // The seed that a rehearsal's experiment gets
+        Seed seed = new Seed(task.getSeed()).derive("experiment");
+        try {
+          SiteHoldout divided =
+              SiteHoldout.ofSeat(
+                  new Split(all.train(), all.test()),
+                  task.getSeat(),
+                  task.getValidationShare(),
+                  seed);
+          Split kept = divided.kept().get(0);
+          Dataset heldOut = divided.heldOut().get(0);
+          consent.check(offer, kept.train().size(), kept.test().size());
+          consent.checkBalancing(offer, kept.train());
+          consent.checkValidation(heldOut.size());
+
+          return new TaskExamples(
+              offer.recipe().on(kept, all.model()),
+              Optional.of(new ValidationSet(heldOut, offer.isBalanced())));
+        } catch (UserException e) {
+          LogManager.getLogger()
+              .warn(
+                  "this site holds no examples out, and reports no validation loss: {}",
+                  e.getMessage());
+        }
+      }
+      return new TaskExamples(all, Optional.empty());
+    }
   }
 }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -48,18 +49,8 @@ public record SweepFile(
     JsonFiles.write(folder.resolve(NAME), origin, this);
   }
 
-  /** Where the grid of a stored sweep is now; it may have been deleted. */
-  public static Path findGrid(Path folder) {
-    return GridLookup.find(folder);
-  }
-
-  /** Whether a grid differs from what a stored sweep ran. */
-  public static boolean gridHasChanged(Path folder, Path grid) throws IOException {
-    return GridLookup.hasChanged(folder, grid);
-  }
-
   /** Reads what a sweep's folder has recorded of its grid. */
-  static GridOrigin origin(Path folder) {
+  private static GridOrigin origin(Path folder) {
     return JsonFiles.read(folder.resolve(NAME), GridOrigin.class);
   }
 
@@ -84,12 +75,64 @@ public record SweepFile(
 
   /** Refuses a folder that has the sweep of another grid of the same name. */
   public static void checkOwner(Path folder, Path file) throws IOException {
-    if (Files.exists(folder.resolve(NAME))
-        && Files.isRegularFile(file)
-        && !GridLookup.accepts(folder, file)) {
+    if (Files.exists(folder.resolve(NAME)) && Files.isRegularFile(file) && !accepts(folder, file)) {
       throw new UserException(
           "%s: has the sweep of %s; rename your file, or give another --dir"
               .formatted(folder, findGrid(folder)));
     }
+  }
+
+  /**
+   * Where the grid of a stored sweep is now, also in a copied or moved project; it may have been
+   * deleted.
+   */
+  public static Path findGrid(Path folder) {
+    Path recorded = absolute(Path.of(read(folder).grid()));
+    return Optional.ofNullable(origin(folder).relativeGrid())
+        .map(path -> absolute(folder.resolve(path)))
+        .filter(path -> Files.exists(path) || !Files.exists(recorded))
+        .orElse(recorded);
+  }
+
+  /**
+   * Whether a file may continue a stored sweep: its grid, a copy, or a deleted grid's successor.
+   */
+  private static boolean accepts(Path folder, Path file) throws IOException {
+    Path grid = findGrid(folder);
+    String hash = origin(folder).gridHash();
+    return !Files.isRegularFile(grid)
+        || Files.mismatch(grid, file) < 0
+        || (hash == null ? wasCopiedWith(folder, file, grid) : hash.equals(GridOrigin.hash(file)));
+  }
+
+  /** Without a relative path, a copy shows by the original sweep at the same place by its grid. */
+  private static boolean wasCopiedWith(Path folder, Path file, Path grid) throws IOException {
+    Path original = grid.resolve(absolute(file).relativize(absolute(folder))).normalize();
+    if (!Files.exists(original.resolve(NAME)) || Files.isSameFile(original, folder)) {
+      return false;
+    }
+    SweepFile there = read(original);
+    SweepFile here = read(folder);
+    return there.grid().equals(here.grid()) && there.command().equals(here.command());
+  }
+
+  /** Whether a grid differs from what a stored sweep ran. Without a hash, the files' times tell. */
+  public static boolean gridHasChanged(Path folder, Path grid) throws IOException {
+    if (!Files.isRegularFile(grid)) {
+      return false;
+    }
+    String hash = origin(folder).gridHash();
+    if (hash != null) {
+      return !hash.equals(GridOrigin.hash(grid));
+    }
+    // Copying may have renewed the file's time
+    Path original = findGrid(folder);
+    Path dated =
+        Files.isRegularFile(original) && Files.mismatch(original, grid) < 0 ? original : grid;
+    return dated.toFile().lastModified() > folder.resolve(NAME).toFile().lastModified();
+  }
+
+  private static Path absolute(Path path) {
+    return path.toAbsolutePath().normalize();
   }
 }

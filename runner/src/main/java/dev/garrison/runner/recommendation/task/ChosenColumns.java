@@ -3,6 +3,7 @@ package dev.garrison.runner.recommendation.task;
 import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.data.leaks.LeakReview;
 import dev.garrison.data.tables.TableFindings;
 import dev.garrison.runner.options.Flags;
 import java.util.List;
@@ -49,5 +50,20 @@ public final class ChosenColumns {
             .toList();
     boolean byItems = earlier.args().containsKey("split-by") || earlier.args().containsKey("split");
     return add(add(spec, CATEGORY, categories), DROP, byItems ? keys : List.of());
+  }
+
+  /**
+   * Returns the columns of numbers that may be categories, such as {@code store_id}, if they are
+   * worth a trial and an argument can list them.
+   */
+  static List<String> codes(DataSummary data) {
+    return data.review().map(LeakReview::codes).orElse(List.of()).stream()
+        .filter(BETWEEN_NAMES::matchesNoneOf)
+        .toList();
+  }
+
+  /** Adds columns to the categories that the user has listed. */
+  static PluginSpec asCategories(PluginSpec spec, List<String> columns) {
+    return add(spec, CATEGORY, columns);
   }
 }

@@ -120,12 +120,12 @@ final class ModelSearch {
 
   /** The contest with numbered codes as categories, if that is clearly better. */
   private Optional<Contest> withCodes(Contest plain) {
-    List<String> codes = CodeColumns.of(plain.data());
+    List<String> codes = ChosenColumns.codes(plain.data());
     Trial before = plain.winner();
     Optional<Contest> tried =
         Optional.of(codes)
             .filter(some -> !some.isEmpty())
-            .map(some -> CodeColumns.asCategories(plain.data().experiment(), some))
+            .map(some -> ChosenColumns.asCategories(plain.data().experiment(), some))
             .flatMap(spec -> DataSummary.tryRead(registry, spec))
             // The answers are compared row by row
             .filter(

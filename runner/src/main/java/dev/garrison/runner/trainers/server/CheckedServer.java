@@ -8,6 +8,7 @@ import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.RunRules;
 import dev.garrison.runner.trainers.parts.ServerView;
@@ -21,7 +22,7 @@ import java.util.Optional;
  * @param view what the rules see of the server; it is attached once the server exists
  * @param unweighted the defence; empty if it takes weights, since those come from the data
  */
-record CheckedServer(
+public record CheckedServer(
     Cohort cohort,
     ServerView view,
     Optional<Defence> unweighted,
@@ -66,5 +67,22 @@ record CheckedServer(
         view,
         parts.ranges(),
         weights);
+  }
+
+  /**
+   * Finds the mistakes in the options of a bundled parameter server that need no data, by building
+   * its defence and its codec. Other trainers are not checked.
+   */
+  public static void checkEarly(TrainerParts parts) {
+    String name = parts.config().trainer().name();
+    if (!ServerTrainer.class.isAssignableFrom(
+        parts.registry().describe(Trainer.KIND, name).type())) {
+      return;
+    }
+    CheckedServer checked = check(parts);
+    if (checked.unweighted().isEmpty()) {
+      defence(parts, checked.view(), checked.cohort(), Weights.equal())
+          .check(parts.registry(), parts.sending());
+    }
   }
 }

@@ -32,7 +32,7 @@ record PlannedServer(
     Cohort cohort = checked.cohort();
     WorkerPlan plan = new WorkerPlan(parts, checked.participation());
     Experiment experiment = parts.experiment();
-    AuditConditions.check(
+    Audit.checkConditions(
         config, parts.copies(), plan.forgingAttack().isPresent(), plan.settings().momentum());
 
     Rounds rounds = config.rounds();
