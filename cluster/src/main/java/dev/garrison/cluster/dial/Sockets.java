@@ -1,8 +1,10 @@
 package dev.garrison.cluster.dial;
 
 import dev.garrison.cluster.listen.FastLink;
+import dev.garrison.cluster.tls.KeyUpdateHandler;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
+import io.grpc.netty.shaded.io.netty.channel.ChannelHandler;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.epoll.Epoll;
@@ -13,8 +15,11 @@ import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 
-/** Opens the sockets to peers, since gRPC lets nobody add a handler to its own. Thread-safe. */
-final class Sockets {
+/**
+ * Opens the sockets of gRPC's clients, since gRPC lets nobody add a handler to its own.
+ * Thread-safe.
+ */
+public final class Sockets {
   /** Shared by all connections of the process. A thread starts with its first connection. */
   private static final EventLoopGroup LOOPS =
       new MultiThreadIoEventLoopGroup(
@@ -24,14 +29,24 @@ final class Sockets {
 
   private Sockets() {}
 
-  /** Gives each of a channel's connections a {@link FastLink}. */
-  static NettyChannelBuilder withLargeFrames(NettyChannelBuilder builder) {
-    return builder.eventLoopGroup(LOOPS).channelFactory(Sockets::open, InetSocketAddress.class);
+  /** Gives each of a channel's connections a {@link KeyUpdateHandler}. */
+  public static NettyChannelBuilder withKeyUpdates(NettyChannelBuilder builder) {
+    return builder
+        .eventLoopGroup(LOOPS)
+        .channelFactory(() -> open(new KeyUpdateHandler()), InetSocketAddress.class);
   }
 
-  private static Channel open() {
+  /** The same with a {@link FastLink} too. */
+  static NettyChannelBuilder withLargeFrames(NettyChannelBuilder builder) {
+    return builder
+        .eventLoopGroup(LOOPS)
+        .channelFactory(
+            () -> open(new FastLink(), new KeyUpdateHandler()), InetSocketAddress.class);
+  }
+
+  private static Channel open(ChannelHandler... first) {
     Channel socket = Epoll.isAvailable() ? new EpollSocketChannel() : new NioSocketChannel();
-    socket.pipeline().addFirst(new FastLink());
+    socket.pipeline().addFirst(first);
     return socket;
   }
 }

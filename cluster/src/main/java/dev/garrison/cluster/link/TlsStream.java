@@ -1,5 +1,6 @@
 package dev.garrison.cluster.link;
 
+import dev.garrison.cluster.tls.KeyUpdates;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.io.IOException;

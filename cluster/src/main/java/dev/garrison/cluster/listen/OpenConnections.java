@@ -3,6 +3,7 @@ package dev.garrison.cluster.listen;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.util.concurrent.RateLimiter;
+import dev.garrison.cluster.tls.KeyUpdateHandler;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
@@ -83,6 +84,7 @@ final class OpenConnections {
     Caller caller = new Caller(channel, from);
     byAge.add(caller);
     addresses.add(from.getAddress());
+    channel.pipeline().addFirst(new KeyUpdateHandler());
     if (evicts) {
       channel.config().setRecvByteBufAllocator(LargeFrames.reads());
       channel.pipeline().addFirst(caller, new UploadPings(() -> caller.holds.get() > 0));

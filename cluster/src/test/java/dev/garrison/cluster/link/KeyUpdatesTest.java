@@ -7,14 +7,21 @@ import static dev.garrison.cluster.tls.ProviderContexts.listening;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.garrison.cluster.tls.KeyUpdateHandler;
+import dev.garrison.cluster.tls.KeyUpdates;
 import dev.garrison.cluster.tls.TlsContexts;
 import dev.garrison.testing.OwnJvm;
+import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
+import io.grpc.netty.shaded.io.netty.channel.embedded.EmbeddedChannel;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslProvider;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.security.Security;
 import java.util.SplittableRandom;
+import javax.net.ssl.SSLEngine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -51,6 +58,40 @@ class KeyUpdatesTest {
       Security.setProperty("jdk.tls.keyLimits", "AES/GCM/NoPadding KeyUpdate " + LIMIT);
       run(SslProvider.OPENSSL, SslProvider.JDK);
       run(SslProvider.JDK, SslProvider.OPENSSL);
+      runInPipelines();
+    }
+
+    /** The same between Netty's handlers, which gRPC uses for sites and peers. */
+    private static void runInPipelines() {
+      UnpooledByteBufAllocator buffers = UnpooledByteBufAllocator.DEFAULT;
+      SSLEngine boring =
+          dialling(SERVER, SslProvider.OPENSSL).newEngine(buffers, TlsContexts.HOST_NAME, -1);
+      SSLEngine jdk = listening(NODE, SslProvider.JDK).newEngine(buffers);
+      EmbeddedChannel writer = new EmbeddedChannel(new SslHandler(boring));
+      EmbeddedChannel reader = new EmbeddedChannel(new KeyUpdateHandler(), new SslHandler(jdk));
+      while (!reader.pipeline().get(SslHandler.class).handshakeFuture().isDone()) {
+        carry(writer, reader);
+        carry(reader, writer);
+      }
+      // The limit falls early in the fourth burst
+      int burst = 1_300_000;
+      for (int i = 0; i < 10; i++) {
+        writer.writeOutbound(Unpooled.wrappedBuffer(new byte[burst]));
+        carry(writer, reader);
+        carry(reader, writer);
+      }
+      int received = 0;
+      for (ByteBuf some = reader.readInbound(); some != null; some = reader.readInbound()) {
+        received += some.readableBytes();
+        some.release();
+      }
+      assertEquals(10 * burst, received);
+    }
+
+    private static void carry(EmbeddedChannel from, EmbeddedChannel to) {
+      for (ByteBuf some = from.readOutbound(); some != null; some = from.readOutbound()) {
+        to.writeInbound(some);
+      }
     }
 
     private static void run(SslProvider ofServer, SslProvider ofNode) throws IOException {

@@ -10,6 +10,7 @@ import dev.garrison.cluster.dial.Backoff;
 import dev.garrison.cluster.dial.Destination;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.Reasons;
+import dev.garrison.cluster.dial.Sockets;
 import dev.garrison.cluster.sites.proto.EnrolReply;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TlsContexts;
@@ -343,17 +344,17 @@ public final class SiteClient {
         TlsContexts.trusting(
             TlsContexts.certificate(invitation.authority()), own, invitation.address().getHost());
     HostAndPort address = invitation.address();
-    ManagedChannel channel =
-        Dialler.forFrames(
-            routes
-                .element()
-                .map(
-                    some ->
-                        NettyChannelBuilder.forAddress(address.getHost(), address.getPort())
-                            .proxyDetector(target -> through(some, target))
-                            .overrideAuthority(TlsContexts.HOST_NAME)
-                            .sslContext(tls))
-                .orElseGet(() -> new Destination(address, tls).channel()));
+    NettyChannelBuilder builder =
+        routes
+            .element()
+            .map(
+                some ->
+                    NettyChannelBuilder.forAddress(address.getHost(), address.getPort())
+                        .proxyDetector(target -> through(some, target))
+                        .overrideAuthority(TlsContexts.HOST_NAME)
+                        .sslContext(tls))
+            .orElseGet(() -> new Destination(address, tls).channel());
+    ManagedChannel channel = Dialler.forFrames(Sockets.withKeyUpdates(builder));
     current = Optional.of(channel);
     return stopped.getCount() == 0 ? channel.shutdownNow() : channel;
   }

@@ -1,4 +1,4 @@
-package dev.garrison.cluster.link;
+package dev.garrison.cluster.tls;
 
 import io.grpc.netty.shaded.io.netty.handler.ssl.ReferenceCountedOpenSslEngine;
 import java.security.Security;
@@ -13,7 +13,7 @@ import javax.net.ssl.SSLException;
  * every record that it reads until the answer arrives (JDK-8329548), and BoringSSL ends a
  * connection after 32 such requests in a row. Not thread-safe.
  */
-final class KeyUpdates {
+public final class KeyUpdates {
   /** A limit in the security property {@code jdk.tls.keyLimits}, as a power of two or in full. */
   private static final Pattern LIMIT = Pattern.compile("(?i)KeyUpdate\\s+(2\\^)?(\\d+)");
 
@@ -24,7 +24,8 @@ final class KeyUpdates {
   private final long interval;
   private long sinceRequest;
 
-  KeyUpdates(SSLEngine engine) {
+  /** Watches an engine; with BoringSSL, it never asks for anything. */
+  public KeyUpdates(SSLEngine engine) {
     this.engine = engine;
     this.interval =
         engine instanceof ReferenceCountedOpenSslEngine
@@ -33,7 +34,7 @@ final class KeyUpdates {
   }
 
   /** Returns the fewest bytes that any cipher may read with one key. The property may be null. */
-  static long lowestLimit(String property) {
+  public static long lowestLimit(String property) {
     double lowest = Double.POSITIVE_INFINITY;
     Matcher limits = LIMIT.matcher(Objects.requireNonNullElse(property, ""));
     while (limits.find()) {
@@ -44,7 +45,7 @@ final class KeyUpdates {
   }
 
   /** Counts bytes that were read; returns true if the engine then has a request to send. */
-  boolean requestAfter(int bytes) throws SSLException {
+  public boolean requestAfter(int bytes) throws SSLException {
     sinceRequest += bytes;
     if (sinceRequest < interval) {
       return false;
