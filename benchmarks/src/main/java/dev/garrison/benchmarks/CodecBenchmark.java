@@ -1,8 +1,5 @@
 package dev.garrison.benchmarks;
 
-import static dev.garrison.benchmarks.BenchmarkProgram.flag;
-import static dev.garrison.benchmarks.BenchmarkProgram.one;
-
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -30,8 +27,10 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Option;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.process.ConsoleLog;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -40,7 +39,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.apache.commons.cli.Options;
 
 /**
  * {@code bin/benchmark --codecs}: bytes that leave and arrive, and the time of a step, for every
@@ -55,6 +53,18 @@ public final class CodecBenchmark {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final int WARM_UP = 3;
   private static final float MOVE = 1e-6f;
+
+  private static final CommandSyntax SYNTAX =
+      BenchmarkProgram.chosenBy(
+          "codecs",
+          "garrison benchmark --codecs [--d D] [--n N] [--steps STEPS]",
+          "Measures what each codec sends, and how long a step takes.");
+  private static final Option<Integer> D =
+      SYNTAX.integer("d", "D", 1, "parameters").orElse(25_000_000);
+  private static final Option<Integer> N =
+      SYNTAX.integer("n", "N", 1, "workers, each in a process of its own").orElse(8);
+  private static final Option<Integer> STEPS =
+      SYNTAX.integer("steps", "STEPS", 1, "measured").orElse(10);
 
   private final PrintStream out = System.out;
   private final CertificateAuthority authority = CertificateAuthority.create("be");
@@ -79,19 +89,9 @@ public final class CodecBenchmark {
 
   static BenchmarkProgram program() {
     return new BenchmarkProgram(
-        "garrison benchmark --codecs [--d D] [--n N] [--steps STEPS]",
-        "Measures what each codec sends, and how long a step takes.",
-        new Options()
-            .addOption(flag("codecs", "this benchmark"))
-            .addOption(one("d", "D", "parameters; default 25000000"))
-            .addOption(one("n", "N", "workers, each in a process of its own; default 8"))
-            .addOption(one("steps", "STEPS", "measured; default 10")),
+        SYNTAX,
         arguments ->
-            new CodecBenchmark(
-                    arguments.integer("d", 25_000_000, 1),
-                    arguments.integer("n", 8, 1),
-                    arguments.integer("steps", 10, 1))
-                .run());
+            new CodecBenchmark(D.get(arguments), N.get(arguments), STEPS.get(arguments)).run());
   }
 
   private void run() throws IOException {

@@ -1,8 +1,5 @@
 package dev.garrison.benchmarks;
 
-import static dev.garrison.benchmarks.BenchmarkProgram.flag;
-import static dev.garrison.benchmarks.BenchmarkProgram.one;
-
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.Closer;
@@ -14,7 +11,9 @@ import dev.garrison.cluster.mpi.MpiWorld;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.cli.Option;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.process.ConsoleLog;
 import java.io.IOException;
 import java.time.Duration;
@@ -24,7 +23,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.commons.cli.Options;
 
 /**
  * {@code mpirun -np 4 bin/benchmark --mpi}: the same exchange over MPI, plain TCP and TLS, in
@@ -38,6 +36,16 @@ public final class MpiBenchmark {
 
   private static final int WARM_UP = 5;
 
+  private static final CommandSyntax SYNTAX =
+      BenchmarkProgram.chosenBy(
+          "mpi",
+          "mpirun -np 4 garrison benchmark --mpi [--d D] [--steps STEPS]",
+          "Times MPI beside TCP on this machine, with a worker for each rank but the first.");
+  private static final Option<Integer> D =
+      SYNTAX.integer("d", "D", 1, "parameters").orElse(25_000_000);
+  private static final Option<Integer> STEPS =
+      SYNTAX.integer("steps", "STEPS", 1, "of each transport").orElse(21);
+
   private MpiBenchmark() {}
 
   /**
@@ -50,14 +58,7 @@ public final class MpiBenchmark {
   }
 
   static BenchmarkProgram program() {
-    return new BenchmarkProgram(
-        "mpirun -np 4 garrison benchmark --mpi [--d D] [--steps STEPS]",
-        "Times MPI beside TCP on this machine, with a worker for each rank but the first.",
-        new Options()
-            .addOption(flag("mpi", "this benchmark"))
-            .addOption(one("d", "D", "parameters; default 25000000"))
-            .addOption(one("steps", "STEPS", "of each transport; default 21")),
-        arguments -> run(arguments.integer("d", 25_000_000, 1), arguments.integer("steps", 21, 1)));
+    return new BenchmarkProgram(SYNTAX, arguments -> run(D.get(arguments), STEPS.get(arguments)));
   }
 
   private static void run(int d, int steps) throws IOException {

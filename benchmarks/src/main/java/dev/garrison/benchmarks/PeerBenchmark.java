@@ -1,7 +1,5 @@
 package dev.garrison.benchmarks;
 
-import static dev.garrison.benchmarks.BenchmarkProgram.flag;
-import static dev.garrison.benchmarks.BenchmarkProgram.one;
 import static dev.garrison.benchmarks.WireBenchmark.median;
 
 import com.google.common.collect.ImmutableSortedMap;
@@ -13,13 +11,14 @@ import dev.garrison.cluster.peers.PeerNode;
 import dev.garrison.cluster.peers.PeerSetup;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.core.cli.Option;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.process.ConsoleLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.time.Duration;
 import java.util.Optional;
-import org.apache.commons.cli.Options;
 
 /**
  * {@code bin/benchmark --peers}: how fast two neighbours without a server swap their models, over
@@ -32,6 +31,18 @@ public final class PeerBenchmark {
 
   private static final int WARM_UP = 5;
   private static final Duration PATIENCE = Duration.ofSeconds(120);
+
+  private static final CommandSyntax SYNTAX =
+      BenchmarkProgram.chosenBy(
+          "peers",
+          "garrison benchmark --peers [--d D] [--steps STEPS] [--insecure]",
+          "Times how two nodes without a server swap their models.");
+  private static final Option<Integer> D =
+      SYNTAX.integer("d", "D", 1, "parameters").orElse(25_000_000);
+  private static final Option<Integer> STEPS =
+      SYNTAX.integer("steps", "STEPS", 1, "number of swaps").orElse(30);
+  private static final Option<Boolean> INSECURE =
+      SYNTAX.flag("insecure", "plain text instead of TLS 1.3");
 
   private PeerBenchmark() {}
 
@@ -46,18 +57,12 @@ public final class PeerBenchmark {
 
   static BenchmarkProgram program() {
     return new BenchmarkProgram(
-        "garrison benchmark --peers [--d D] [--steps STEPS] [--insecure]",
-        "Times how two nodes without a server swap their models.",
-        new Options()
-            .addOption(flag("peers", "this benchmark"))
-            .addOption(one("d", "D", "parameters; default 25000000"))
-            .addOption(one("steps", "STEPS", "number of swaps; default 30"))
-            .addOption(flag("insecure", "plain text instead of TLS 1.3")),
+        SYNTAX,
         arguments ->
             run(
-                arguments.integer("d", 25_000_000, 1),
-                arguments.integer("steps", 30, 1),
-                arguments.has("insecure")
+                D.get(arguments),
+                STEPS.get(arguments),
+                INSECURE.isGiven(arguments)
                     ? Optional.empty()
                     : Optional.of(CertificateAuthority.create("be"))));
   }

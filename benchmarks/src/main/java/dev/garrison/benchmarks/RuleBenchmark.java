@@ -1,19 +1,20 @@
 package dev.garrison.benchmarks;
 
-import static dev.garrison.benchmarks.BenchmarkProgram.flag;
-import static dev.garrison.benchmarks.BenchmarkProgram.one;
-
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
+import dev.garrison.core.cli.Parsers;
 import dev.garrison.core.files.Durable;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.pages.Html;
 import dev.garrison.runner.process.ConsoleLog;
 import java.io.IOException;
@@ -24,7 +25,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.apache.commons.cli.Options;
 
 /**
  * {@code bin/benchmark}: how long every rule and pre-aggregator takes at given n, f and d, beside
@@ -57,6 +57,47 @@ public final class RuleBenchmark {
           "codecs",
           "as the first word: measure what codecs send; see --codecs --help");
 
+  private static final CommandSyntax SYNTAX =
+      new CommandSyntax(
+          "garrison benchmark [--n N] [--f F] [--d D] [options]",
+          "Times every rule and pre-aggregator.\n\nOptions:",
+          "");
+  private static final Option<Integer> N = SYNTAX.integer("n", "N", 1, "workers").orElse(20);
+  private static final Option<Integer> F =
+      SYNTAX.integer("f", "F", 0, "declared Byzantine ones").orElse(4);
+  private static final Option<Integer> D =
+      SYNTAX.integer("d", "D", 1, "parameters").orElse(1_000_000);
+  private static final Option<List<String>> ONLY =
+      SYNTAX.parsed(
+          "only",
+          "NAMES",
+          names -> List.of(names.split(",", -1)),
+          "rules to time, comma-separated, or pipelines like nnm+median; default all");
+  private static final Option<Path> SAVE_ROWS =
+      SYNTAX
+          .one(
+              "save-rows",
+              "FILE",
+              RuleBenchmark::output,
+              "write the n rows as big-endian floats, for other programs")
+          .unsetBy(Option.NO_PATH);
+  private static final Option<Path> CSV =
+      SYNTAX
+          .one("csv", "FILE", RuleBenchmark::output, "also write the table to this file")
+          .unsetBy(Option.NO_PATH);
+  private static final Option<Path> SCALING =
+      SYNTAX
+          .one(
+              "scaling",
+              "FILE",
+              RuleBenchmark::output,
+              "go through many n and d, unless they are given, with f = n/5, and draw it: .png, .svg, or neither for both")
+          .unsetBy(Option.NO_PATH);
+
+  static {
+    OTHERS.forEach(SYNTAX::flag);
+  }
+
   private final PrintStream out = System.out;
   private final List<Timing> timings = new ArrayList<>();
 
@@ -74,33 +115,7 @@ public final class RuleBenchmark {
   }
 
   static BenchmarkProgram program() {
-    Options options =
-        new Options()
-            .addOption(one("n", "N", "workers; default 20"))
-            .addOption(one("f", "F", "declared Byzantine ones; default 4"))
-            .addOption(one("d", "D", "parameters; default 1000000"))
-            .addOption(
-                one(
-                    "only",
-                    "NAMES",
-                    "rules to time, comma-separated, or pipelines like nnm+median; default all"))
-            .addOption(
-                one(
-                    "save-rows",
-                    "FILE",
-                    "write the n rows as big-endian floats, for other programs"))
-            .addOption(one("csv", "FILE", "also write the table to this file"))
-            .addOption(
-                one(
-                    "scaling",
-                    "FILE",
-                    "go through many n and d, unless they are given, with f = n/5, and draw it: .png, .svg, or neither for both"));
-    OTHERS.forEach((name, text) -> options.addOption(flag(name, text)));
-    return new BenchmarkProgram(
-        "garrison benchmark [--n N] [--f F] [--d D] [options]",
-        "Times every rule and pre-aggregator.",
-        options,
-        arguments -> new RuleBenchmark().run(arguments));
+    return new BenchmarkProgram(SYNTAX, arguments -> new RuleBenchmark().run(arguments));
   }
 
   private void run(Arguments arguments) throws IOException {
@@ -110,19 +125,17 @@ public final class RuleBenchmark {
       }
     }
 
-    int n = arguments.integer("n", 20, 1);
-    int f = arguments.integer("f", 4, 0);
-    int d = arguments.integer("d", 1_000_000, 1);
+    int n = N.get(arguments);
+    int f = F.get(arguments);
+    int d = D.get(arguments);
     // Now, not when minutes of work want to be written
-    Optional<Path> csv = output(arguments, "csv");
-    Optional<Path> scaling = output(arguments, "scaling");
-    Optional<Path> saved = output(arguments, "save-rows");
+    Optional<Path> csv = CSV.find(arguments);
+    Optional<Path> scaling = SCALING.find(arguments);
+    Optional<Path> saved = SAVE_ROWS.find(arguments);
     if (saved.isPresent() && scaling.isPresent()) {
-      throw UserException.option(
-          "save-rows", "--scaling has rows of many sizes; give one of the two");
+      throw SAVE_ROWS.refusal("--scaling has rows of many sizes; give one of the two");
     }
-    Optional<List<String>> only =
-        arguments.text("only").map(names -> List.of(names.split(",", -1)));
+    Optional<List<String>> only = ONLY.find(arguments);
     try (PluginRegistry registry = PluginRegistry.load(KINDS, List.of())) {
       RuleTimer timer = timer(registry, only);
       out.printf(
@@ -154,20 +167,20 @@ public final class RuleBenchmark {
     }
   }
 
-  private static Optional<Path> output(Arguments arguments, String option) {
-    Optional<Path> file = arguments.path(option);
-    file.ifPresent(path -> OutputPlace.checkFile(option, path));
+  private static Path output(OptionValues given, String option) {
+    Path file = Parsers.path(given, option);
+    OutputPlace.checkFile(option, file);
     return file;
   }
 
   private void sweep(RuleTimer timer, Arguments arguments) {
     int[] workers =
-        arguments.has("n")
-            ? new int[] {arguments.integer("n", 1, 1)}
+        N.isGiven(arguments)
+            ? new int[] {N.get(arguments)}
             : IntStream.of(WORKERS)
-                .filter(n -> n <= USUAL_WORKERS || arguments.has("only"))
+                .filter(n -> n <= USUAL_WORKERS || ONLY.isGiven(arguments))
                 .toArray();
-    int[] dimensions = arguments.has("d") ? new int[] {arguments.integer("d", 1, 1)} : DIMENSIONS;
+    int[] dimensions = D.isGiven(arguments) ? new int[] {D.get(arguments)} : DIMENSIONS;
     out.printf(
         "%d sizes: this takes about %s, and longer where a step takes seconds%n",
         workers.length * dimensions.length,
@@ -179,7 +192,7 @@ public final class RuleBenchmark {
           out.printf(
               "n=%d d=%d: left out, the rows alone are %d MB%n", n, d, (long) n * d / 250_000);
         } else {
-          time(timer, n, arguments.integer("f", n / 5, 0), d);
+          time(timer, n, F.find(arguments).orElse(n / 5), d);
         }
       }
     }
@@ -187,7 +200,7 @@ public final class RuleBenchmark {
 
   private void time(RuleTimer timer, int n, int f, int d) {
     if (f > n) {
-      throw UserException.expected("f", "at most n = " + n, f);
+      throw F.expected("at most n = " + n, f);
     }
     float[][] rows = Rows.random(n, d);
     double floor = timer.floor(rows);

@@ -1,12 +1,10 @@
 package dev.garrison.benchmarks;
 
-import static dev.garrison.benchmarks.BenchmarkProgram.flag;
-import static dev.garrison.benchmarks.BenchmarkProgram.one;
-
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.cli.Option;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.process.ConsoleLog;
 import java.io.PrintStream;
-import org.apache.commons.cli.Options;
 
 /**
  * {@code bin/benchmark --signs}: how long packing, unpacking, applying and voting on packed signs
@@ -18,6 +16,14 @@ public final class SignTable {
   }
 
   private static final int[] WORKERS = {1, 2, 4, 8, 16, 32};
+
+  private static final CommandSyntax SYNTAX =
+      BenchmarkProgram.chosenBy(
+          "signs",
+          "garrison benchmark --signs [--d D]",
+          "Times packing, unpacking, applying and voting on packed signs, in one thread.");
+  private static final Option<Integer> D =
+      SYNTAX.integer("d", "D", 1, "parameters").orElse(25_000_000);
 
   private final PrintStream out = System.out;
   private final int d;
@@ -36,13 +42,7 @@ public final class SignTable {
   }
 
   static BenchmarkProgram program() {
-    return new BenchmarkProgram(
-        "garrison benchmark --signs [--d D]",
-        "Times packing, unpacking, applying and voting on packed signs, in one thread.",
-        new Options()
-            .addOption(flag("signs", "this benchmark"))
-            .addOption(one("d", "D", "parameters; default 25000000")),
-        arguments -> new SignTable(arguments.integer("d", 25_000_000, 1)).run());
+    return new BenchmarkProgram(SYNTAX, arguments -> new SignTable(D.get(arguments)).run());
   }
 
   private void run() {

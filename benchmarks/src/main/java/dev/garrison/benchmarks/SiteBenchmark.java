@@ -19,11 +19,13 @@ import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
+import dev.garrison.core.cli.Option;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.sites.Federated;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.Machine;
 import dev.garrison.sites.federation.Federation;
@@ -49,7 +51,6 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAccumulator;
 import java.util.stream.IntStream;
-import org.apache.commons.cli.Options;
 
 /**
  * {@code garrison benchmark --sites}: the speed of sites beside that of deployed nodes, and the
@@ -69,6 +70,26 @@ final class SiteBenchmark {
 
   private static final int WARM_UP_ROUNDS = 10;
   private static final int ROUNDS = 21;
+
+  private static final CommandSyntax SYNTAX =
+      BenchmarkProgram.chosenBy(
+          "sites",
+          "garrison benchmark --sites [--nodes N] [--steps STEPS] [--seats N] [--d D]",
+          "Compares the speed of sites and deployed nodes, and measures the server's memory for many sites.");
+  private static final Option<Integer> NODES =
+      SYNTAX
+          .integer("nodes", "N", 0, "processes of each kind, for the speed; default 2, 0 skips it")
+          .orElse(2);
+  private static final Option<Integer> STEPS =
+      SYNTAX
+          .integer("steps", "STEPS", 1, "of each of the " + ROUNDS + " alternating rounds")
+          .orElse(50);
+  private static final Option<Integer> SEATS =
+      SYNTAX
+          .integer("seats", "N", 0, "sites in one process, for the memory; default 200, 0 skips it")
+          .orElse(200);
+  private static final Option<Integer> D =
+      SYNTAX.integer("d", "D", PER_UNIT, "parameters for the memory, roughly").orElse(500_000);
 
   private final Path dir;
   private final PluginRegistry registry;
@@ -98,29 +119,12 @@ final class SiteBenchmark {
 
   static BenchmarkProgram program() {
     return new BenchmarkProgram(
-        "garrison benchmark --sites [--nodes N] [--steps STEPS] [--seats N] [--d D]",
-        "Compares the speed of sites and deployed nodes, and measures the server's memory for many sites.",
-        new Options()
-            .addOption(BenchmarkProgram.flag("sites", "this benchmark"))
-            .addOption(
-                BenchmarkProgram.one(
-                    "nodes", "N", "processes of each kind, for the speed; default 2, 0 skips it"))
-            .addOption(
-                BenchmarkProgram.one(
-                    "steps",
-                    "STEPS",
-                    "of each of the " + ROUNDS + " alternating rounds; default 50"))
-            .addOption(
-                BenchmarkProgram.one(
-                    "seats", "N", "sites in one process, for the memory; default 200, 0 skips it"))
-            .addOption(
-                BenchmarkProgram.one(
-                    "d", "D", "parameters for the memory, roughly; default 500000")),
+        SYNTAX,
         given -> {
-          int nodes = given.integer("nodes", 2, 0);
-          int steps = given.integer("steps", 50, 1);
-          int seats = given.integer("seats", 200, 0);
-          int hidden = given.integer("d", 500_000, PER_UNIT) / PER_UNIT;
+          int nodes = NODES.get(given);
+          int steps = STEPS.get(given);
+          int seats = SEATS.get(given);
+          int hidden = D.get(given) / PER_UNIT;
           Path dir = Files.createTempDirectory("garrison-sites-");
           try (PluginRegistry registry = NodeProcess.registry()) {
             System.out.printf(

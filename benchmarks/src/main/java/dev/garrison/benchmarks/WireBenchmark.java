@@ -1,8 +1,5 @@
 package dev.garrison.benchmarks;
 
-import static dev.garrison.benchmarks.BenchmarkProgram.flag;
-import static dev.garrison.benchmarks.BenchmarkProgram.one;
-
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -23,6 +20,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Option;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -30,6 +28,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.objectives.Objective;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.process.ConsoleLog;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -39,7 +38,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.apache.commons.cli.Options;
 
 /**
  * {@code bin/benchmark --wire}: how fast parameters travel to nodes and proposals back, between
@@ -53,6 +51,20 @@ public final class WireBenchmark {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final int MLP_DIMENSION = 79_510;
   private static final int WARM_UP = 5;
+
+  private static final CommandSyntax SYNTAX =
+      BenchmarkProgram.chosenBy(
+          "wire",
+          "garrison benchmark --wire [--d D] [--nodes N] [--steps STEPS] [--insecure]",
+          "Times the transfer of parameters and proposals between local processes.");
+  private static final Option<Integer> D =
+      SYNTAX.integer("d", "D", 1, "parameters").orElse(25_000_000);
+  private static final Option<Integer> NODES =
+      SYNTAX.integer("nodes", "N", 1, "worker processes for steps per second").orElse(4);
+  private static final Option<Integer> STEPS =
+      SYNTAX.integer("steps", "STEPS", 1, "of each measurement").orElse(30);
+  private static final Option<Boolean> INSECURE =
+      SYNTAX.flag("insecure", "plain text instead of TLS 1.3");
 
   private final PrintStream out = System.out;
   private final Optional<CertificateAuthority> authority;
@@ -74,20 +86,10 @@ public final class WireBenchmark {
 
   static BenchmarkProgram program() {
     return new BenchmarkProgram(
-        "garrison benchmark --wire [--d D] [--nodes N] [--steps STEPS] [--insecure]",
-        "Times the transfer of parameters and proposals between local processes.",
-        new Options()
-            .addOption(flag("wire", "this benchmark"))
-            .addOption(one("d", "D", "parameters; default 25000000"))
-            .addOption(one("nodes", "N", "worker processes for steps per second; default 4"))
-            .addOption(one("steps", "STEPS", "of each measurement; default 30"))
-            .addOption(flag("insecure", "plain text instead of TLS 1.3")),
+        SYNTAX,
         arguments ->
-            new WireBenchmark(!arguments.has("insecure"))
-                .run(
-                    arguments.integer("d", 25_000_000, 1),
-                    arguments.integer("nodes", 4, 1),
-                    arguments.integer("steps", 30, 1)));
+            new WireBenchmark(!INSECURE.isGiven(arguments))
+                .run(D.get(arguments), NODES.get(arguments), STEPS.get(arguments)));
   }
 
   private void run(int d, int nodes, int steps) throws IOException {

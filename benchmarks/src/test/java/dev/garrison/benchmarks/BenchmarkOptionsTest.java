@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.commons.cli.Option;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,8 +36,8 @@ class BenchmarkOptionsTest {
             MpiBenchmark.program())
         .flatMap(
             program ->
-                program.options().getOptions().stream()
-                    .filter(Option::hasArg)
+                program.syntax().options().getOptions().stream()
+                    .filter(option -> option.hasArg() && !option.hasOptionalArg())
                     .map(option -> Arguments.of(program, option.getLongOpt())));
   }
 

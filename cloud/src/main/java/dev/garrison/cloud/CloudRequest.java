@@ -6,6 +6,9 @@ import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
+import dev.garrison.core.cli.OptionSet;
+import dev.garrison.core.cli.Parsers;
 import dev.garrison.runner.config.CommandInputs;
 import java.net.URI;
 import java.net.URISyntaxException;
@@ -37,6 +40,31 @@ record CloudRequest(
     Optional<URI> endpoint) {
   private static final String HOSTS = "hosts_address";
 
+  static final Option<Boolean> YES = new OptionSet().flag("yes", "do not ask");
+  static final Option<URI> ENDPOINT =
+      new OptionSet()
+          .parsed("endpoint", "URL", CloudRequest::url, "another cloud that speaks EC2's protocol");
+
+  static final OptionSet OF_HOSTS_FILE = new OptionSet();
+  private static final Option<Boolean> PRIVATE =
+      OF_HOSTS_FILE.flag("private", "private addresses, for use within the cluster; the default");
+  private static final Option<Boolean> PUBLIC = OF_HOSTS_FILE.flag("public", "public addresses");
+  private static final Option<Path> OUT =
+      OF_HOSTS_FILE.one("out", "FILE", Parsers::path, "another file than " + HOSTS);
+
+  static final OptionSet OF_SSH = new OptionSet();
+  private static final Option<ImmutableList<String>> ON =
+      OF_SSH.parsed(
+          "on",
+          "MACHINES",
+          machines -> ImmutableList.copyOf(Splitter.on(',').split(machines)),
+          "only on these: ids, addresses, master, worker, with commas");
+  private static final Option<String> SSH =
+      OF_SSH
+          .with(PRIVATE.describedAs("use private addresses, from a machine in the same VPC"))
+          .one("ssh", "PROGRAM", "the SSH client")
+          .orElse("ssh");
+
   /**
    * Reads the words behind a verb.
    *
@@ -47,38 +75,35 @@ record CloudRequest(
         arguments.operand(
             0, "CONFIG", "name the JSON file that describes the machines; see docs/schedulers.md");
     String command =
-        verb.operands().size() > 1
+        verb == Verb.RUN_COMMAND
             ? arguments.operand(1, "COMMAND", "say what to run, in quotes, like 'df -h'")
             : "";
     Optional<Addresses> addresses = addresses(arguments);
-    Path out = Arguments.path("out", arguments.text("out").orElse(HOSTS));
+    Path out = OUT.find(arguments).orElse(Path.of(HOSTS));
     if (verb == Verb.GET_HOSTS) {
-      OutputPlace.checkFile("out", out);
-      new CommandInputs().addWithNamed(UserPath.parse(config)).checkFile("out", out);
+      OutputPlace.checkFile(OUT.name(), out);
+      new CommandInputs().addWithNamed(UserPath.parse(config)).checkFile(OUT.name(), out);
     }
     return new CloudRequest(
         verb,
         config,
         command,
-        arguments.has("yes"),
+        YES.isGiven(arguments),
         addresses,
         out,
-        arguments
-            .text("on")
-            .map(machines -> ImmutableList.copyOf(Splitter.on(',').split(machines)))
-            .orElse(ImmutableList.of()),
-        arguments.text("ssh").orElse("ssh"),
-        arguments.text("endpoint").map(CloudRequest::url));
+        ON.find(arguments).orElse(ImmutableList.of()),
+        SSH.get(arguments),
+        ENDPOINT.find(arguments));
   }
 
   private static Optional<Addresses> addresses(Arguments arguments) {
-    if (arguments.has("private") && arguments.has("public")) {
+    if (PRIVATE.isGiven(arguments) && PUBLIC.isGiven(arguments)) {
       throw new UserException("--private, --public: leave one of the two out");
     }
-    if (arguments.has("private")) {
+    if (PRIVATE.isGiven(arguments)) {
       return Optional.of(Addresses.PRIVATE);
     }
-    return arguments.has("public") ? Optional.of(Addresses.PUBLIC) : Optional.empty();
+    return PUBLIC.isGiven(arguments) ? Optional.of(Addresses.PUBLIC) : Optional.empty();
   }
 
   private static URI url(String text) {
@@ -94,6 +119,6 @@ record CloudRequest(
   }
 
   private static UserException noUrl(String text) {
-    return UserException.expected("endpoint", "a URL like https://cloud.example.org", text);
+    return ENDPOINT.expected("a URL like https://cloud.example.org", text);
   }
 }

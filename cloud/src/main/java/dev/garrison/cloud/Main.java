@@ -51,14 +51,11 @@ public final class Main {
             return 0;
           }
           Verb verb = Verb.parse(words[0]);
-          Arguments arguments =
-              Arguments.parse(
-                  verb.options(), verb.operands(), Arrays.copyOfRange(words, 1, words.length));
-          if (arguments.has("help")) {
-            System.out.print(verb.help(Terminal.pageWidth()));
-            return 0;
-          }
-          return new CloudCommand(CloudRequest.read(verb, arguments), consent, watch).run();
+          Arguments arguments = verb.syntax().parse(Arrays.copyOfRange(words, 1, words.length));
+          return verb.syntax()
+              .<InterruptedException>helpOr(
+                  arguments,
+                  given -> new CloudCommand(CloudRequest.read(verb, given), consent, watch).run());
         });
   }
 }

@@ -1,15 +1,12 @@
 package dev.garrison.cloud;
 
 import com.google.common.base.Ascii;
-import com.google.common.collect.ImmutableList;
 import dev.garrison.core.NearestName;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.runner.cli.CommandSyntax;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
-import org.apache.commons.cli.Options;
 
 /** What {@code bin/cloud} can do, with the options of each. */
 enum Verb {
@@ -18,21 +15,17 @@ enum Verb {
       "CONFIG",
       "asks Amazon for the machines that are missing, and waits until they run",
       "First shows the request and its cost. Repeating the command launches no duplicates.",
-      options -> options.flag("yes", "launch without asking for confirmation")),
+      yes("launch without asking for confirmation")),
 
   /** Shows machines. */
-  LIST("CONFIG", "shows the cluster's machines", "", options -> {}),
+  LIST("CONFIG", "shows the cluster's machines", "", new OptionSet()),
 
   /** Writes down where they are. */
   GET_HOSTS(
       "CONFIG",
       "writes the machines' addresses into a file, the master's first",
       "The file is for garrison deploy --cluster @hosts_address.",
-      options -> {
-        options.flag("private", "private addresses, for use within the cluster; the default");
-        options.flag("public", "public addresses");
-        options.one("out", "FILE", "another file than hosts_address");
-      }),
+      CloudRequest.OF_HOSTS_FILE),
 
   /** Runs a command. */
   RUN_COMMAND(
@@ -40,7 +33,7 @@ enum Verb {
       "runs a command on all machines in parallel, over SSH",
       "Each line of output is prefixed with its machine's address. Ctrl-C ends the"
           + " connections; the commands may keep running.",
-      Verb::ssh),
+      CloudRequest.OF_SSH),
 
   /** Ends Garrison's processes. */
   KILL(
@@ -48,34 +41,42 @@ enum Verb {
       "ends Garrison's processes on the machines; the machines stay",
       "Only the SSH user's processes. They have 30 s to shut down gracefully. A garrison"
           + " deploy that runs elsewhere starts its nodes again: end that one first.",
-      Verb::ssh),
+      CloudRequest.OF_SSH),
 
   /** Ends machines. */
   SHUTDOWN(
       "CONFIG",
       "terminates the cluster's machines, and no others",
       "What is on their disks is lost.",
-      options -> options.flag("yes", "do not ask before"));
+      yes("do not ask before"));
 
   private static final String FOOTER =
       "\nCONFIG is a JSON file that describes the machines; docs/schedulers.md has its keys.";
 
-  private final ImmutableList<String> operands;
   private final String summary;
-  private final String more;
-  private final Consumer<OptionSet> own;
 
-  Verb(String operands, String summary, String more, Consumer<OptionSet> own) {
-    this.operands = ImmutableList.copyOf(operands.split(" "));
+  @SuppressWarnings("ImmutableEnumChecker") // It is constant once the constructor has filled it
+  private final CommandSyntax syntax;
+
+  Verb(String operands, String summary, String more, OptionSet own) {
     this.summary = summary;
-    this.more = more;
-    this.own = own;
+    String header = Ascii.toUpperCase(summary.charAt(0)) + summary.substring(1) + ". " + more;
+    syntax =
+        new CommandSyntax(
+            "garrison cloud " + this + " " + operands + " [options]",
+            header.strip() + "\n\nOptions:",
+            FOOTER,
+            operands.split(" "));
+    syntax.with(own).with(CloudRequest.ENDPOINT);
   }
 
-  private static void ssh(OptionSet options) {
-    options.one("on", "MACHINES", "only on these: ids, addresses, master, worker, with commas");
-    options.flag("private", "use private addresses, from a machine in the same VPC");
-    options.one("ssh", "PROGRAM", "the SSH client; default ssh");
+  private static OptionSet yes(String help) {
+    return new OptionSet().with(CloudRequest.YES.describedAs(help));
+  }
+
+  /** Its options, its operands and its help. */
+  CommandSyntax syntax() {
+    return syntax;
   }
 
   /**
@@ -99,33 +100,9 @@ enum Verb {
                                 .orElse("there are " + String.join(", ", all)))));
   }
 
-  /** Names of the words that stand for themselves behind it. */
-  ImmutableList<String> operands() {
-    return operands;
-  }
-
-  /** Its options. */
-  Options options() {
-    OptionSet set = OptionSet.withHelp();
-    own.accept(set);
-    set.one("endpoint", "URL", "another cloud that speaks EC2's protocol");
-    return set.options();
-  }
-
   /** What it does, in a line. */
   String summary() {
     return summary;
-  }
-
-  /**
-   * The text of its {@code --help}.
-   *
-   * @param width of the terminal in characters, at least 40
-   */
-  String help(int width) {
-    String usage = "garrison cloud " + this + " " + String.join(" ", operands) + " [options]";
-    String header = Ascii.toUpperCase(summary.charAt(0)) + summary.substring(1) + ". " + more;
-    return HelpText.of(width, usage, header.strip() + "\n\nOptions:", options(), FOOTER);
   }
 
   /** As on a command line. */

@@ -1,6 +1,5 @@
 package dev.garrison.cloud;
 
-import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.options.EveryOption;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,12 +21,7 @@ class CloudOptionsTest {
       })
   void everyOptionActsOrIsRefused(Verb verb, String least, String own) {
     String all = "--help; --endpoint http://127.0.0.1" + (own == null ? "" : "; " + own);
-    new EveryOption(least, words -> asked(verb, words))
-        .holds(verb.options(), all.replace("; ", "\n"));
-  }
-
-  private static Object asked(Verb verb, String... words) {
-    Arguments arguments = Arguments.parse(verb.options(), verb.operands(), words);
-    return arguments.has("help") ? verb.help(80) : CloudRequest.read(verb, arguments);
+    EveryOption.of(least, verb.syntax(), given -> CloudRequest.read(verb, given))
+        .holds(verb.syntax().options(), all.replace("; ", "\n"));
   }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.MoreCollectors;
 import com.google.common.io.MoreFiles;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.cli.HelpPage;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Printed;
@@ -85,7 +86,8 @@ final class Commands {
     help.put("cloud", text("cloud.CloudHelp"));
     Class<?> verbs = type("cloud.Verb");
     for (Object verb : verbs.getEnumConstants()) {
-      help.put("cloud " + verb, (String) method(verbs, "help", verb).invoke(verb, WIDTH));
+      CommandSyntax syntax = (CommandSyntax) method(verbs, "syntax", verb).invoke(verb);
+      help.put("cloud " + verb, syntax.help(WIDTH));
     }
   }
 

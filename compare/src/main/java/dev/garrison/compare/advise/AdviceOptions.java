@@ -4,29 +4,27 @@ import com.google.common.collect.ObjectArrays;
 import com.google.common.collect.Sets;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.options.FullForm;
-import dev.garrison.compare.options.Shares;
 import dev.garrison.compare.options.ShortFormOptions;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.core.cli.HelpText;
-import dev.garrison.core.cli.OptionSet;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.Parsers;
 import dev.garrison.runner.cli.CommandLineOptions;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Abilities;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.Scope;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.stream.Collectors;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /**
@@ -52,57 +50,61 @@ record AdviceOptions(
     OptionalInt processes,
     boolean progress) {
   private static final int STEPS = 300;
-  private static final int MOST_SEEDS = 100;
-
-  private static Options own() {
-    OptionSet own = OptionSet.withHelp();
-    own.one("budget", "TIME", "wall time for everything: seconds, or like 5m or 2h; default 5m");
-    own.one(
-        Criterion.OPTION,
-        "NAME",
-        "the score to rank by: "
-            + Criterion.NAMES
-            + "; default accuracy, balanced-accuracy for imbalanced classes, or rmse");
-    own.many(
-        "defences",
-        "CHAIN",
-        "your own list, each as pre-aggregators and a rule, like 'nnm median' 'balanced caf' 'offset caf' 'weighted clipped-average'; recommended is the whole recommended defence, with its own falling rate");
-    own.one(
-        "backdoor",
-        "ARGS",
-        "arguments of the attack backdoor, like 'columns:(age=99),target:yes'; default: the triggers that each clean run chooses");
-    own.one(
-        "max-attack-success",
-        "SHARE",
-        "advise only a defence with at most this mean backdoor success");
-    own.one("validation", "SHARE", "training examples that are held out for scoring; default 0.2");
-    own.one("seed", "S", "the first seed; default 1");
-    own.one("seeds", "K", "seeds for the finalists, if time allows; default 5");
-    own.one(
-        "processes",
-        "K",
-        "parallel runs; default: one for short runs, else as many as cores and memory allow");
-    return own.options();
-  }
+  static final CommandSyntax SYNTAX =
+      new CommandSyntax(
+          "garrison advise --dataset SPEC --nb-workers N --f F [options]",
+          "Tries a short list of defences against the standard attacks on your data, drops the losers early, and prints a ranking and the command to train with the best. With FILE --label NAME, it takes the task that garrison train chooses for that file.\n\nOptions of its own:",
+          "\nThe other options are those of garrison train. --schema and --site-data can replace --dataset. Without --lr it chooses a rate, and without --max-step or --epochs a run has %d steps. Exit status: 0 done, 1 no defence met --max-attack-success or beat a constant answer, 2 a mistake or too small a budget, 130 interrupted."
+              .formatted(STEPS));
+  private static final Option<Duration> BUDGET =
+      SYNTAX
+          .duration("budget", "TIME", "wall time for everything: seconds, or like 5m or 2h")
+          .orElse("5m");
+  private static final Option<Criterion> METRIC =
+      SYNTAX.one(
+          "metric",
+          "NAME",
+          Criterion::read,
+          "the score to rank by: "
+              + Criterion.NAMES
+              + "; default accuracy, balanced-accuracy for imbalanced classes, or rmse");
+  private static final Option<List<String>> DEFENCES =
+      SYNTAX.many(
+          "defences",
+          "CHAIN",
+          "your own list, each as pre-aggregators and a rule, like 'nnm median' 'balanced caf' 'offset caf' 'weighted clipped-average'; recommended is the whole recommended defence, with its own falling rate");
+  private static final Option<PluginSpec> BACKDOOR =
+      SYNTAX.parsed(
+          "backdoor",
+          "ARGS",
+          args -> OptionValues.spec("backdoor", "backdoor," + args, List.of()),
+          "arguments of the attack backdoor, like 'columns:(age=99),target:yes'; default: the triggers that each clean run chooses");
+  private static final Option<Double> MAX_ATTACK_SUCCESS =
+      SYNTAX.one(
+          "max-attack-success",
+          "SHARE",
+          Parsers.share(0, 1),
+          "advise only a defence with at most this mean backdoor success");
+  private static final Option<Double> VALIDATION =
+      SYNTAX
+          .one(
+              "validation",
+              "SHARE",
+              Parsers.share(0.01, 0.5),
+              "training examples that are held out for scoring")
+          .orElse(0.2);
+  private static final Option<Long> SEED = SYNTAX.whole("seed", "S", "the first seed").orElse(1);
+  private static final Option<Integer> SEEDS =
+      SYNTAX.integer("seeds", "K", 1, 100, "seeds for the finalists, if time allows").orElse(5);
+  private static final Option<Integer> PROCESSES =
+      SYNTAX.integer(
+          "processes",
+          "K",
+          1,
+          "parallel runs; default: one for short runs, else as many as cores and memory allow");
 
   static Options all() {
-    Options all = CommandLineOptions.withLabel();
-    own().getOptions().forEach(all::addOption);
-    return all;
-  }
-
-  static String help(int width) {
-    return HelpText.of(
-        width,
-        "garrison advise --dataset SPEC --nb-workers N --f F [options]",
-        "Tries a short list of defences against the standard attacks on your data, drops the losers early, and prints a ranking and the command to train with the best. With FILE --label NAME, it takes the task that garrison train chooses for that file.\n\nOptions of its own:",
-        own(),
-        "\nThe other options are those of garrison train. --schema and --site-data can replace --dataset. Without --lr it chooses a rate, and without --max-step or --epochs a run has %d steps. Exit status: 0 done, 1 no defence met --max-attack-success or beat a constant answer, 2 a mistake or too small a budget, 130 interrupted."
-            .formatted(STEPS));
-  }
-
-  private static Set<String> ownNames() {
-    return own().getOptions().stream().map(Option::getLongOpt).collect(Collectors.toSet());
+    return CommandLineOptions.beside(SYNTAX);
   }
 
   /**
@@ -110,14 +112,14 @@ record AdviceOptions(
    * race chooses the chain and the treatment of classes, and holds out its own validation rows.
    */
   static String[] inFullForm(String... words) {
-    Optional<ShortFormOptions> form = ShortFormOptions.parse(all(), ownNames(), words);
+    Optional<ShortFormOptions> form = ShortFormOptions.parse(all(), SYNTAX.names(), words);
     if (form.isEmpty()) {
       return words;
     }
     OptionValues given = form.get().given();
     refuseForeign(
         given
-            .without(ownNames())
+            .without(SYNTAX.names())
             .without(Set.of(CommandLineOptions.LABEL, HostFlags.NO_PROGRESS.name())));
     if (Flags.in(Scope.LENGTH).stream().noneMatch(given::has)) {
       return inFullForm(ObjectArrays.concat(Flags.MAX_STEP + "=" + STEPS, words));
@@ -138,7 +140,7 @@ record AdviceOptions(
 
   static AdviceOptions of(Arguments given) {
     OptionValues training =
-        given.without(Sets.union(ownNames(), Flags.names(HostFlags.NO_PROGRESS)));
+        given.without(Sets.union(SYNTAX.names(), Flags.names(HostFlags.NO_PROGRESS)));
     FullForm.requireLocalData("advise", training);
     refuseForeign(training);
     if (Flags.NB_DECL_BYZ_WORKERS.get(training) == 0) {
@@ -151,22 +153,18 @@ record AdviceOptions(
       throw UserException.expected(
           Flags.MAX_STEP.name(), "an integer >= 1", RunConfig.steps(training));
     }
-    int seeds = given.integer("seeds", 5, 1, MOST_SEEDS);
+
     return new AdviceOptions(
         training,
-        Criterion.given(given),
-        given.has("budget") ? Parsers.duration(given, "budget").toMillis() / 1e3 : 300,
-        given.all("defences"),
-        given
-            .text("backdoor")
-            .map(args -> OptionValues.spec("backdoor", "backdoor," + args, List.of())),
-        Shares.read(given, "max-attack-success", 0, 1),
-        Shares.read(given, "validation", 0.01, 0.5).orElse(0.2),
-        given.whole("seed", 1),
-        seeds,
-        given.has("processes")
-            ? OptionalInt.of(given.integer("processes", 1, 1))
-            : OptionalInt.empty(),
+        METRIC.find(given),
+        BUDGET.get(given).toMillis() / 1e3,
+        DEFENCES.get(given),
+        BACKDOOR.find(given),
+        MAX_ATTACK_SUCCESS.find(given).map(OptionalDouble::of).orElse(OptionalDouble.empty()),
+        VALIDATION.get(given),
+        SEED.get(given),
+        SEEDS.get(given),
+        PROCESSES.find(given).map(OptionalInt::of).orElse(OptionalInt.empty()),
         !HostFlags.NO_PROGRESS.isGiven(given));
   }
 
@@ -216,7 +214,6 @@ record AdviceOptions(
   }
 
   static UserException tooShort(String why) {
-    return UserException.option(
-        "budget", "too small: " + why + "; raise it, or take fewer steps or --defences");
+    return BUDGET.refusal("too small: " + why + "; raise it, or take fewer steps or --defences");
   }
 }

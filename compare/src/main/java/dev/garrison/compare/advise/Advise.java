@@ -43,21 +43,20 @@ public final class Advise {
   private static int runBy(StopSignal stop, DoubleSupplier seconds, String[] words) {
     return TypedNames.run(
         words,
-        () -> {
-          Arguments given = Arguments.parse(AdviceOptions.all(), AdviceOptions.inFullForm(words));
-          if (given.has("help")) {
-            System.out.print(AdviceOptions.help(Terminal.pageWidth()));
-            return 0;
-          }
-          AdviceOptions options = AdviceOptions.of(given);
-          try (PluginRegistry registry =
-              PluginRegistry.load(Kinds.ALL, RunConfig.plugins(options.training()))) {
-            return advise(
-                new Preset(options, registry, stop),
-                new BudgetedRuns(options, seconds, stop),
-                stop);
-          }
-        });
+        () ->
+            AdviceOptions.SYNTAX.helpOr(
+                Arguments.parse(AdviceOptions.all(), AdviceOptions.inFullForm(words)),
+                given -> advise(AdviceOptions.of(given), seconds, stop)));
+  }
+
+  private static int advise(AdviceOptions options, DoubleSupplier seconds, StopSignal stop)
+      throws IOException {
+
+    try (PluginRegistry registry =
+        PluginRegistry.load(Kinds.ALL, RunConfig.plugins(options.training()))) {
+      return advise(
+          new Preset(options, registry, stop), new BudgetedRuns(options, seconds, stop), stop);
+    }
   }
 
   private static int advise(Preset preset, BudgetedRuns runs, StopSignal stop) throws IOException {

@@ -5,6 +5,7 @@ import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Parsers;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.results.scores.Metric;
@@ -73,11 +74,10 @@ public record Criterion(String label) {
                                 || (one.isOwn() && PythonCaller.exists())));
   }
 
-  /** Reads the option, and refuses an unknown name. */
-  public static Optional<Criterion> given(OptionValues options) {
-    return options
-        .text(OPTION)
-        .map(name -> find(name).orElseThrow(() -> UserException.expected(OPTION, NAMES, name)));
+  /** Reads the option that names one. */
+  public static Criterion read(OptionValues options, String option) {
+    String name = Parsers.text(options, option);
+    return find(name).orElseThrow(() -> UserException.expected(option, NAMES, name));
   }
 
   /** The accuracy, or for a regression the error in the label's units if the model gives that. */

@@ -1,15 +1,13 @@
 package dev.garrison.compare.leaderboard;
 
+import dev.garrison.compare.redteam.TrialProcess;
 import dev.garrison.compare.sweep.store.SweepWorker;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.files.Json;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.process.ConsoleLog;
-import dev.garrison.runner.process.EndOfInput;
-import dev.garrison.runner.process.EndSignals;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
@@ -31,20 +29,7 @@ public final class CellProcess {
    * @param args {@code work LIST}, as for {@code bin/sweep}
    */
   public static void main(String[] args) {
-    // A terminal signals all processes, and the leaderboard decides what to do
-    EndSignals.handle(status -> {});
-    EndSignals.ignoreWarnings();
-    // While TensorFlow's threads work, only a halt ends the process safely
-    EndOfInput.watch(() -> Runtime.getRuntime().halt(0));
-    Runtime.getRuntime().halt(Program.run(() -> work(args)));
-  }
-
-  private static int work(String... words) throws IOException {
-    if (words.length < 2 || !words[0].equals("work")) {
-      throw new UserException("expected work LIST; the leaderboard starts this program by itself");
-    }
-    worker(new StopSignal()).work(Path.of(words[1]), Integer.MAX_VALUE);
-    return 0;
+    TrialProcess.work(args, "the leaderboard", CellProcess::worker);
   }
 
   /** Returns the command that measures a cell, and writes its results into a folder. */

@@ -3,7 +3,6 @@ package dev.garrison.compare.leaderboard;
 import dev.garrison.attacks.Attack;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.experiments.datasets.MnistFiles;
 import dev.garrison.runner.config.RunConfig;
@@ -33,22 +32,22 @@ public final class Leaderboard {
   static int run(StopSignal stop, String... words) {
     return TypedNames.run(
         words,
-        () -> {
-          Arguments given = Arguments.parse(LeaderboardOptions.all(), words);
-          if (given.has("help")) {
-            System.out.print(LeaderboardOptions.help(Terminal.pageWidth()));
-            return 0;
-          }
-          LeaderboardOptions options = LeaderboardOptions.of(given);
-          try (PluginRegistry registry =
-              PluginRegistry.load(Kinds.ALL, RunConfig.plugins(options.plugins()))) {
-            rank(options, registry, stop);
-            return 0;
-          } catch (CancellationException e) {
-            System.err.println("stopped before there was a ranking");
-            return Program.INTERRUPTED;
-          }
-        });
+        () ->
+            LeaderboardOptions.SYNTAX.helpOr(
+                LeaderboardOptions.SYNTAX.parse(words),
+                given -> run(LeaderboardOptions.of(given), stop)));
+  }
+
+  private static int run(LeaderboardOptions options, StopSignal stop) throws IOException {
+
+    try (PluginRegistry registry =
+        PluginRegistry.load(Kinds.ALL, RunConfig.plugins(options.plugins()))) {
+      rank(options, registry, stop);
+      return 0;
+    } catch (CancellationException e) {
+      System.err.println("stopped before there was a ranking");
+      return Program.INTERRUPTED;
+    }
   }
 
   private static void rank(LeaderboardOptions options, PluginRegistry registry, StopSignal stop)

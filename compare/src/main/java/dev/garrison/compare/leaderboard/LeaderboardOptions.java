@@ -1,12 +1,13 @@
 package dev.garrison.compare.leaderboard;
 
+import com.google.common.collect.Sets;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.redteam.Processes;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.UserException;
-import dev.garrison.core.cli.HelpText;
-import dev.garrison.core.cli.OptionSet;
+import dev.garrison.core.cli.Option;
+import dev.garrison.runner.cli.CommandSyntax;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.process.Machine;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.apache.commons.cli.Options;
 
 /**
  * The command line of {@code garrison reproduce leaderboard}.
@@ -34,96 +34,94 @@ record LeaderboardOptions(
   private static final Path DEFAULT_FOLDER = Path.of("runs", "leaderboard");
   private static final long PROCESS_BYTES = 1L << 30;
 
-  static Options all() {
-    OptionSet set = OptionSet.withHelp();
-    set.one("aggregator", "NAME", "your rule, with any arguments, like my-rule,beta:2");
-    set.many("pre-aggregators", "NAME", "what comes before your rule, in order");
-    set.one("attack", "NAME", "your attack, with any arguments, to try on the leading defences");
-    set.many("plugins", "PATH", "class folders or jars with your rule or attack");
-    set.one(
-        "results",
-        "DIR",
-        "folder of the runs, the table and the picture; default runs/leaderboard, or for your rule,"
-            + " your attack and --quick a new folder beside it");
-    set.one("processes", "K", "runs at once; default: as many as cores and free memory allow");
-    set.flag(
-        "quick",
-        "ten steps and one seed, of your rule or attack, or else of the controls, to show that it runs");
-    set.unlisted();
-    set.one("benchmark", "VERSION", "only 2, the default");
-    return set.options();
-  }
+  static final CommandSyntax SYNTAX =
+      new CommandSyntax(
+          "garrison reproduce leaderboard [--aggregator NAME | --attack NAME] [options]",
+          "Ranks defences by their worst accuracy under the standard attacks, in four fixed"
+              + " settings. With --aggregator, it measures only your rule, and ranks it among the"
+              + " shipped results. With --attack, it says where your attack beats the standard ones."
+              + " Otherwise it measures all bundled defences again, which takes"
+              + " hours and can be resumed. See docs/leaderboard.md.\n\nOptions:",
+          "\nExit status: 0 done, 1 the machine failed, 2 a mistake in the command or the rule, 130"
+              + " interrupted.");
+  private static final Option<String> AGGREGATOR =
+      SYNTAX.one("aggregator", "NAME", "your rule, with any arguments, like my-rule,beta:2");
+  private static final Option<List<String>> PRE_AGGREGATORS =
+      SYNTAX.many("pre-aggregators", "NAME", "what comes before your rule, in order");
+  private static final Option<String> ATTACK =
+      SYNTAX.one(
+          "attack", "NAME", "your attack, with any arguments, to try on the leading defences");
+  private static final Option<List<String>> PLUGINS =
+      SYNTAX.many("plugins", "PATH", "class folders or jars with your rule or attack");
+  private static final Option<Path> RESULTS =
+      SYNTAX.path(
+          "results",
+          "DIR",
+          "folder of the runs, the table and the picture; default runs/leaderboard, or for your rule,"
+              + " your attack and --quick a new folder beside it");
+  private static final Option<Integer> PROCESSES =
+      SYNTAX.integer(
+          "processes", "K", 1, "runs at once; default: as many as cores and free memory allow");
+  private static final Option<Boolean> QUICK =
+      SYNTAX.flag(
+          "quick",
+          "ten steps and one seed, of your rule or attack, or else of the controls, to show that it runs");
 
-  static String help(int width) {
-    return HelpText.of(
-        width,
-        "garrison reproduce leaderboard [--aggregator NAME | --attack NAME] [options]",
-        "Ranks defences by their worst accuracy under the standard attacks, in four fixed"
-            + " settings. With --aggregator, it measures only your rule, and ranks it among the"
-            + " shipped results. With --attack, it says where your attack beats the standard ones."
-            + " Otherwise it measures all bundled defences again, which takes"
-            + " hours and can be resumed. See docs/leaderboard.md.\n\nOptions:",
-        all(),
-        "\nExit status: 0 done, 1 the machine failed, 2 a mistake in the command or the rule, 130"
-            + " interrupted.");
-  }
+  private static final Option<String> BENCHMARK =
+      SYNTAX.unlisted().one("benchmark", "VERSION", "only 2, the default");
 
   static LeaderboardOptions of(OptionValues given) throws IOException {
-    Optional<String> version = given.text("benchmark");
+    Optional<String> version = BENCHMARK.find(given);
     if (version.isPresent() && !version.get().equals(Integer.toString(Protocol.VERSION))) {
-      throw UserException.option(
-          "benchmark", version.get(), "only version 2 can be measured; leave out --benchmark");
+      throw BENCHMARK.refusal(
+          version.get(), "only version 2 can be measured; leave out --benchmark");
     }
     List<String> chain = new ArrayList<>();
-    given.all("pre-aggregators").forEach(step -> chain.addAll(PluginSpec.splitChain(step)));
-    Optional<String> attack = given.text("attack");
-    if (attack.isPresent() && (given.has("aggregator") || !chain.isEmpty())) {
-      throw UserException.option(
-          "attack",
+    PRE_AGGREGATORS.get(given).forEach(step -> chain.addAll(PluginSpec.splitChain(step)));
+    Optional<String> attack = ATTACK.find(given);
+    if (attack.isPresent() && (AGGREGATOR.isGiven(given) || !chain.isEmpty())) {
+      throw ATTACK.refusal(
           "meets only the shipped defences; to try it on your rule, run garrison redteam");
     }
-    if (given.has("aggregator")) {
+    if (AGGREGATOR.isGiven(given)) {
       chain.add(rule(given));
-    } else if (given.has("pre-aggregators") || (given.has("plugins") && attack.isEmpty())) {
-      throw UserException.option("aggregator", "missing; name the rule that is to be ranked");
+    } else if (PRE_AGGREGATORS.isGiven(given) || (PLUGINS.isGiven(given) && attack.isEmpty())) {
+      throw AGGREGATOR.refusal("missing; name the rule that is to be ranked");
     }
     OptionValues plugins =
-        given.has("plugins")
-            ? OptionValues.none().with("plugins", given.all("plugins"))
-            : OptionValues.none();
+        given.without(Sets.difference(given.given(), Flags.names(Flags.PLUGINS)));
     int cores = Runtime.getRuntime().availableProcessors();
     int fitting = Processes.fitting(cores, cores, Machine.availableMemory(), PROCESS_BYTES);
-    boolean quick = given.has("quick");
+    boolean quick = QUICK.isGiven(given);
     return new LeaderboardOptions(
         chain,
         attack,
         plugins,
         quick,
         folder(given, chain.isEmpty() && attack.isEmpty() && !quick),
-        given.integer("processes", fitting, 1));
+        PROCESSES.find(given).orElse(fitting));
   }
 
   private static String rule(OptionValues given) {
-    String text = given.text("aggregator").orElseThrow();
+    String text = AGGREGATOR.get(given);
     if (PluginSpec.splitChain(text).size() != 1) {
-      throw UserException.expected(
-          "aggregator", "one rule, with any others under --pre-aggregators", text);
+      throw AGGREGATOR.expected("one rule, with any others under --pre-aggregators", text);
     }
     return text;
   }
 
   /** Only the bundled defences resume, since a user's code may have changed in between. */
   private static Path folder(OptionValues given, boolean resumes) throws IOException {
-    if (!given.has("results") && !resumes) {
+    if (!RESULTS.isGiven(given) && !resumes) {
       return EarlierResults.freeFolder(DEFAULT_FOLDER);
     }
-    Path folder = given.path("results").orElse(DEFAULT_FOLDER);
+    Path folder = RESULTS.find(given).orElse(DEFAULT_FOLDER);
     if (Files.exists(folder) && !(Files.isDirectory(folder) && (resumes || isEmpty(folder)))) {
-      throw UserException.option("results", folder + " is in use; name a new folder");
+      throw RESULTS.refusal(folder + " is in use; name a new folder");
     }
     if (hasVersionOne(folder)) {
-      throw UserException.option(
-          "results", folder + " has runs of version 1, which cannot be resumed; name a new folder");
+      throw RESULTS.refusal(
+          folder + " has runs of version 1, which cannot be resumed; name a new folder");
     }
     return folder;
   }

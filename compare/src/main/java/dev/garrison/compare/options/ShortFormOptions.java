@@ -4,10 +4,10 @@ import com.google.common.collect.Sets;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.shortform.ShortForm;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -36,8 +36,8 @@ public final class ShortFormOptions {
    */
   public static Optional<ShortFormOptions> parse(
       Options options, Set<String> own, String... words) {
-    Arguments given = Arguments.parse(options, Collections.nCopies(words.length, "FILE"), words);
-    return given.has("help")
+    Arguments given = Arguments.parse(options, List.of("FILE..."), words);
+    return OptionSet.HELP.isGiven(given)
         ? Optional.empty()
         : ShortForm.of(given, own).map(form -> new ShortFormOptions(form, given, own));
   }

@@ -2,10 +2,12 @@ package dev.garrison.compare.output;
 
 import com.google.common.collect.ImmutableList;
 import de.rototor.pdfbox.graphics2d.PdfBoxGraphics2D;
+import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.results.figures.Figure;
 import dev.garrison.results.figures.FigureFile;
+import dev.garrison.runner.config.CommandInputs;
 import java.awt.Rectangle;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -28,6 +30,14 @@ import org.apache.pdfbox.util.Matrix;
 public record Chart(String title, Supplier<Figure> figure, TextTable numbers) {
   /** The endings of the files that it is written to. */
   public static final ImmutableList<String> ENDINGS = ImmutableList.of("csv", "png", "svg", "pdf");
+
+  /** Refuses a name under which a chart cannot be written, or would replace an input. */
+  public static void checkPlace(String option, Path name, CommandInputs inputs) {
+    OutputPlace.checkFile(option, Path.of(name + ".csv"));
+    for (String ending : ENDINGS) {
+      inputs.checkFile(option, Path.of(name + "." + ending));
+    }
+  }
 
   /**
    * Writes all formats, the numbers first.

@@ -2,8 +2,8 @@ package dev.garrison.compare.output;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.MoreFiles;
-import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.files.Durable;
 import dev.garrison.results.figures.Figure;
@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,8 +23,14 @@ import java.util.regex.Pattern;
  * @param points in PDF's points, of which an inch has 72
  */
 public record PrintWidth(double points) {
-  /** The option's name. */
-  public static final String OPTION = "width";
+  /** The option {@code --width}. */
+  public static final Option<PrintWidth> OPTION =
+      new OptionSet()
+          .parsed(
+              "width",
+              "LENGTH",
+              PrintWidth::parse,
+              "a figure for a paper: a PDF this wide, like 8.5cm, 3.3in or 240pt, without title and caption");
 
   private static final double INCH = 72;
   private static final double CENTIMETRE = INCH / 2.54;
@@ -37,25 +42,12 @@ public record PrintWidth(double points) {
   /** The numbers on an axis are 12 pixels high, which makes 7 points. */
   private static final double POINTS_PER_PIXEL = 7.0 / 12;
 
-  /** Adds the option. */
-  public static void addOption(OptionSet set) {
-    set.one(
-        OPTION,
-        "LENGTH",
-        "a figure for a paper: a PDF this wide, like 8.5cm, 3.3in or 240pt, without title and caption");
-  }
-
-  /** Reads the option, and throws a UserException if it is not a length that fits a page. */
-  public static Optional<PrintWidth> of(OptionValues options) {
-    return options.text(OPTION).map(PrintWidth::parse);
-  }
-
   private static PrintWidth parse(String text) {
     Matcher length = LENGTH.matcher(text);
     double points =
         length.matches() ? Double.parseDouble(length.group(1)) * UNITS.get(length.group(2)) : 0;
     if (points < 4 * CENTIMETRE || points > 50 * CENTIMETRE) {
-      throw UserException.expected(OPTION, "a length from 4cm to 50cm, in cm, mm, in or pt", text);
+      throw OPTION.expected("a length from 4cm to 50cm, in cm, mm, in or pt", text);
     }
     return new PrintWidth(points);
   }

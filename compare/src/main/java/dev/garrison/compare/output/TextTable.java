@@ -4,6 +4,7 @@ import com.google.common.base.Ascii;
 import com.google.common.base.Enums;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Parsers;
 import dev.garrison.core.text.Escape;
 import dev.garrison.results.console.Table;
 import java.util.ArrayList;
@@ -36,9 +37,9 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
     MARKDOWN,
     LATEX;
 
-    /** The one that an option names; text by default. */
+    /** The one that an option names. */
     public static Format of(OptionValues options, String option) {
-      String name = options.text(option).orElse("text");
+      String name = Parsers.text(options, option);
       return Enums.getIfPresent(Format.class, Ascii.toUpperCase(name))
           .toJavaUtil()
           .orElseThrow(() -> UserException.expected(option, "text, csv, markdown or latex", name));

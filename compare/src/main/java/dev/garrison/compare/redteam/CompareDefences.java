@@ -8,6 +8,7 @@ import dev.garrison.compare.sweep.results.EstimateTable;
 import dev.garrison.compare.sweep.results.SeedTables;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.files.Durable;
 import dev.garrison.runner.process.ConsoleLog;
@@ -30,6 +31,9 @@ public final class CompareDefences {
   /** The file with a defence's name on each line. */
   static final String NAMES = "defences.txt";
 
+  private static final OptionSet OPTIONS = new OptionSet().with(EstimateStyle.OPTIONS);
+  private static final Option<Boolean> BOLD = OPTIONS.flag("bold", "each row's best cells in bold");
+
   private CompareDefences() {}
 
   /**
@@ -43,10 +47,7 @@ public final class CompareDefences {
   }
 
   private static OptionValues options(String[] words) {
-    OptionSet set = new OptionSet();
-    EstimateStyle.addOptions(set);
-    set.flag("bold", "each row's best cells in bold");
-    return Arguments.parse(set.options(), Arrays.copyOfRange(words, 1, words.length));
+    return Arguments.parse(OPTIONS.options(), Arrays.copyOfRange(words, 1, words.length));
   }
 
   private static int write(Path dir, OptionValues options) throws IOException {
@@ -70,7 +71,7 @@ public final class CompareDefences {
           "warn: percent is ignored, since %s is not a share".formatted(metric.label()));
       style = new EstimateStyle(style.spread(), false, true);
     }
-    writeSummary(dir, shown.summary(style, false), shown.summary(style, options.has("bold")));
+    writeSummary(dir, shown.summary(style, false), shown.summary(style, BOLD.get(options)));
     write(dir, "scores", tables.scores(), shown.scores());
     write(dir, "differences", tables.differences(), shown.differences());
     if (names.size() > 1) {

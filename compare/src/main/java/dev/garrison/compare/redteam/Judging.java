@@ -2,7 +2,6 @@ package dev.garrison.compare.redteam;
 
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.UserException;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -14,22 +13,20 @@ import java.util.OptionalDouble;
  * @param control whether the controls run too
  */
 record Judging(Optional<Criterion> metric, OptionalDouble require, boolean control) {
-  static final String NO_CONTROL = "no-control";
-  private static final String REQUIRE = "require";
 
   static Judging of(OptionValues options) {
-    Optional<Criterion> metric = Criterion.given(options);
-    double require = options.real(REQUIRE, 0);
+    Optional<Criterion> metric = RedTeamOptions.METRIC.find(options);
+    double require = RedTeamOptions.REQUIRE.find(options).orElse(0.0);
     Criterion score = metric.orElse(Criterion.ACCURACY);
     double least = score.isShare() || score.sign() < 0 ? 0 : -Double.MAX_VALUE;
     double most = score.sign() > 0 ? 1 : Double.MAX_VALUE;
     if (score.isOwn() ? !Double.isFinite(require) : !(require >= least && require <= most)) {
-      String given = options.text(REQUIRE).orElseThrow();
+      String given = RedTeamOptions.REQUIRE.text(options);
       throw metric.isEmpty()
-          ? UserException.expected(REQUIRE, "an accuracy in [0, 1]", given)
+          ? RedTeamOptions.REQUIRE
+              .expected("an accuracy in [0, 1]", given)
               .withRemedy("--metric names another score")
-          : UserException.expected(
-              REQUIRE,
+          : RedTeamOptions.REQUIRE.expected(
               "a value of %s %s"
                   .formatted(
                       score,
@@ -40,15 +37,16 @@ record Judging(Optional<Criterion> metric, OptionalDouble require, boolean contr
     }
     return new Judging(
         metric,
-        options.has(REQUIRE) ? OptionalDouble.of(require) : OptionalDouble.empty(),
-        !options.has(NO_CONTROL));
+        RedTeamOptions.REQUIRE.isGiven(options)
+            ? OptionalDouble.of(require)
+            : OptionalDouble.empty(),
+        !RedTeamOptions.NO_CONTROL.isGiven(options));
   }
 
   /** The score to judge by. A bound that was meant for an accuracy must not pass as an error's. */
   Criterion metric(Criterion usual) {
     if (metric.isEmpty() && require.isPresent() && !usual.equals(Criterion.ACCURACY)) {
-      throw UserException.option(
-          REQUIRE,
+      throw RedTeamOptions.REQUIRE.refusal(
           "a regression has no accuracy; say which score it bounds, like --metric " + usual);
     }
     return metric.orElse(usual);

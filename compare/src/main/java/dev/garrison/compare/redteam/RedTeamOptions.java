@@ -1,31 +1,32 @@
 package dev.garrison.compare.redteam;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import com.google.common.primitives.Ints;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.options.FullForm;
-import dev.garrison.compare.options.Shares;
 import dev.garrison.compare.options.ShortFormOptions;
 import dev.garrison.compare.sweep.store.Engine;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.core.cli.HelpText;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.core.cli.Parsers;
+import dev.garrison.core.text.WholeNumbers;
 import dev.garrison.runner.cli.CommandLineOptions;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.config.WithoutEffect;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.options.Scope;
-import java.util.Collections;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /** Every option of the red team: its own, and those of the runner that make sense for it. */
@@ -55,6 +56,63 @@ final class RedTeamOptions {
           + " final score misses --require, an attack exceeds --max-attack-success or the machine failed, 2 a mistake in the"
           + " command, 130 interrupted (the report has the runs that were done). A run that"
           + " diverges gets the worst possible score.";
+
+  static final CommandSyntax SYNTAX =
+      new CommandSyntax(
+          "garrison redteam --nb-workers N --f F [--aggregator NAME] [options]", HEADER, FOOTER);
+  static final Option<Integer> SEEDS =
+      SYNTAX.integer("seeds", "K", 1, 9999, "runs per attack, with seeds S to S + K - 1").orElse(1);
+  static final Option<Long> SEED = SYNTAX.whole("seed", "S", "the first seed").orElse(1);
+  static final Option<Criterion> METRIC =
+      SYNTAX.one(
+          "metric",
+          "NAME",
+          Criterion::read,
+          "the score to judge by: "
+              + Criterion.NAMES
+              + "; default accuracy, or rmse for a regression");
+  static final Option<Double> REQUIRE =
+      SYNTAX.real(
+          "require",
+          "VALUE",
+          "the worst final score that any run may have: a minimum, or for rmse and loss a maximum");
+  static final Option<Boolean> NO_CONTROL =
+      SYNTAX.flag("no-control", "leave out the runs of the plain and the clipped average");
+  static final Option<Double> MAX_ATTACK_SUCCESS =
+      SYNTAX.one(
+          "max-attack-success",
+          "SHARE",
+          Parsers.share(0, 1),
+          "greatest success of a targeted attack in any run, in [0, 1]");
+  static final Option<ImmutableList<String>> ATTACKS =
+      SYNTAX.parsed(
+          "attacks",
+          "LIST",
+          AttackList::parse,
+          "comma-separated attacks, with their arguments, like none,little,z:1.5,empire; none"
+              + " is a run without Byzantine workers; standard is none and a fixed set of the most harmful attacks, with backdoors whose triggers the clean run chooses; default all, which is none and every attack that the list does not name");
+  static final Option<Integer> NB_REAL_BYZ_WORKERS =
+      SYNTAX.integer(
+          "nb-real-byz-workers", "B", 1, "workers that attack; default --nb-decl-byz-workers");
+  static final Option<Integer> PROCESSES =
+      SYNTAX
+          .one(
+              "processes",
+              "K|auto",
+              RedTeamOptions::processes,
+              "parallel runs, each in a process of its own; 1 is one after the other in this"
+                  + " process; default auto: as many as cores and free memory allow, or 1 for brief runs without plugins; with --on, as for garrison sweep")
+          .unsetBy("auto");
+  static final Option<Path> REPORT_DIR =
+      SYNTAX
+          .with(Engine.OPTIONS)
+          .one("report-dir", "DIR", Parsers::path, "where tables, picture and page go")
+          .orElse("redteam");
+  static final Option<Boolean> OVERWRITE =
+      SYNTAX.flag(
+          "overwrite",
+          "start over if --report-dir has results; without it, finished runs are reused, and"
+              + " another red team's results are left alone");
 
   private RedTeamOptions() {}
 
@@ -114,13 +172,11 @@ final class RedTeamOptions {
    * others.
    */
   static Options all() {
-    Options all = CommandLineOptions.withLabel();
-    // The red team's options replace the runner's of the same name: --seed has another default.
-    own().getOptions().forEach(all::addOption);
+    Options all = CommandLineOptions.beside(SYNTAX);
     // No longer other names, so that a refusal names what was typed
-    List.of("epochs", "from")
-        .forEach(
-            name -> all.addOption(Option.builder().longOpt(name).hasArg().argName("VALUE").get()));
+    OptionSet retyped = new OptionSet();
+    List.of("epochs", "from").forEach(name -> retyped.one(name, "VALUE", ""));
+    retyped.options().getOptions().forEach(all::addOption);
     return all;
   }
 
@@ -132,7 +188,7 @@ final class RedTeamOptions {
         ShortFormOptions.parse(
             all(),
             Sets.union(
-                Sets.union(ownNames(), REFUSED.keySet()),
+                Sets.union(SYNTAX.names(), REFUSED.keySet()),
                 Flags.names(Flags.BYZANTINE_IDS, Flags.BYZANTINE_PLACEMENT, Flags.ATTACKER_DATA)),
             words);
     if (form.isEmpty()) {
@@ -153,77 +209,16 @@ final class RedTeamOptions {
         });
   }
 
-  /** Where a command line has its runs made. */
-  static Engine engine(String... words) {
-    return Engine.of(parse(words));
-  }
-
-  /** The greatest success of a targeted attack that a command line allows. */
-  static OptionalDouble maxSuccess(String... words) {
-    return Shares.read(parse(words), Targets.LIMIT, 0, 1);
-  }
-
-  static Judging judging(String... words) {
-    return Judging.of(parse(words));
-  }
-
-  static TypedOptions typed(String... words) {
-    return TypedOptions.of(parse(words));
-  }
-
   /** Parses a command line in either form. */
-  private static Arguments parse(String... words) {
-    return Arguments.parse(all(), Collections.nCopies(words.length, "FILE"), words);
+  static Arguments parse(String... words) {
+    return Arguments.parse(all(), List.of("FILE..."), words);
   }
 
-  static ImmutableSet<String> ownNames() {
-    return own().getOptions().stream()
-        .map(Option::getLongOpt)
-        .collect(ImmutableSet.toImmutableSet());
-  }
-
-  static String help(int width) {
-    return HelpText.of(
-        width,
-        "garrison redteam --nb-workers N --f F [--aggregator NAME] [options]",
-        HEADER,
-        OptionSet.withHelp().options().addOptions(own()),
-        FOOTER);
-  }
-
-  private static Options own() {
-    OptionSet own = new OptionSet();
-    own.one("seeds", "K", "runs per attack, with seeds S to S + K - 1; default 1");
-    own.one("seed", "S", "the first seed; default 1");
-    own.one(
-        Criterion.OPTION,
-        "NAME",
-        "the score to judge by: "
-            + Criterion.NAMES
-            + "; default accuracy, or rmse for a regression");
-    own.one(
-        "require",
-        "VALUE",
-        "the worst final score that any run may have: a minimum, or for rmse and loss a maximum");
-    own.flag(Judging.NO_CONTROL, "leave out the runs of the plain and the clipped average");
-    own.one(Targets.LIMIT, "SHARE", "greatest success of a targeted attack in any run, in [0, 1]");
-    own.one(
-        "attacks",
-        "LIST",
-        "comma-separated attacks, with their arguments, like none,little,z:1.5,empire; none"
-            + " is a run without Byzantine workers; standard is none and a fixed set of the most harmful attacks, with backdoors whose triggers the clean run chooses; default all, which is none and every attack that the list does not name");
-    own.one("nb-real-byz-workers", "B", "workers that attack; default --nb-decl-byz-workers");
-    own.one(
-        "processes",
-        "K|auto",
-        "parallel runs, each in a process of its own; 1 is one after the other in this"
-            + " process; default auto: as many as cores and free memory allow, or 1 for brief runs without plugins; with --on, as for garrison sweep");
-    Engine.addOptions(own);
-    own.one("report-dir", "DIR", "where tables, picture and page go; default redteam");
-    own.flag(
-        "overwrite",
-        "start over if --report-dir has results; without it, finished runs are reused, and"
-            + " another red team's results are left alone");
-    return own.options();
+  private static int processes(OptionValues given, String name) {
+    Integer count = Ints.tryParse(WholeNumbers.plain(Parsers.text(given, name)));
+    if (count == null || count < 1) {
+      throw UserException.expected(name, "auto or an integer >= 1", Parsers.text(given, name));
+    }
+    return count;
   }
 }

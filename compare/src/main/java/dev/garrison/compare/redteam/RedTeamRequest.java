@@ -10,6 +10,7 @@ import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
@@ -52,7 +53,6 @@ public record RedTeamRequest(
     Path reportDir,
     boolean overwrite,
     boolean progress) {
-  private static final int MAX_SEEDS = 9999;
 
   /** Stands for no attack. */
   public static final String NONE = "none";
@@ -67,31 +67,31 @@ public record RedTeamRequest(
   private static final ImmutableSet<String> PER_RUN =
       ImmutableSet.<String>builder()
           .addAll(WHERE)
-          .add("max-step", "max-steps", "no-progress", "help")
+          .add("max-step", "max-steps", "no-progress")
           .build();
 
   /**
    * Reads a command line.
    *
-   * @return empty if it asks for {@link #help}
+   * @return empty if it asks for help
    * @throws UserException naming the option, its value and what was expected
    */
   public static Optional<RedTeamRequest> parse(String... words) {
 
     Arguments arguments = Arguments.parse(RedTeamOptions.all(), RedTeamOptions.inFullForm(words));
-    if (arguments.has("help")) {
+    if (OptionSet.HELP.isGiven(arguments)) {
       return Optional.empty();
     }
     RedTeamOptions.checkUsable(arguments);
     RunConfig.requireAggregator(arguments);
-    Optional<ImmutableList<String>> attacks = arguments.text("attacks").map(AttackList::parse);
+    Optional<ImmutableList<String>> attacks = RedTeamOptions.ATTACKS.find(arguments);
     long steps = RunConfig.steps(arguments);
     if (steps < 1) {
       throw Flags.MAX_STEP.refusal(
           "the runs of a red team must end; expected an integer >= 1, got " + steps);
     }
-    int seeds = arguments.integer("seeds", 1, 1, MAX_SEEDS);
-    Path reportDir = Arguments.path("report-dir", arguments.text("report-dir").orElse("redteam"));
+    int seeds = RedTeamOptions.SEEDS.get(arguments);
+    Path reportDir = RedTeamOptions.REPORT_DIR.get(arguments);
     OutputPlace.checkFolder("report-dir", reportDir);
     CommandInputs.ofRun(arguments)
         .checkFolder(
@@ -107,20 +107,14 @@ public record RedTeamRequest(
             firstSeed(arguments, seeds),
             seeds,
             steps,
-            processes(arguments),
+            RedTeamOptions.PROCESSES
+                .find(arguments)
+                .map(OptionalInt::of)
+                .orElse(OptionalInt.empty()),
             Judging.of(arguments).require().orElse(0),
             reportDir,
-            arguments.has("overwrite"),
-            !arguments.has("no-progress")));
-  }
-
-  /**
-   * The text of {@code --help}.
-   *
-   * @param width of the terminal in characters, at least 40
-   */
-  public static String help(int width) {
-    return RedTeamOptions.help(width);
+            RedTeamOptions.OVERWRITE.isGiven(arguments),
+            !HostFlags.NO_PROGRESS.isGiven(arguments)));
   }
 
   /** All runs, and the controls too, share one recommendation if the request names no rule. */
@@ -159,9 +153,10 @@ public record RedTeamRequest(
     OptionValues shared =
         arguments.without(
             Sets.union(
-                Sets.union(RedTeamOptions.ownNames(), RedTeamOptions.REFUSED.keySet()), PER_RUN));
+                Sets.union(RedTeamOptions.SYNTAX.names(), RedTeamOptions.REFUSED.keySet()),
+                PER_RUN));
     // Evaluate by steps, not by time: the best accuracy must not depend on the machine's load.
-    return arguments.has("evaluation-period")
+    return Flags.EVALUATION_PERIOD.isGiven(arguments)
         ? shared
         : shared
             .with(Flags.EVALUATION_PERIOD.name(), -1)
@@ -174,7 +169,7 @@ public record RedTeamRequest(
       Arguments arguments, Optional<ImmutableList<String>> attacks) {
     int declared = arguments.integer("nb-decl-byz-workers", 0, 0);
     boolean clean = attacks.isPresent() && attacks.get().stream().allMatch(NONE::equals);
-    if (declared == 0 && !arguments.has("nb-real-byz-workers") && !clean) {
+    if (declared == 0 && !RedTeamOptions.NB_REAL_BYZ_WORKERS.isGiven(arguments) && !clean) {
       throw Flags.NB_DECL_BYZ_WORKERS.refusal(
           "expected an integer >= 1, got "
               + arguments.text("nb-decl-byz-workers").orElse("nothing")
@@ -185,7 +180,7 @@ public record RedTeamRequest(
         System.err.printf("warn: --%s: ignored; nobody attacks with --attacks none%n", option);
       }
     }
-    int real = arguments.integer("nb-real-byz-workers", Math.max(1, declared), 1);
+    int real = RedTeamOptions.NB_REAL_BYZ_WORKERS.find(arguments).orElse(Math.max(1, declared));
     OptionValues attacked = OptionValues.none().with(Flags.NB_REAL_BYZ_WORKERS.name(), real);
     for (String option : WHERE) {
       if (arguments.has(option)) {
@@ -196,24 +191,10 @@ public record RedTeamRequest(
   }
 
   private static long firstSeed(Arguments arguments, int seeds) {
-    long first = arguments.whole("seed", 1);
+    long first = RedTeamOptions.SEED.get(arguments);
     if (first > Long.MAX_VALUE - seeds) {
       throw Flags.SEED.refusal("too large for " + seeds + " seeds in a row, got " + first);
     }
     return first;
-  }
-
-  private static OptionalInt processes(Arguments arguments) {
-    Optional<String> text = arguments.text("processes").filter(value -> !value.equals("auto"));
-    if (text.isEmpty()) {
-      return OptionalInt.empty();
-    }
-    try {
-      return OptionalInt.of(arguments.checkInteger("processes", text.get(), 1));
-    } catch (UserException e) {
-      throw UserException.option(
-              "processes", "expected auto or an integer >= 1, got \"" + text.get() + "\"")
-          .because(e);
-    }
   }
 }

@@ -7,8 +7,8 @@ import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.runner.process.EndSignals;
 import dev.garrison.runner.trainers.StopSignal;
-import java.io.IOException;
 import java.nio.file.Path;
+import java.util.function.Function;
 
 /** The program of a red team's processes on its own machine. They have nothing to save. */
 public final class TrialProcess {
@@ -23,20 +23,32 @@ public final class TrialProcess {
    *
    * @param words {@code work LIST}, as for {@code bin/sweep}
    */
-  public static void main(String[] words) throws InterruptedException {
-    // A terminal or a batch system signals all processes, and the red team decides what to do
+  public static void main(String[] words) {
+    work(words, "garrison redteam", SweepWorker::new);
+  }
+
+  /**
+   * Has a worker go through the list that the words name, and ends the process.
+   *
+   * @param starter the program that starts such processes, for a message
+   */
+  public static void work(
+      String[] words, String starter, Function<StopSignal, SweepWorker> worker) {
+    // A terminal or a batch system signals all processes, and the starter decides what to do
     EndSignals.handle(status -> {});
     EndSignals.ignoreWarnings();
     // While TensorFlow's threads work, only a halt ends the process safely
     EndOfInput.watch(() -> Runtime.getRuntime().halt(0));
-    Runtime.getRuntime().halt(Program.run(() -> work(words)));
-  }
-
-  private static int work(String... words) throws IOException {
-    if (words.length < 2 || !words[0].equals("work")) {
-      throw new UserException("expected work LIST; garrison redteam starts this program by itself");
-    }
-    new SweepWorker(new StopSignal()).work(Path.of(words[1]), Integer.MAX_VALUE);
-    return 0;
+    int status =
+        Program.run(
+            () -> {
+              if (words.length < 2 || !words[0].equals("work")) {
+                throw new UserException(
+                    "expected work LIST; " + starter + " starts this program by itself");
+              }
+              worker.apply(new StopSignal()).work(Path.of(words[1]), Integer.MAX_VALUE);
+              return 0;
+            });
+    Runtime.getRuntime().halt(status);
   }
 }

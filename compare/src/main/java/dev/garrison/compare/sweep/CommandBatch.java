@@ -75,7 +75,7 @@ final class CommandBatch implements Batch.Listener {
   /** Returns the greatest exit status. The workers share a temporary folder beside the file. */
   int run(Arguments arguments, StopSignal stop) throws IOException {
     Engine engine = Engine.of(arguments);
-    int processes = arguments.integer("processes", engine.usualProcesses(), 1);
+    int processes = SweepOptions.PROCESSES.find(arguments).orElse(engine.usualProcesses());
     List<Manifest> commands =
         lines.stream().map(words -> Manifest.ofCommand(words.subList(1, words.size()))).toList();
     Path store = Files.createTempDirectory(file.toAbsolutePath().getParent(), ".batch-");

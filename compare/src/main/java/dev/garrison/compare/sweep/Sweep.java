@@ -1,6 +1,5 @@
 package dev.garrison.compare.sweep;
 
-import com.google.common.collect.Sets;
 import dev.garrison.compare.batch.LockProbe;
 import dev.garrison.compare.output.Chart;
 import dev.garrison.compare.output.PrintWidth;
@@ -13,11 +12,10 @@ import dev.garrison.compare.sweep.store.Engine;
 import dev.garrison.compare.sweep.store.RunStore;
 import dev.garrison.compare.sweep.store.SweepFile;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.OutputPlace;
 import dev.garrison.core.ShellWords;
-import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.text.Escape;
 import dev.garrison.runner.config.CommandInputs;
@@ -31,7 +29,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /** The program {@code bin/sweep}. */
 public final class Sweep {
@@ -59,18 +56,14 @@ public final class Sweep {
     String verb = words.length > 0 && words[0].matches("query|work|batch") ? words[0] : "";
     Arguments arguments =
         Arguments.parse(
-            switch (verb) {
-              case "query" -> SweepOptions.query();
-              case "work" -> SweepOptions.work();
-              case "batch" -> SweepOptions.batch();
-              default -> SweepOptions.run();
-            },
+            SweepOptions.of(verb).options(),
             List.of("GRID"),
             Arrays.copyOfRange(words, verb.isEmpty() ? 0 : 1, words.length));
-    if (arguments.has("help")) {
-      System.out.print(SweepOptions.help(Terminal.pageWidth()));
-      return 0;
-    }
+    return SweepOptions.SYNTAX.helpOr(arguments, given -> perform(verb, given, stop, words));
+  }
+
+  private static int perform(String verb, Arguments arguments, StopSignal stop, String... words)
+      throws IOException {
     Path file =
         UserPath.parse(arguments.operand(0, "GRID", "name a file like examples/sweeps/first.json"));
     switch (verb) {
@@ -79,10 +72,11 @@ public final class Sweep {
         if (System.getenv(Engine.SUPERVISED) != null) {
           LockProbe.check(file);
         }
-        if (arguments.has("end-with-stdin")) {
+        if (SweepOptions.END_WITH_STDIN.isGiven(arguments)) {
           EndOfInput.watch(stop::ask);
         }
-        CommandBatch.worker(stop).work(file, arguments.integer("limit", Integer.MAX_VALUE, 1));
+        CommandBatch.worker(stop)
+            .work(file, SweepOptions.LIMIT.find(arguments).orElse(Integer.MAX_VALUE));
       }
       case "batch" -> {
         return new CommandBatch(file).run(arguments, stop);
@@ -110,52 +104,40 @@ public final class Sweep {
   private static void refuseWhatRedTeamsLack(Arguments arguments) {
     String reason =
         "a red team keeps only its runs' evaluations and notes; ask for a score, or run a sweep";
-    if (arguments.has("sql")) {
-      throw UserException.option("sql", reason);
-    }
-    String metric = arguments.text("metric").orElse("");
+    SweepOptions.SQL.refuseIfGiven(arguments, reason);
+    String metric = Query.METRIC.find(arguments).orElse("");
     if (metric.matches("train-loss|taken|nodes|(step|rule)-ms|(seconds|mb)-to:.*")) {
-      throw UserException.option("metric", metric, reason);
+      throw Query.METRIC.refusal(metric, reason);
     }
   }
 
   private static void query(Arguments arguments, Path folder, SweepFile sweep, RunStore store)
       throws IOException {
-    TextTable.Format format = TextTable.Format.of(arguments, "as");
-    if (arguments.has("sql")) {
-      Sets.difference(arguments.given(), Set.of("sql", "as", "dir", "quick"))
-          .forEach(
-              option -> {
-                throw UserException.option(
-                    option, "does not go with --sql; leave one of the two out");
-              });
-      System.out.print(
-          SqlIndex.select(sweep, store, arguments.text("sql").orElseThrow()).in(format));
+    TextTable.Format format = SweepOptions.AS.get(arguments);
+    if (SweepOptions.SQL.isGiven(arguments)) {
+      Option.refuseOthers(
+          arguments,
+          "does not go with --sql; leave one of the two out",
+          SweepOptions.SQL,
+          SweepOptions.AS,
+          SweepOptions.DIR,
+          SweepOptions.QUICK);
+      System.out.print(SqlIndex.select(sweep, store, SweepOptions.SQL.get(arguments)).in(format));
       return;
     }
-    for (String option : List.of("out", PrintWidth.OPTION)) {
-      if (arguments.has(option) && !arguments.has("figure")) {
-        throw UserException.option(option, "goes with --figure KIND");
-      }
+    if (!SweepOptions.FIGURE.isGiven(arguments)) {
+      Option.refuseAny(arguments, "goes with --figure KIND", SweepOptions.OUT, PrintWidth.OPTION);
     }
-    Optional<PrintWidth> width = PrintWidth.of(arguments);
+    Optional<PrintWidth> width = PrintWidth.OPTION.find(arguments);
     Query query = new Query(sweep, store, arguments);
-    Optional<Chart> chart = arguments.text("figure").map(query::chart);
+    Optional<Chart> chart = SweepOptions.FIGURE.find(arguments).map(query::chart);
     print(query, format);
     if (chart.isPresent()) {
-      Path name =
-          OptionValues.path(
-              "out",
-              arguments
-                  .text("out")
-                  .or(() -> arguments.text("figure"))
-                  .orElseThrow()
-                  .replaceFirst("\\.(png|svg|pdf|csv)$", ""));
-      OutputPlace.checkFile("out", Path.of(name + ".csv"));
-      CommandInputs inputs = new CommandInputs().addWithNamed(folder.resolve(SweepFile.NAME));
-      for (String ending : Chart.ENDINGS) {
-        inputs.checkFile("out", Path.of(name + "." + ending));
-      }
+      String typed = SweepOptions.OUT.find(arguments).orElse(SweepOptions.FIGURE.get(arguments));
+      String option = SweepOptions.OUT.name();
+      Path name = OptionValues.path(option, typed.replaceFirst("\\.(png|svg|pdf|csv)$", ""));
+      Chart.checkPlace(
+          option, name, new CommandInputs().addWithNamed(folder.resolve(SweepFile.NAME)));
       chart.get().write(name, width);
       System.err.println("wrote " + name + ".png, .svg, .pdf, .csv");
     }

@@ -45,7 +45,9 @@ final class SweepLookup {
   private static Path ofMissing(Arguments arguments, Path given) throws IOException {
     boolean bare = given.getParent() == null;
     Path named =
-        SweepOptions.root(arguments).resolve(given + (arguments.has("quick") ? "-quick" : ""));
+        SweepOptions.DIR
+            .get(arguments)
+            .resolve(given + (SweepOptions.QUICK.isGiven(arguments) ? "-quick" : ""));
     if (bare && hasSweep(named)) {
       return named;
     }
@@ -65,7 +67,7 @@ final class SweepLookup {
   }
 
   private static String existing(Arguments arguments, Path wanted) throws IOException {
-    for (Path root : List.of(wanted.resolveSibling("."), SweepOptions.root(arguments))) {
+    for (Path root : List.of(wanted.resolveSibling("."), SweepOptions.DIR.get(arguments))) {
       List<Path> sweeps =
           Files.isDirectory(root)
               ? MoreFiles.listFiles(root).stream()

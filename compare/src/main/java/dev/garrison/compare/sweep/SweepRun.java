@@ -8,7 +8,6 @@ import com.google.common.collect.Multimaps;
 import com.google.common.collect.Sets;
 import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
-import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.batch.Batch;
 import dev.garrison.compare.batch.BatchProgress;
 import dev.garrison.compare.folders.EarlierResults;
@@ -94,16 +93,18 @@ final class SweepRun implements AutoCloseable {
     this.arguments = arguments;
     this.command = command;
     this.stop = stop;
-    String whose = arguments.text("format").orElse("garrison");
+    String whose = SweepOptions.FORMAT.get(arguments);
     if (!whose.matches("garrison|byzfl")) {
-      throw UserException.expected("format", "garrison or byzfl", whose)
+      throw SweepOptions.FORMAT
+          .expected("garrison or byzfl", whose)
           .withRemedy("--as chooses the tables' format");
     }
-    arguments.integer("processes", 1, 1);
+    // A wrong number shows before the grid is planned
+    SweepOptions.PROCESSES.find(arguments);
     engine = Engine.of(arguments);
-    format = TextTable.Format.of(arguments, "as");
-    grid = Grid.read(file, whose.equals("byzfl"), arguments.has("quick"));
-    cells = Where.filter(grid.cells(), arguments.all("where"));
+    format = SweepOptions.AS.get(arguments);
+    grid = Grid.read(file, whose.equals("byzfl"), SweepOptions.QUICK.isGiven(arguments));
+    cells = Where.filter(grid.cells(), Where.OPTION.get(arguments));
     seeds = firstSeeds(arguments, grid.seeds());
     GridLimit.check(
         cells.stream().mapToDouble(cell -> cell.seeds(seeds).size()).sum()
@@ -123,21 +124,22 @@ final class SweepRun implements AutoCloseable {
     origin = GridOrigin.of(folder, file);
     tables =
         grid.tables().stream().map(Query::parse).map(this::narrowed).map(this::scored).toList();
-    plan = arguments.has("plan") ? System.out : System.err;
+    plan = SweepOptions.PLAN.isGiven(arguments) ? System.out : System.err;
     manifests = new Manifests(GridLines.locating(file, grid.cells().get(0)::options));
     notes =
         Stream.concat(grid.notes().stream(), ShardsNote.of(cells, manifests.registry()).stream())
             .toList();
     ordered = sweep(List.of());
-    if (arguments.has("plan")) {
+    if (SweepOptions.PLAN.isGiven(arguments)) {
       manifests.forbidDownloads();
     }
   }
 
   private static List<Long> firstSeeds(Arguments arguments, List<Long> all) {
-    int count = arguments.integer("seeds", all.size(), 1);
+    int count = SweepOptions.SEEDS.find(arguments).orElse(all.size());
     if (count > all.size()) {
-      throw UserException.expected("seeds", "at most the grid's " + all.size(), count)
+      throw SweepOptions.SEEDS
+          .expected("at most the grid's " + all.size(), count)
           .withRemedy("add more to \"seeds\" in the grid");
     }
     return all.subList(0, count);
@@ -145,7 +147,7 @@ final class SweepRun implements AutoCloseable {
 
   /** What makes this sweep a part of its grid, in words; empty for the whole. */
   private List<String> limits() {
-    List<String> limits = new ArrayList<>(arguments.all("where"));
+    List<String> limits = new ArrayList<>(Where.OPTION.get(arguments));
     if (seeds.size() < grid.seeds().size()) {
       limits.add("%d of %d seeds".formatted(seeds.size(), grid.seeds().size()));
     }
@@ -153,25 +155,26 @@ final class SweepRun implements AutoCloseable {
   }
 
   private OptionValues scored(OptionValues table) {
-    return table.has(Criterion.OPTION)
+    return Query.METRIC.isGiven(table)
         ? table
-        : arguments
-            .text(Criterion.OPTION)
-            .map(name -> table.with(Criterion.OPTION, name))
+        : Query.METRIC
+            .find(arguments)
+            .map(name -> table.with(Query.METRIC.name(), name))
             .orElse(table);
   }
 
   /** The query whose metric the report shows: the command's own, or else the first table's. */
   private OptionValues mainQuery() {
-    return arguments.has(Criterion.OPTION) ? scored(OptionValues.none()) : tables.get(0);
+    return Query.METRIC.isGiven(arguments) ? scored(OptionValues.none()) : tables.get(0);
   }
 
   /** A table of a part says so in its title. */
   private OptionValues narrowed(OptionValues table) {
-    return arguments.has("where")
+    return Where.OPTION.isGiven(arguments)
         ? table.with(
             "where",
-            Stream.concat(table.all("where").stream(), arguments.all("where").stream()).toList())
+            Stream.concat(Where.OPTION.get(table).stream(), Where.OPTION.get(arguments).stream())
+                .toList())
         : table;
   }
 
@@ -200,17 +203,17 @@ final class SweepRun implements AutoCloseable {
           "note: another build of Garrison finished runs that this sweep does not reuse (%d); they stay available as the sweep %s%n",
           superseded, earlierFolder());
     }
-    if (arguments.has("plan") || stop.isAsked()) {
+    if (SweepOptions.PLAN.isGiven(arguments) || stop.isAsked()) {
       return stop.isAsked() ? Program.INTERRUPTED : 0;
     }
     if (superseded > 0) {
       store.alone(() -> keepEarlier(planned));
     }
     try (Closer resources = Closer.create()) {
-      if (arguments.has("serve")) {
+      if (SweepOptions.SERVE.isGiven(arguments)) {
         PageServer server =
             new PageServer(
-                arguments.text("serve").orElseThrow(),
+                SweepOptions.SERVE.get(arguments),
                 folder.getParent(),
                 folder,
                 this::page,
@@ -259,7 +262,7 @@ final class SweepRun implements AutoCloseable {
   /** Seed by seed, so that an interrupted sweep has something of every cell. */
   private Stage finalStage(Stage tuning) {
     Tuning choices =
-        arguments.has(Criterion.OPTION)
+        Query.METRIC.isGiven(arguments)
             ? new Tuning(
                 tuning.entries(), store, Query.reportsBestStep(arguments), Query.metric(arguments))
             : new Tuning(
@@ -296,7 +299,8 @@ final class SweepRun implements AutoCloseable {
           manifests.absentData().stream()
               .map(spec -> ShellWords.join(List.of("garrison", "data", spec)))
               .collect(Collectors.joining("; ")));
-    } else if (!missing.isEmpty() && (arguments.has("plan") || arguments.has("estimate"))) {
+    } else if (!missing.isEmpty()
+        && (SweepOptions.PLAN.isGiven(arguments) || SweepOptions.ESTIMATE.isGiven(arguments))) {
       System.err.println("measuring a few steps of each kind ...");
       Cost cost = Cost.of(manifests, missing, stop);
       if (!stop.isAsked()) {
@@ -308,7 +312,7 @@ final class SweepRun implements AutoCloseable {
             Math.ceil(cost.disk() / 1e6));
       }
     }
-    if (arguments.has("plan")) {
+    if (SweepOptions.PLAN.isGiven(arguments)) {
       plan.printf(
           "it writes report.html, index.sqlite and figures to %s, and the runs to %s%n",
           folder, folder.resolveSibling(RunStore.NAME));
@@ -344,8 +348,8 @@ final class SweepRun implements AutoCloseable {
   }
 
   private int processes(List<Manifest> runs) throws IOException {
-    if (arguments.has("processes") || !engine.isLocal()) {
-      return arguments.integer("processes", engine.usualProcesses(), 1);
+    if (SweepOptions.PROCESSES.isGiven(arguments) || !engine.isLocal()) {
+      return SweepOptions.PROCESSES.find(arguments).orElse(engine.usualProcesses());
     }
     if (runs.size() == 1
         || runs.stream().anyMatch(run -> run.settings().get("gpu").getAsBoolean())) {
@@ -383,7 +387,7 @@ final class SweepRun implements AutoCloseable {
   }
 
   private SweepReport report() {
-    return new SweepReport(folder, ordered, mainQuery().text("metric"));
+    return new SweepReport(folder, ordered, Query.METRIC.find(mainQuery()));
   }
 
   /** The sweep's figures, and its runs' pages and logs, but none of their models or records. */

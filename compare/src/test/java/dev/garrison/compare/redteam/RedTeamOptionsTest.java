@@ -1,5 +1,6 @@
 package dev.garrison.compare.redteam;
 
+import dev.garrison.compare.sweep.store.Engine;
 import dev.garrison.runner.cli.CommandLineOptions;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.EveryOption;
@@ -136,9 +137,9 @@ class RedTeamOptionsTest {
                   request.shared().with("checkpoint-dir", "-").with("max-step", request.steps()));
               return request
                   + " "
-                  + RedTeamOptions.engine(words)
-                  + RedTeamOptions.maxSuccess(words)
-                  + RedTeamOptions.judging(words);
+                  + Engine.of(RedTeamOptions.parse(words))
+                  + RedTeamOptions.MAX_ATTACK_SUCCESS.find(RedTeamOptions.parse(words))
+                  + Judging.of(RedTeamOptions.parse(words));
             })
         .orElse("help");
   }

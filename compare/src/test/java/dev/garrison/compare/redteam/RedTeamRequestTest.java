@@ -100,9 +100,9 @@ class RedTeamRequestTest {
   void helpFitsTheTerminal() {
     assertEquals(Optional.empty(), RedTeamRequest.parse("--help"));
     for (int width : new int[] {40, 80, 120}) {
-      String help = RedTeamRequest.help(width);
+      String help = RedTeamOptions.SYNTAX.help(width);
       assertTrue(help.lines().allMatch(line -> line.length() <= width), help);
-      for (String option : RedTeamOptions.ownNames()) {
+      for (String option : RedTeamOptions.SYNTAX.names()) {
         assertTrue(help.contains("--" + option + " "), option);
       }
     }

@@ -38,7 +38,8 @@ class RefittedSettingTest {
   void onlyAnotherBuildMayHaveChosenOtherOptionsForTheSameRule() {
     Setting now = setting("new", "caf", "sgdw");
 
-    TypedOptions typed = RedTeamOptions.typed("--aggregator", "caf", "--optimizer", "sgdw");
+    TypedOptions typed =
+        TypedOptions.of(RedTeamOptions.parse("--aggregator", "caf", "--optimizer", "sgdw"));
     assertEquals("", now.differences(setting("old", "caf", "sgd"), typed));
     assertEquals(
         "--optimizer is sgd there, sgdw here",
@@ -60,7 +61,8 @@ class RefittedSettingTest {
 
   private static String differences(String typed, String here, String there) {
     return expanded("new", here)
-        .differences(expanded("old", there), RedTeamOptions.typed(typed.split(" ", -1)));
+        .differences(
+            expanded("old", there), TypedOptions.of(RedTeamOptions.parse(typed.split(" ", -1))));
   }
 
   @Test
@@ -86,7 +88,8 @@ class RefittedSettingTest {
       })
   void whatTheShortFormWasGivenMustStillAgree(String there) {
     Setting here = expanded("new", "--experiment csv,file:t.csv,label:y,drop:id --model mlp");
-    TypedOptions typed = RedTeamOptions.typed("t.csv", "drop:id", "--label", "y", "--model", "mlp");
+    TypedOptions typed =
+        TypedOptions.of(RedTeamOptions.parse("t.csv", "drop:id", "--label", "y", "--model", "mlp"));
     // Equal data would count as a file that has only moved
     Setting stored = new Setting(expanded("old", there).values(), fingerprint("logreg"), 4);
 

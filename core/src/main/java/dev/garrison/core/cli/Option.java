@@ -76,6 +76,16 @@ public class Option<T> {
     return this;
   }
 
+  /** Returns the same option with another help, for a command in which it means something else. */
+  public Option<T> describedAs(String otherHelp) {
+    Option<T> copy = new Option<>(name, arity, placeholder, otherHelp, parser);
+    copy.fallback = fallback;
+    copy.alias = alias;
+    copy.letter = letter;
+    copy.unset = unset;
+    return copy;
+  }
+
   /** Without its two dashes. */
   public String name() {
     return name;

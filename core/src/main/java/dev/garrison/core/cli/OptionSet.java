@@ -109,6 +109,16 @@ public class OptionSet {
     return one(name, value, Parsers::number, help);
   }
 
+  /** An option with a finite number from 0 on. */
+  public Option<Double> notNegative(String name, String value, String help) {
+    return one(name, value, Parsers.real(number -> number >= 0, "a number >= 0"), help);
+  }
+
+  /** An option with a number from 0 on and below 1. */
+  public Option<Double> fraction(String name, String value, String help) {
+    return one(name, value, Parsers::fraction, help);
+  }
+
   /** An option with a time, like 90s or 2h. */
   public Option<Duration> duration(String name, String value, String help) {
     return one(name, value, Parsers::duration, help);

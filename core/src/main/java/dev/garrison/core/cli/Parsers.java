@@ -61,6 +61,17 @@ public final class Parsers {
     };
   }
 
+  /** A number from 0 on and below 1, such as a momentum. */
+  public static double fraction(OptionValues options, String name) {
+    return real(number -> number >= 0 && number < 1, "a number in [0, 1)").read(options, name);
+  }
+
+  /** A share in a closed range. */
+  public static Parser<Double> share(double least, double most) {
+    return real(
+        share -> share >= least && share <= most, "a share from %s to %s".formatted(least, most));
+  }
+
   /** Reads the text with a function whose errors do not name the option by themselves. */
   public static <T> Parser<T> inOption(Function<String, T> reader) {
     return (options, name) -> {

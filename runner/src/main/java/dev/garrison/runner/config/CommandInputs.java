@@ -101,6 +101,14 @@ public final class CommandInputs {
     return this;
   }
 
+  /** Adds the tables and JSON files in a folder of results, but not its figures. */
+  public CommandInputs addRecords(Path dir) {
+    entries(dir).stream()
+        .filter(entry -> name(entry).matches(".*\\.(csv|json)"))
+        .forEach(this::add);
+    return this;
+  }
+
   /** Adds whatever the arguments in a text like {@code csv,file:a.csv} name, under any key. */
   public CommandInputs addSpec(String spec) {
     Matcher argument = ARGUMENT.matcher(spec);

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.OptionSet;
+import dev.garrison.runner.cli.CommandSyntax;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -42,6 +45,17 @@ public final class EveryOption {
   public EveryOption(String least, Function<String[], Object> parse) {
     this.least = least;
     this.parse = parse;
+  }
+
+  /** For a command that makes a request of its arguments, unless they ask for help. */
+  public static EveryOption of(
+      String least, CommandSyntax syntax, Function<Arguments, Object> request) {
+    return new EveryOption(
+        least,
+        words -> {
+          Arguments given = syntax.parse(words);
+          return OptionSet.HELP.isGiven(given) ? syntax.help(80) : request.apply(given);
+        });
   }
 
   /** Checks that there is a line for every option, and that every line is true. */

@@ -10,9 +10,7 @@ enum BatchOf {
   /** Those of a whole step, without redundant copies. */
   STEP;
 
-  static final String OPTION = "batch-of";
-
   static BatchOf parse(String text) {
-    return new Spelling<>(OPTION, ImmutableMap.of("worker", WORKER, "step", STEP)).read(text);
+    return new Spelling<>("batch-of", ImmutableMap.of("worker", WORKER, "step", STEP)).read(text);
   }
 }

@@ -1,13 +1,11 @@
 package dev.garrison.tools.detox;
 
 import dev.garrison.core.ShellWords;
-import dev.garrison.core.cli.Program;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.translated.RunHere;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -41,14 +39,10 @@ public final class Detox {
    * @return exit status
    */
   static int run(StopSignal stop, Path home, String... words) throws InterruptedException {
-    return Program.<InterruptedException>run(
-        () -> {
-          Optional<DetoxRequest> asked = DetoxRequest.parse(words);
-          if (asked.isEmpty()) {
-            System.out.print(DetoxOptions.help(Terminal.pageWidth()));
-            return 0;
-          }
-          DetoxRequest request = asked.get();
+    return Translation.SYNTAX.run(
+        words,
+        given -> {
+          DetoxRequest request = DetoxRequest.of(given);
           DetoxRun.checkStart(request);
           if (!request.ignored().isEmpty()) {
             LOG.warn(

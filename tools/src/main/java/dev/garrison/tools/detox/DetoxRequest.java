@@ -2,12 +2,14 @@ package dev.garrison.tools.detox;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
 import dev.garrison.tools.translated.OwnWords;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -40,29 +42,22 @@ record DetoxRequest(
               .buildOrThrow(),
           "name another folder, or begin anew with --overwrite");
 
-  private static final String START = "checkpoint-step";
-
   /**
    * Reads a command line.
    *
-   * @return empty if it asks for help
    * @throws UserException naming the option, its value and what was expected
    */
-  static Optional<DetoxRequest> parse(String... words) {
-    Arguments arguments = Arguments.parse(DetoxOptions.all(), words);
-    if (arguments.has("help")) {
-      return Optional.empty();
-    }
-    if (arguments.has(START) && arguments.has("overwrite")) {
-      throw new UserException("--checkpoint-step, --overwrite: give one of the two");
-    }
+  static DetoxRequest of(Arguments arguments) {
+    Translation.CHECKPOINT_STEP.refuseBeside(Translation.OVERWRITE, arguments);
     try {
       Optional<Hosts> hosts =
-          arguments.text("hostfile").map(file -> Hosts.read(file, System.getenv()));
+          Translation.HOSTFILE.find(arguments).map(file -> Hosts.read(file, System.getenv()));
       Translation translation = new Translation(arguments, hosts);
-      return Optional.of(
-          new DetoxRequest(
-              translation.run(), hosts, arguments.integer(START, 0, 0), translation.ignored()));
+      return new DetoxRequest(
+          translation.run(),
+          hosts,
+          Translation.CHECKPOINT_STEP.get(arguments),
+          translation.ignored());
     } catch (UserException e) {
       throw WORDS.of(e);
     }
@@ -75,23 +70,10 @@ record DetoxRequest(
 
   /** Its command line. */
   ImmutableList<String> words() {
-    ImmutableList<String> runner = runnerWords();
-    return hosts.map(cluster -> deployerWords(cluster, runner)).orElse(runner);
-  }
-
-  private ImmutableList<String> runnerWords() {
-    OptionValues options = run.options();
-    ImmutableList.Builder<String> words = ImmutableList.builder();
-    for (String option : options.given()) {
-      // The deployer itself tells its runner of the cluster
-      if (!option.equals("server")) {
-        words.add("--" + option).addAll(options.all(option));
-      }
-    }
-    return words.build();
-  }
-
-  private static ImmutableList<String> deployerWords(Hosts cluster, ImmutableList<String> runner) {
-    return ImmutableList.of(cluster.source(), "--runner", ShellWords.join(runner));
+    // The deployer itself tells its runner of the cluster
+    List<String> runner = run.options().without(Flags.names(HostFlags.SERVER)).words();
+    return hosts.isPresent()
+        ? ImmutableList.of(hosts.get().source(), "--runner", ShellWords.join(runner))
+        : ImmutableList.copyOf(runner);
   }
 }

@@ -3,7 +3,6 @@ package dev.garrison.tools.evaluate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.MoreFiles;
-import dev.garrison.core.cli.Program;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
@@ -37,17 +36,14 @@ public final class Evaluate {
 
   /** Runs the whole program without ending the process; returns the exit status. */
   static int run(StopSignal stop, String... words) throws InterruptedException {
-    return Program.<InterruptedException>run(
-        () -> {
-          Optional<EvaluateRequest> asked = EvaluateRequest.parse(words);
-          if (asked.isEmpty()) {
-            System.out.print(EvaluateOptions.help(Terminal.pageWidth()));
-            return 0;
-          }
-          Optional<Path> csv = asked.get().csv();
+    return EvaluateRequest.SYNTAX.run(
+        words,
+        given -> {
+          EvaluateRequest request = EvaluateRequest.of(given);
+          Optional<Path> csv = request.csv();
           try (Follower follower =
               new Follower(
-                  asked.get(),
+                  request,
                   stop,
                   scores -> {
                     System.out.println(scores.line());

@@ -5,6 +5,8 @@ import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.tools.detox.DatasetName;
@@ -14,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -37,53 +38,77 @@ record EvaluateRequest(
     Optional<DatasetName> dataset,
     int lastStep,
     Optional<Path> csv) {
-  private static final String MODEL_DIR = "model-dir";
-  private static final String BATCH_SIZE = "eval-batch-size";
-  private static final String CSV = "csv";
+  private static final String HEADER =
+      "Evaluates every checkpoint of a run on the test examples, the oldest first, and"
+          + " waits for the next one until the run is over. Runs are those of garrison detox"
+          + " and garrison train.\n\nOptions:";
+
+  private static final String FOOTER =
+      "\nPrec@5 is the share of examples whose class is among the five with the greatest outputs. Exit"
+          + " status: 0 all is evaluated, or ended by a signal; 1 the machine failed; 2 a mistake in the"
+          + " command, or an option that contradicts the run.";
+
+  static final CommandSyntax SYNTAX =
+      new CommandSyntax("garrison evaluate RUN [options]", HEADER, FOOTER, "RUN");
+  private static final Option<Path> MODEL_DIR =
+      SYNTAX
+          .path("model-dir", "DIR", "in place of RUN: a folder in which a run may begin later")
+          .orElse("output/models");
+  private static final Option<Integer> EVAL_FREQ =
+      SYNTAX
+          .integer(
+              "eval-freq",
+              "N",
+              1,
+              "evaluate only checkpoints whose step is a multiple of this; default: all")
+          .orElse(1);
+  private static final Option<Integer> BATCH_SIZE =
+      SYNTAX.integer(
+          "eval-batch-size", "N", 1, "examples computed at once; default: as the run does");
+  private static final Option<NetworkName> NETWORK =
+      SYNTAX.parsed("network", "NET", NetworkName::parse, "like ResNet18; default: the run's");
+  private static final Option<DatasetName> DATASET =
+      SYNTAX.parsed("dataset", "NAME", DatasetName::parse, "like Cifar10; default: the run's");
+  private static final Option<Integer> LAST_STEP =
+      SYNTAX.integer("last-step", "N", 0, "end when the checkpoints up to this step are evaluated");
+  private static final Option<Path> CSV =
+      SYNTAX.path("csv", "FILE", "append a line for each checkpoint to this file as well");
 
   /**
    * Reads a command line.
    *
-   * @return empty if it asks for help
    * @throws UserException naming the option, its value and what was expected
    */
-  static Optional<EvaluateRequest> parse(String... words) {
-    Arguments arguments = Arguments.parse(EvaluateOptions.all(), List.of("RUN"), words);
-    if (arguments.has("help")) {
-      return Optional.empty();
-    }
+  static EvaluateRequest of(Arguments arguments) {
     Path modelDir = folder(arguments);
-    Optional<Path> csv = arguments.path(CSV);
+    Optional<Path> csv = CSV.find(arguments);
     csv.ifPresent(
         file -> {
-          OutputPlace.checkFile(CSV, file);
-          new CommandInputs().addModel(modelDir).checkFile(CSV, file);
+          OutputPlace.checkFile(CSV.name(), file);
+          new CommandInputs().addModel(modelDir).checkFile(CSV.name(), file);
           refuseOtherTable(file);
         });
-    return Optional.of(
-        new EvaluateRequest(
-            modelDir,
-            arguments.integer("eval-freq", 1, 1),
-            arguments.has(BATCH_SIZE)
-                ? OptionalInt.of(arguments.integer(BATCH_SIZE, 1, 1))
-                : OptionalInt.empty(),
-            arguments.text("network").map(NetworkName::parse),
-            arguments.text("dataset").map(DatasetName::parse),
-            arguments.integer("last-step", Integer.MAX_VALUE, 0),
-            csv));
+    return new EvaluateRequest(
+        modelDir,
+        EVAL_FREQ.get(arguments),
+        BATCH_SIZE.find(arguments).map(OptionalInt::of).orElse(OptionalInt.empty()),
+        NETWORK.find(arguments),
+        DATASET.find(arguments),
+        LAST_STEP.find(arguments).orElse(Integer.MAX_VALUE),
+        csv);
   }
 
   /** Only the folder of DETOX's option is waited for, since its run may begin later. */
   private static Path folder(Arguments arguments) {
     if (arguments.operands().isEmpty()) {
-      Path dir = arguments.path(MODEL_DIR).orElse(Path.of("output", "models"));
+      Path dir = MODEL_DIR.get(arguments);
       if (Files.exists(dir) && !Files.isDirectory(dir)) {
-        throw UserException.option(MODEL_DIR, dir, "is not a folder; name that of a run");
+        throw MODEL_DIR.refusal(dir, "is not a folder; name that of a run");
       }
       return dir;
     }
-    if (arguments.has(MODEL_DIR)) {
-      throw UserException.option(MODEL_DIR, "RUN names the folder already; give one of the two");
+    if (MODEL_DIR.isGiven(arguments)) {
+      throw MODEL_DIR.refusal("RUN names the folder already; give one of the two");
     }
     return SavedRun.read(UserPath.parse(arguments.operands().get(0))).folder();
   }
@@ -94,8 +119,7 @@ record EvaluateRequest(
           && !MoreFiles.asCharSource(file, StandardCharsets.UTF_8)
               .readFirstLine()
               .startsWith(Scores.SHORT_HEADER)) {
-        throw UserException.option(
-            CSV, file, "holds something other than scores; name another file");
+        throw CSV.refusal(file, "holds something other than scores; name another file");
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);

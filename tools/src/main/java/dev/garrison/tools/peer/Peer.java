@@ -1,14 +1,10 @@
 package dev.garrison.tools.peer;
 
-import com.google.common.collect.ImmutableList;
-import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
-import dev.garrison.core.cli.Program;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.translated.RunHere;
-import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -41,24 +37,14 @@ public final class Peer {
    * @return exit status
    */
   static int run(StopSignal stop, String... words) throws InterruptedException {
-    return Program.<InterruptedException>run(
-        () -> {
-          Optional<PeerRequest> asked = PeerRequest.parse(words);
-          if (asked.isEmpty()) {
-            System.out.print(PeerOptions.help(Terminal.pageWidth()));
-            return 0;
-          }
-          PeerRequest request = asked.get();
+    return PeerOptions.SYNTAX.run(
+        words,
+        given -> {
+          PeerRequest request = PeerRequest.of(given);
           request.notices().forEach(notice -> LOG.warn("{}", notice));
-          System.out.println("bin/runner " + ShellWords.join(words(request.run().options())));
+          System.out.println("bin/runner " + ShellWords.join(request.run().options().words()));
           System.out.flush();
           return RunHere.make(request.run(), stop, PeerRequest.WORDS);
         });
-  }
-
-  private static ImmutableList<String> words(OptionValues options) {
-    ImmutableList.Builder<String> words = ImmutableList.builder();
-    options.given().forEach(option -> words.add("--" + option).addAll(options.all(option)));
-    return words.build();
   }
 }

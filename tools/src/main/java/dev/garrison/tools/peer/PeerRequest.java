@@ -10,8 +10,8 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
+import dev.garrison.tools.peer.PeerOptions.Data;
 import dev.garrison.tools.translated.OwnWords;
-import dev.garrison.tools.translated.Spelling;
 import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -38,44 +38,19 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
           "name another folder, or begin anew with --overwrite");
 
   /**
-   * A data set.
-   *
-   * @param experiment its name here
-   * @param examples for training
-   */
-  private record Data(String experiment, int examples) {}
-
-  private static final Spelling<Data> DATA =
-      new Spelling<>(
-          "dataset_name",
-          ImmutableMap.of(
-              "cifar10", new Data("cifar10,augment:none", 50_000),
-              "fashion", new Data("fashion-mnist", 60_000)));
-  private static final Spelling<String> MODELS =
-      new Spelling<>(
-          "model_name", ImmutableMap.of("logistics", "logistic", "resnet32", "ecl-resnet32"));
-  private static final Spelling<Boolean> SCHEDULERS =
-      new Spelling<>("scheduler", ImmutableMap.of("None", false, "StepLR", true));
-
-  /**
    * Reads a command line.
    *
-   * @return empty if it asks for help
    * @throws UserException naming the option, its value and what was expected
    */
-  static Optional<PeerRequest> parse(String... words) {
-    Arguments arguments = PeerOptions.parse(words);
-    if (arguments.has("help")) {
-      return Optional.empty();
-    }
+  static PeerRequest of(Arguments arguments) {
     try {
-      return Optional.of(of(arguments));
+      return read(arguments);
     } catch (UserException e) {
       throw WORDS.of(e);
     }
   }
 
-  private static PeerRequest of(Arguments arguments) {
+  private static PeerRequest read(Arguments arguments) {
     operand(arguments, 0);
     Path output = UserPath.parse(operand(arguments, 1));
     Method method = Method.parse(operand(arguments, 2));
@@ -103,16 +78,13 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
     if (method.ignores(option)) {
       return Optional.of("not for " + method.label);
     } else if (Set.of("dampening", "nesterov").contains(option)
-        && arguments.real("momentum", 0) == 0) {
+        && PeerOptions.MOMENTUM.get(arguments) == 0) {
       return Optional.of("needs --momentum");
-    } else if (Set.of("step_size", "gamma").contains(option) && !isScheduled(arguments)) {
+    } else if (Set.of("step_size", "gamma").contains(option)
+        && !PeerOptions.SCHEDULER.get(arguments)) {
       return Optional.of("needs --scheduler StepLR");
     }
     return Optional.ofNullable(PeerOptions.WITHOUT_EFFECT.get(option));
-  }
-
-  private static boolean isScheduled(Arguments arguments) {
-    return SCHEDULERS.read(arguments.text("scheduler").orElse("None"));
   }
 
   private static String operand(Arguments arguments, int index) {
@@ -120,8 +92,8 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
   }
 
   private static RunConfig run(Arguments arguments, UpdateRule rule, Path dir) {
-    Data data = DATA.read(arguments.text("dataset_name").orElse("cifar10"));
-    int batchSize = arguments.integer("batch_size", 64, 1);
+    Data data = PeerOptions.DATASET_NAME.get(arguments);
+    int batchSize = PeerOptions.BATCH_SIZE.get(arguments);
     String partition = rule.method().isAlone() ? "" : ",partition:overlapping-classes";
     RunConfigBuilder run =
         RunConfig.builder()
@@ -130,14 +102,13 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
                     .formatted(
                         data.experiment(),
                         batchSize,
-                        MODELS.read(arguments.text("model_name").orElse("resnet32")),
+                        PeerOptions.MODEL_NAME.get(arguments),
                         partition,
                         operand(arguments, 0)))
-            .seed(arguments.whole("seed", 569));
+            .seed(PeerOptions.SEED.get(arguments));
     long steps =
         LongMath.divide(
-            (long) arguments.integer("epochs", 1000, 1)
-                * arguments.integer("train_data_length", 12_800, 1),
+            (long) PeerOptions.EPOCHS.get(arguments) * PeerOptions.TRAIN_DATA_LENGTH.get(arguments),
             batchSize,
             RoundingMode.CEILING);
     if (rule.method().isAlone()) {
@@ -157,7 +128,7 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
     run.option(Flags.UNTIL_STEP.name(), Long.toString(steps))
         .runDir(dir)
         .option(HostFlags.PREDICTIONS.name(), dir.resolve("predictions.csv").toString());
-    if (arguments.has("overwrite")) {
+    if (PeerOptions.OVERWRITE.isGiven(arguments)) {
       run.overwrite();
     }
     return run.build();
@@ -180,27 +151,27 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
     if (rule.momentum() > 0) {
       run.workerMomentum(rule.momentum());
     }
-    if (arguments.has("credentials")) {
-      run.option(HostFlags.CREDENTIALS.name(), arguments.required("credentials", ""));
+    if (PeerOptions.CREDENTIALS.isGiven(arguments)) {
+      run.option(HostFlags.CREDENTIALS.name(), PeerOptions.CREDENTIALS.get(arguments));
     } else if (files.areHere()) {
       run.option(HostFlags.INSECURE.name());
     }
-    arguments
-        .text("swap-timeout")
+    PeerOptions.SWAP_TIMEOUT
+        .find(arguments)
         .ifPresent(seconds -> run.option(HostFlags.SWAP_TIMEOUT.name(), seconds));
   }
 
   /** Their epochs have a length of their own; those of a schedule here are a node's examples. */
   private static String schedule(Arguments arguments, String rate, Data data, int nodes) {
-    if (!isScheduled(arguments)) {
+    if (!PeerOptions.SCHEDULER.get(arguments)) {
       return "fixed,initial-rate:" + rate;
     }
     double epochs =
-        (double) arguments.integer("step_size", 5, 1)
-            * arguments.integer("train_data_length", 12_800, 1)
+        (double) PeerOptions.STEP_SIZE.get(arguments)
+            * PeerOptions.TRAIN_DATA_LENGTH.get(arguments)
             * nodes
             / data.examples();
     return "step-decay,initial-rate:%s,decay-step:%d,decay-rate:%s"
-        .formatted(rate, Math.max(1, Math.round(epochs)), arguments.text("gamma").orElse("0.9"));
+        .formatted(rate, Math.max(1, Math.round(epochs)), PeerOptions.GAMMA.get(arguments));
   }
 }

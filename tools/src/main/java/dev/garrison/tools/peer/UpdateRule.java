@@ -1,7 +1,6 @@
 package dev.garrison.tools.peer;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.UserException;
 import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
 import java.util.List;
@@ -42,18 +41,11 @@ record UpdateRule(Method method, OptionValues options, boolean earlier) {
       return momentum() == 0
           ? "sgdw,weight-decay:" + decay()
           : "momentum,momentum:%s,nesterov:%s,weight-decay:%s"
-              .formatted(momentum(), options.has("nesterov"), decay());
+              .formatted(momentum(), PeerOptions.NESTEROV.isGiven(options), decay());
     }
-    List<String> betas = options.has("betas") ? options.all("betas") : List.of("0.9", "0.999");
-    if (betas.size() != 2) {
-      throw UserException.expected("betas", "two numbers", String.join(" ", betas));
-    }
+    List<Double> betas = PeerOptions.BETAS.get(options);
     return "adam,adam-beta1:%s,adam-beta2:%s,opt-epsilon:%s,weight-decay:%s"
-        .formatted(
-            share(options.with("betas", betas.get(0)), "betas"),
-            share(options.with("betas", betas.get(1)), "betas"),
-            positive("eps", 1e-8),
-            decay());
+        .formatted(betas.get(0), betas.get(1), PeerOptions.EPS.get(options), decay());
   }
 
   /** For nodes together: the trainer's arguments from the algorithm's name on. */
@@ -62,21 +54,21 @@ record UpdateRule(Method method, OptionValues options, boolean earlier) {
       return earlier ? "gossip" : "stale-gossip,weights:uniform";
     }
     String name = method == Method.PDMM ? "pdmm-isvr" : "admm-isvr";
-    return options.has("piw") || options.has("use_gcoef")
-        ? "(%s,piw:%s)".formatted(name, piw())
+    return PeerOptions.PIW.isGiven(options) || PeerOptions.USE_GCOEF.isGiven(options)
+        ? "(%s,piw:%s)".formatted(name, PeerOptions.PIW.get(options))
         : name;
   }
 
   /** λ of the term λ/2·‖w‖². The loss's and the optimizer's have the same gradient, so they add. */
   String decay() {
-    double sum = notNegative("l2_lambda", 0.001) + notNegative("weight_decay", 0);
-    return options.has("weight_decay")
+    double sum = PeerOptions.L2_LAMBDA.get(options) + PeerOptions.WEIGHT_DECAY.get(options);
+    return PeerOptions.WEIGHT_DECAY.isGiven(options)
         ? Double.toString(sum)
-        : options.text("l2_lambda").orElse("0.001");
+        : PeerOptions.L2_LAMBDA.text(options);
   }
 
   double momentum() {
-    return share(options, "momentum");
+    return PeerOptions.MOMENTUM.get(options);
   }
 
   /**
@@ -86,47 +78,15 @@ record UpdateRule(Method method, OptionValues options, boolean earlier) {
    * @param degree the node's number E of edges
    */
   String rate(int round, int degree) {
-    double factor = 1 - share(options, "dampening");
+    double factor = 1 - PeerOptions.DAMPENING.get(options);
     if (method == Method.DSGD) {
       // A worker's momentum is a mean of gradients, and PyTorch's a sum
       factor /= 1 - momentum();
-    } else if (options.has("use_gcoef")) {
-      factor *= round / (round * (degree + 1.0) - piw() * degree);
+    } else if (PeerOptions.USE_GCOEF.isGiven(options)) {
+      factor *= round / (round * (degree + 1.0) - PeerOptions.PIW.get(options) * degree);
     }
     return factor == 1
-        ? options.text("lr").orElse("0.002")
-        : Float.toString((float) (factor * notNegative("lr", 0.002)));
-  }
-
-  private double piw() {
-    double piw = options.real("piw", 1);
-    if (piw != 0.5 && piw != 1 && piw != 2) {
-      throw UserException.expected("piw", "0.5, 1 or 2", piw);
-    }
-    return piw;
-  }
-
-  private double positive(String option, double fallback) {
-    double value = options.real(option, fallback);
-    if (value <= 0) {
-      throw UserException.expected(option, "a number > 0", value);
-    }
-    return value;
-  }
-
-  private double notNegative(String option, double fallback) {
-    double value = options.real(option, fallback);
-    if (value < 0) {
-      throw UserException.expected(option, "a number >= 0", value);
-    }
-    return value;
-  }
-
-  private static double share(OptionValues options, String option) {
-    double value = options.real(option, 0);
-    if (value < 0 || value >= 1) {
-      throw UserException.expected(option, "a number in [0, 1)", value);
-    }
-    return value;
+        ? PeerOptions.LR.text(options)
+        : Float.toString((float) (factor * PeerOptions.LR.get(options)));
   }
 }

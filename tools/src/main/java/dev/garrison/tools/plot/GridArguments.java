@@ -3,6 +3,7 @@ package dev.garrison.tools.plot;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.tools.signsgd.DataName;
 import dev.garrison.tools.signsgd.Method;
 import dev.garrison.tools.signsgd.StudyArguments;
@@ -16,10 +17,6 @@ final class GridArguments {
 
   private static final String USAGE =
       "as in bin/plot 10 logreg distsgd,signum acc,loss -net logregnet plot; see --help";
-  private static final String BLIND = "blind-inv";
-  private static final String BYZANTINE = "byzantine";
-  private static final String BLIND_LIST = "blind-inv-list";
-  private static final String BYZANTINE_LIST = "byzantine-list";
 
   private GridArguments() {}
 
@@ -44,17 +41,22 @@ final class GridArguments {
       throw new UserException("expected plot or comparison, got \"" + mode + "\"; see --help");
     }
     boolean comparison = mode.equals("comparison");
-    if (arguments.has("labels")) {
+    if (PlotOptions.LABELS.isGiven(arguments)) {
       System.err.println(
           "warn: --labels: ignored: it is for runs; here curves are named after their settings");
     }
-    if (arguments.has("metrics")) {
-      throw new UserException("--metrics: for runs; here METRICS is the fourth word");
+    PlotOptions.METRICS.refuseIfGiven(arguments, "for runs; here METRICS is the fourth word");
+    if (comparison) {
+      PlotOptions.BLIND_INV.refuseIfGiven(arguments, "for plot; comparison has --blind-inv-list");
+      PlotOptions.BYZANTINE.refuseIfGiven(arguments, "for plot; comparison has --byzantine-list");
+    } else {
+      PlotOptions.BLIND_INV_LIST.refuseIfGiven(arguments, "for comparison; plot has --blind-inv");
+      PlotOptions.BYZANTINE_LIST.refuseIfGiven(arguments, "for comparison; plot has --byzantine");
     }
-    refuse(arguments, comparison ? List.of(BLIND, BYZANTINE) : List.of(BLIND_LIST, BYZANTINE_LIST));
-    ImmutableList<Integer> blind = counts(arguments, comparison ? BLIND_LIST : BLIND, nprocs);
+    ImmutableList<Integer> blind =
+        counts(arguments, comparison ? PlotOptions.BLIND_INV_LIST : PlotOptions.BLIND_INV, nprocs);
     ImmutableList<Integer> byzantine =
-        counts(arguments, comparison ? BYZANTINE_LIST : BYZANTINE, nprocs);
+        counts(arguments, comparison ? PlotOptions.BYZANTINE_LIST : PlotOptions.BYZANTINE, nprocs);
     if (comparison) {
       checkOneVaries(blind, byzantine);
     }
@@ -64,16 +66,17 @@ final class GridArguments {
         StudyArguments.net(arguments, data),
         optimizers,
         metrics,
-        PlotRequest.title(arguments),
+        PlotOptions.TITLE.isGiven(arguments)
+            && StudyArguments.bool(arguments, PlotOptions.TITLE.name()),
         comparison,
         blind,
         byzantine,
         RunFilter.read(arguments),
-        arguments.has("allow-missing"),
-        arguments.has("unfinished"),
-        StudyArguments.results(arguments),
+        PlotOptions.ALLOW_MISSING.isGiven(arguments),
+        PlotOptions.UNFINISHED.isGiven(arguments),
+        StudyArguments.RESULTS.get(arguments),
         View.read(arguments),
-        PlotRequest.out(arguments));
+        PlotRequest.out(arguments, List.of()));
   }
 
   private static String operand(Arguments arguments, int index) {
@@ -90,28 +93,15 @@ final class GridArguments {
     return all;
   }
 
-  /** Refuses options of the other subcommand. */
-  private static void refuse(Arguments arguments, List<String> options) {
-    for (String option : options) {
-      if (arguments.has(option)) {
-        throw new UserException(
-            option.endsWith("-list")
-                ? "--%s: for comparison; plot has --%s"
-                    .formatted(option, option.replace("-list", ""))
-                : "--%s: for plot; comparison has --%s-list".formatted(option, option));
-      }
-    }
-  }
-
-  private static ImmutableList<Integer> counts(Arguments arguments, String option, int nprocs) {
+  private static ImmutableList<Integer> counts(
+      Arguments arguments, Option<String> option, int nprocs) {
     return distinct(
-        "--" + option,
-        arguments.text(option).orElse("0"),
+        option.toString(),
+        option.get(arguments),
         text -> {
-          int count = arguments.checkInteger(option, text, 0);
+          int count = arguments.checkInteger(option.name(), text, 0);
           if (count >= nprocs) {
-            throw UserException.option(
-                option, "expected fewer than NPROCS %d, got %d".formatted(nprocs, count));
+            throw option.refusal("expected fewer than NPROCS %d, got %d".formatted(nprocs, count));
           }
           return count;
         });

@@ -1,7 +1,6 @@
 package dev.garrison.tools.plot;
 
 import dev.garrison.compare.redteam.Comparison;
-import dev.garrison.core.cli.Program;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.figures.Figure;
 import dev.garrison.runner.process.ConsoleLog;
@@ -35,12 +34,11 @@ public final class Plot {
 
   /** Runs the whole program without ending the process; returns the exit status. */
   static int run(String... words) {
-    return Program.run(
-        () -> {
-          PlotRequest request = PlotRequest.parse(words);
-          if (request instanceof PlotRequest.Help) {
-            System.out.print(PlotOptions.help(Terminal.pageWidth()));
-          } else if (request instanceof PlotRequest.Grid grid) {
+    return PlotOptions.SYNTAX.run(
+        words,
+        given -> {
+          PlotRequest request = PlotRequest.of(given);
+          if (request instanceof PlotRequest.Grid grid) {
             GridFigure figure = new GridFigure(grid);
             write(out(grid), grid.view(), figure::draw);
             figure.missing().forEach(line -> System.err.println("missing: " + line));

@@ -4,8 +4,12 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.Doubles;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
+import dev.garrison.core.cli.OptionSet;
+import dev.garrison.core.cli.Parsers;
 import dev.garrison.tools.signsgd.Method;
 import dev.garrison.tools.signsgd.Study;
 import java.util.function.ToDoubleFunction;
@@ -28,18 +32,25 @@ record RunFilter(ImmutableMap<String, ImmutableSet<Double>> allowed) {
           "epochs", Study::epochs,
           "seed", Study::seed);
 
-  /** The options' names. */
-  static final ImmutableList<String> NAMES = VALUES.keySet().asList();
+  /** An option for each of those settings. */
+  static final ImmutableList<Option<ImmutableSet<Double>>> OPTIONS =
+      VALUES.keySet().stream()
+          .map(
+              name ->
+                  new OptionSet()
+                      .one(name, "LIST", RunFilter::numbers, "only runs with one of these values"))
+          .collect(ImmutableList.toImmutableList());
 
   static RunFilter read(Arguments arguments) {
     ImmutableMap.Builder<String, ImmutableSet<Double>> allowed = ImmutableMap.builder();
-    for (String name : NAMES) {
-      arguments.text(name).ifPresent(list -> allowed.put(name, numbers(name, list)));
+    for (Option<ImmutableSet<Double>> option : OPTIONS) {
+      option.find(arguments).ifPresent(numbers -> allowed.put(option.name(), numbers));
     }
     return new RunFilter(allowed.buildOrThrow());
   }
 
-  private static ImmutableSet<Double> numbers(String option, String list) {
+  private static ImmutableSet<Double> numbers(OptionValues given, String option) {
+    String list = Parsers.text(given, option);
     ImmutableSet.Builder<Double> numbers = ImmutableSet.builder();
     for (String text : list.split(",", -1)) {
       Double number = Doubles.tryParse(text.trim());

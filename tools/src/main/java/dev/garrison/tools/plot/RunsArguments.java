@@ -1,11 +1,12 @@
 package dev.garrison.tools.plot;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.results.records.NoteSummary;
+import dev.garrison.tools.signsgd.StudyArguments;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashSet;
@@ -14,32 +15,31 @@ import java.util.Set;
 
 /** Reads the command lines of {@code bin/plot runs} and {@code bin/plot redteams}. */
 final class RunsArguments {
-  private static final ImmutableList<String> OF_GRIDS =
-      ImmutableList.of(
-          "net",
-          "model",
-          "blind-inv",
-          "byzantine",
-          "blind-inv-list",
-          "byzantine-list",
-          "results",
-          "allow-missing",
-          "unfinished");
 
   private RunsArguments() {}
 
   static PlotRequest.Runs read(Arguments arguments, String what, List<String> operands) {
-    for (String option : Iterables.concat(OF_GRIDS, RunFilter.NAMES)) {
-      if (arguments.has(option)) {
-        throw UserException.option(option, "not with %s; name the folders".formatted(what));
-      }
-    }
+    String notHere = "not with %s; name the folders".formatted(what);
+    Option.refuseAny(
+        arguments,
+        notHere,
+        StudyArguments.NET,
+        PlotOptions.MODEL,
+        PlotOptions.BLIND_INV,
+        PlotOptions.BYZANTINE,
+        PlotOptions.BLIND_INV_LIST,
+        PlotOptions.BYZANTINE_LIST,
+        StudyArguments.RESULTS,
+        PlotOptions.ALLOW_MISSING,
+        PlotOptions.UNFINISHED);
+    RunFilter.OPTIONS.forEach(filter -> filter.refuseIfGiven(arguments, notHere));
     if (what.equals("redteams")) {
-      for (String option : List.of("metrics", "xlim", "log")) {
-        if (arguments.has(option)) {
-          throw new UserException("--%s: for curves; redteams has none".formatted(option));
-        }
-      }
+      Option.refuseAny(
+          arguments,
+          "for curves; redteams has none",
+          PlotOptions.METRICS,
+          PlotOptions.XLIM,
+          PlotOptions.LOG);
     }
     if (operands.isEmpty()) {
       throw new UserException(
@@ -56,8 +56,7 @@ final class RunsArguments {
     ImmutableList<Path> all = folders.build();
     Set<RunMetric> metrics = new LinkedHashSet<>();
     Set<String> notes = new LinkedHashSet<>();
-    for (String name :
-        PlotRequest.list(arguments.text("metrics").orElse("acc,loss,training-loss"))) {
+    for (String name : PlotRequest.list(PlotOptions.METRICS.get(arguments))) {
       if (name.startsWith(NoteSummary.PREFIX)) {
         notes.add(name.substring(NoteSummary.PREFIX.length()));
       } else {
@@ -67,21 +66,21 @@ final class RunsArguments {
     return new PlotRequest.Runs(
         all,
         labels(arguments, all),
-        arguments.text("title").orElse(""),
+        PlotOptions.TITLE.find(arguments).orElse(""),
         ImmutableList.copyOf(metrics),
         ImmutableList.copyOf(notes),
         View.read(arguments),
-        PlotRequest.out(arguments));
+        PlotRequest.out(arguments, all));
   }
 
   private static ImmutableList<String> labels(Arguments arguments, List<Path> folders) {
-    if (!arguments.has("labels")) {
+    if (!PlotOptions.LABELS.isGiven(arguments)) {
       return ImmutableList.of();
     }
-    List<String> labels = PlotRequest.list(arguments.text("labels").orElseThrow());
+    List<String> labels = PlotOptions.LABELS.get(arguments);
     if (labels.size() != folders.size()) {
-      throw UserException.option(
-          "labels", "expected %d, one per folder, got %d".formatted(folders.size(), labels.size()));
+      throw PlotOptions.LABELS.refusal(
+          "expected %d, one per folder, got %d".formatted(folders.size(), labels.size()));
     }
     return ImmutableList.copyOf(labels);
   }

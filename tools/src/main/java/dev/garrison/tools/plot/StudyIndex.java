@@ -122,7 +122,7 @@ final class StudyIndex {
             optimizer.label(),
             adversaries(blind, byzantine),
             settings.size(),
-            String.join(", --", RunFilter.NAMES),
+            String.join(", --", RunFilter.VALUES.keySet()),
             settings.stream()
                 .map(study -> study.folder().replaceFirst("-seed.*", ""))
                 .collect(Collectors.joining(" and ")));

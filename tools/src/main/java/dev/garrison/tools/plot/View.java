@@ -29,17 +29,17 @@ record View(
   private static final Pattern LIMITS = Pattern.compile("(\\d{1,9}),(\\d{1,9})");
 
   static View read(Arguments arguments) {
-    if (arguments.has(PrintWidth.OPTION) && arguments.has("size")) {
-      throw UserException.option("size", "does not go with --width; leave one of the two out");
+    if (PrintWidth.OPTION.isGiven(arguments) && PlotOptions.SIZE.isGiven(arguments)) {
+      throw PlotOptions.SIZE.refusal("does not go with --width; leave one of the two out");
     }
     return new View(
-        arguments.text("size").map(View::size),
-        arguments.text("xlim").map(View::limits),
-        arguments.has("log"),
-        PrintWidth.of(arguments));
+        PlotOptions.SIZE.find(arguments),
+        PlotOptions.XLIM.find(arguments),
+        PlotOptions.LOG.isGiven(arguments),
+        PrintWidth.OPTION.find(arguments));
   }
 
-  private static Dimension size(String text) {
+  static Dimension size(String text) {
     Matcher size = SIZE.matcher(text);
     if (!size.matches()) {
       throw new UserException(
@@ -48,7 +48,7 @@ record View(
     return new Dimension(Integer.parseInt(size.group(1)), Integer.parseInt(size.group(2)));
   }
 
-  private static Range limits(String text) {
+  static Range limits(String text) {
     Matcher limits = LIMITS.matcher(text);
     if (!limits.matches() || Long.parseLong(limits.group(1)) >= Long.parseLong(limits.group(2))) {
       throw new UserException(

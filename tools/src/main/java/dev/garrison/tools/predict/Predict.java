@@ -4,12 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.Reason;
-import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.core.cli.HelpText;
-import dev.garrison.core.cli.OptionSet;
-import dev.garrison.core.cli.Program;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.output.CsvWriter;
@@ -17,6 +14,7 @@ import dev.garrison.data.output.OutputEndings;
 import dev.garrison.data.output.ParquetWriter;
 import dev.garrison.data.output.TableWriter;
 import dev.garrison.experiments.ProbabilityNote;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.Libraries;
@@ -32,11 +30,9 @@ import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import org.apache.commons.cli.Options;
 import org.apache.logging.log4j.LogManager;
 
 /** {@code garrison predict}. Exit status 0, 1 if the machine failed, 2 for a user error. */
@@ -46,13 +42,44 @@ public final class Predict {
   }
 
   private static final String MODEL = "RUN_OR_EXPORT";
-  private static final String OUTPUT = "output";
-  private static final String EXACT = "keep-exact";
-  private static final String JOINT = "joint";
   private static final String HEADER =
       "Applies a trained model to new examples: a run's latest checkpoint, an export, or the model in a site's home. It needs neither labels nor the training data. Several models, or those of an ensemble, vote.\n\nOptions:";
   private static final String FOOTER =
       "\nThe output has a row per example, in order: the prediction, a probability per class, and for images the file. See docs/running.md. A vote has lead and certified in place of the probabilities, or low and high for a regression. See docs/certified.md.";
+
+  private static final CommandSyntax SYNTAX =
+      new CommandSyntax(
+          "garrison predict RUN_OR_EXPORT... --input PATH [--output FILE] [options]",
+          HEADER,
+          FOOTER,
+          MODEL + "...");
+  private static final Option<Path> INPUT =
+      SYNTAX.path(
+          "input", "PATH", "a table, an .npz or .npy file, an image, or a folder of images");
+  private static final Option<Path> OUTPUT =
+      SYNTAX.path(
+          "output",
+          "FILE",
+          "the file to write, as Parquet if it is named so and otherwise as CSV; default: standard output");
+  static final Option<String> TABLE =
+      SYNTAX.one(
+          "table",
+          "ARGS",
+          "how the table is written, like separator:tab,decimal:comma; default: detected");
+  static final Option<List<String>> KEEP =
+      SYNTAX.many(
+          "keep",
+          "COLUMN",
+          "copy columns of a table, such as an ID, unchanged in front of each prediction");
+  private static final Option<Boolean> JOINT =
+      SYNTAX.flag(
+          "joint",
+          "in a site's home: use the server's model, without the site's own bias or training");
+  static final Option<Boolean> TRUSTED =
+      SYNTAX.flag("trusted", "allow a model that may do more than compute, such as use files");
+
+  private static final Option<Boolean> EXACT =
+      SYNTAX.with(VoteRequest.OPTIONS).unlisted().flag("keep-exact", "the same as --keep alone");
 
   private Predict() {}
 
@@ -64,58 +91,22 @@ public final class Predict {
 
   /** Runs the program without ending the process; returns the exit status. */
   static int run(String... words) {
-    return Program.<RuntimeException>run(
-        () -> {
-          Arguments arguments =
-              Arguments.parse(options(), Collections.nCopies(words.length, MODEL), words);
-          if (arguments.has("help")) {
-            System.out.print(
-                HelpText.of(
-                    Terminal.pageWidth(),
-                    "garrison predict RUN_OR_EXPORT... --input PATH [--output FILE] [options]",
-                    HEADER,
-                    options(),
-                    FOOTER));
-          } else {
-            predict(arguments);
-          }
+    return SYNTAX.run(
+        words,
+        arguments -> {
+          predict(arguments);
           return 0;
         });
   }
 
-  private static Options options() {
-    OptionSet all = OptionSet.withHelp();
-    all.one("input", "PATH", "a table, an .npz or .npy file, an image, or a folder of images");
-    all.one(
-        OUTPUT,
-        "FILE",
-        "the file to write, as Parquet if it is named so and otherwise as CSV; default: standard output");
-    all.one(
-        "table",
-        "ARGS",
-        "how the table is written, like separator:tab,decimal:comma; default: detected");
-    all.many(
-        "keep",
-        "COLUMN",
-        "copy columns of a table, such as an ID, unchanged in front of each prediction");
-    all.flag(
-        JOINT, "in a site's home: use the server's model, without the site's own bias or training");
-    all.flag("trusted", "allow a model that may do more than compute, such as use files");
-    VoteRequest.declare(all);
-    all.unlisted();
-    all.flag(EXACT, "the same as --keep alone");
-    return all.options();
-  }
-
   private static void predict(Arguments arguments) throws IOException {
     Path named = UserPath.parse(arguments.operand(0, MODEL, "name a run's folder or an export"));
-    if (arguments.has(EXACT) && !arguments.has("keep")) {
-      throw UserException.option(EXACT, "needs --keep; name the columns to copy");
+    if (EXACT.isGiven(arguments) && !KEEP.isGiven(arguments)) {
+      throw EXACT.refusal("needs --keep; name the columns to copy");
     }
     Optional<VoteRequest> vote = VoteRequest.of(arguments);
-    if (arguments.has(JOINT) && (vote.isPresent() || HomeModels.current(named).isEmpty())) {
-      throw UserException.option(
-          JOINT,
+    if (JOINT.isGiven(arguments) && (vote.isPresent() || HomeModels.current(named).isEmpty())) {
+      throw JOINT.refusal(
           "chooses among the models of one site's home; name only that home, or leave it out");
     }
     if (vote.isPresent()) {
@@ -123,7 +114,7 @@ public final class Predict {
       return;
     }
     Optional<Path> inHome =
-        arguments.has(JOINT) ? HomeModels.asDelivered(named) : HomeModels.current(named);
+        JOINT.isGiven(arguments) ? HomeModels.asDelivered(named) : HomeModels.current(named);
     inHome.ifPresent(
         export ->
             LogManager.getLogger().info("using {} ({})", export, HomeModels.describe(export)));
@@ -133,11 +124,10 @@ public final class Predict {
       LogManager.getLogger().warn(ProbabilityNote.JOINT.text());
     }
     Path input = input(arguments, List.of(dir));
-    try (TrainedModel model = load(dir, arguments.has("trusted"))) {
+    try (TrainedModel model = load(dir, TRUSTED.isGiven(arguments))) {
       write(
           arguments,
-          out ->
-              model.write(input, arguments.text("table").orElse(""), arguments.all("keep"), out));
+          out -> model.write(input, TABLE.find(arguments).orElse(""), KEEP.get(arguments), out));
     }
   }
 
@@ -146,7 +136,7 @@ public final class Predict {
     try (VotedPrediction vote = new VotedPrediction(request)) {
       write(arguments, out -> vote.write(input, out));
       vote.summary()
-          .forEach((arguments.path(OUTPUT).isPresent() ? System.out : System.err)::println);
+          .forEach((OUTPUT.find(arguments).isPresent() ? System.out : System.err)::println);
     }
   }
 
@@ -157,12 +147,14 @@ public final class Predict {
 
   /** The input, once it is sure that the output replaces neither it nor a model. */
   private static Path input(Arguments arguments, List<Path> models) throws IOException {
-    arguments.required("input", "name a table, an .npz file or a folder of images");
-    Path input = arguments.path("input").orElse(Path.of("/dev/stdin"));
-    Optional<Path> output = arguments.path(OUTPUT);
+    if (!INPUT.isGiven(arguments)) {
+      throw INPUT.refusal("missing").withRemedy("name a table, an .npz file or a folder of images");
+    }
+    Path input = INPUT.find(arguments).orElse(Path.of("/dev/stdin"));
+    Optional<Path> output = OUTPUT.find(arguments);
     if (output.isPresent()) {
-      OutputPlace.checkFile(OUTPUT, output.get());
-      CommandInputs inputs = new CommandInputs().addSpec(arguments.text("table").orElse(""));
+      OutputPlace.checkFile(OUTPUT.name(), output.get());
+      CommandInputs inputs = new CommandInputs().addSpec(TABLE.find(arguments).orElse(""));
       // Of a folder, only the images are read.
       if (!Files.isDirectory(input) || !output.get().toString().matches("(?i).*\\.(csv|parquet)")) {
         inputs.add(input);
@@ -174,7 +166,7 @@ public final class Predict {
           inputs.addModel(dir);
         }
       }
-      inputs.checkFile(OUTPUT, output.get());
+      inputs.checkFile(OUTPUT.name(), output.get());
     }
     return input;
   }
@@ -192,13 +184,13 @@ public final class Predict {
   }
 
   private static void write(Arguments arguments, Rows table) throws IOException {
-    Optional<Path> output = arguments.path(OUTPUT);
+    Optional<Path> output = OUTPUT.find(arguments);
     if (output.isPresent()) {
       long rows;
       if (OutputEndings.isParquet(output.get())) {
         rows = replace(output.get(), file -> writeParquet(table, file));
       } else {
-        OutputEndings.warnUnlessCsv(OUTPUT, output.get(), "name a .csv or a .parquet file");
+        OutputEndings.warnUnlessCsv(OUTPUT.name(), output.get(), "name a .csv or a .parquet file");
         rows = replace(output.get(), file -> writeCsv(table, file));
       }
       System.out.println(

@@ -1,11 +1,12 @@
 package dev.garrison.tools.predict;
 
 import com.google.common.base.Splitter;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
-import dev.garrison.core.cli.Parsers;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.results.votes.EnsembleFile;
 import dev.garrison.results.votes.VoteSize;
@@ -44,35 +45,34 @@ record VoteRequest(
     boolean trusted,
     Optional<Duration> timeout,
     int megabytes) {
-  private static final String F = "f";
-  private static final String CLASSES = "classes";
-  private static final String UNCERTIFIED = "uncertified";
-  private static final String ALLOW_SHARED = "allow-shared";
-  private static final String TIMEOUT = "model-timeout";
-  private static final String MEMORY = "model-memory";
-  private static final int USUAL_MEGABYTES = 2048;
-  private static final int LEAST_MEGABYTES = 1024;
   private static final long BYTES_PER_SECOND = 200_000;
 
-  static void declare(OptionSet all) {
-    all.one(
-        F,
-        "F",
-        "let the models vote, of which up to F may be hostile; default for an ensemble: its own");
-    all.flag(UNCERTIFIED, "in a vote: also write the answers that have no certificate");
-    all.flag(
-        ALLOW_SHARED,
-        "in a vote: only warn of models that share weights or data, so that a liar cannot stop the vote with a copy");
-    all.many(
-        CLASSES,
-        "NAME",
-        "in a vote: the classes, of which the first wins a tie; default: those of more than F models, sorted");
-    all.one(
-        TIMEOUT,
-        "TIME",
-        "in a vote: time for each model (seconds, or like 15m); default: a minute, and 5 s per MB of input");
-    all.one(MEMORY, "MB", "in a vote: memory for each model; default " + USUAL_MEGABYTES);
-  }
+  static final OptionSet OPTIONS = new OptionSet();
+  private static final Option<Integer> F =
+      OPTIONS.integer(
+          "f",
+          "F",
+          0,
+          "let the models vote, of which up to F may be hostile; default for an ensemble: its own");
+  private static final Option<Boolean> UNCERTIFIED =
+      OPTIONS.flag("uncertified", "in a vote: also write the answers that have no certificate");
+  private static final Option<Boolean> ALLOW_SHARED =
+      OPTIONS.flag(
+          "allow-shared",
+          "in a vote: only warn of models that share weights or data, so that a liar cannot stop the vote with a copy");
+  private static final Option<List<String>> CLASSES =
+      OPTIONS.many(
+          "classes",
+          "NAME",
+          VoteRequest::classes,
+          "in a vote: the classes, of which the first wins a tie; default: those of more than F models, sorted");
+  private static final Option<Duration> TIMEOUT =
+      OPTIONS.duration(
+          "model-timeout",
+          "TIME",
+          "in a vote: time for each model (seconds, or like 15m); default: a minute, and 5 s per MB of input");
+  private static final Option<Integer> MEMORY =
+      OPTIONS.integer("model-memory", "MB", 1024, "in a vote: memory for each model").orElse(2048);
 
   /** Empty if a single model is to predict. */
   static Optional<VoteRequest> of(Arguments given) {
@@ -81,8 +81,8 @@ record VoteRequest(
         Optional.of(folders.get(0))
             .filter(dir -> folders.size() == 1 && EnsembleFile.isIn(dir))
             .map(EnsembleFile::read);
-    if (ensemble.isEmpty() && folders.size() == 1 && !given.has(F)) {
-      refuse(
+    if (ensemble.isEmpty() && folders.size() == 1 && !F.isGiven(given)) {
+      Option.refuseAny(
           given,
           "goes with a vote; name several models and give --f, or leave it out",
           UNCERTIFIED,
@@ -92,46 +92,39 @@ record VoteRequest(
           MEMORY);
       return Optional.empty();
     } else if (ensemble.isEmpty()) {
-      given.required(F, "say how many of these models may be hostile, or name only one");
-      refuse(given, "would let a hostile model change the others' files; leave it out", "trusted");
+      F.required(given, "say how many of these models may be hostile, or name only one");
+      Predict.TRUSTED.refuseIfGiven(
+          given, "would let a hostile model change the others' files; leave it out");
       refuseRepeats(folders);
     } else if (isRun(folders.get(0))) {
-      refuse(
+      Option.refuseAny(
           given,
           "the models of a run vote in this process; name its export, or leave it out",
           TIMEOUT,
           MEMORY);
     }
     if (ensemble.isPresent()) {
-      refuse(given, "an ensemble's models are not compared; leave it out", ALLOW_SHARED);
+      Option.refuseAny(given, "an ensemble's models are not compared; leave it out", ALLOW_SHARED);
     }
     VoteRequest request =
         new VoteRequest(
             folders,
             ensemble,
-            given.integer(F, ensemble.map(EnsembleFile::f).orElse(0), 0),
-            classes(given),
-            given.has(UNCERTIFIED),
-            given.has(ALLOW_SHARED),
-            given.text("table").orElse(""),
-            given.all("keep"),
-            given.has("trusted"),
-            given.text(TIMEOUT).map(text -> Parsers.duration(given, TIMEOUT)),
-            given.integer(MEMORY, USUAL_MEGABYTES, LEAST_MEGABYTES));
+            F.find(given).orElse(ensemble.map(EnsembleFile::f).orElse(0)),
+            CLASSES.get(given),
+            UNCERTIFIED.isGiven(given),
+            ALLOW_SHARED.isGiven(given),
+            Predict.TABLE.find(given).orElse(""),
+            Predict.KEEP.get(given),
+            Predict.TRUSTED.isGiven(given),
+            TIMEOUT.find(given),
+            MEMORY.get(given));
     VoteSize.require(request.models(), request.f);
     return Optional.of(request);
   }
 
   static boolean isRun(Path dir) {
     return Files.exists(dir.resolve(SavedRun.FILE));
-  }
-
-  private static void refuse(Arguments given, String why, String... options) {
-    for (String option : options) {
-      if (given.has(option)) {
-        throw UserException.option(option, why);
-      }
-    }
   }
 
   /** Compares only the names that the user typed. A link may be a liar's, and counts as a copy. */
@@ -144,12 +137,11 @@ record VoteRequest(
     }
   }
 
-  private static List<String> classes(Arguments given) {
-    List<String> words = given.all(CLASSES);
+  private static List<String> classes(OptionValues given, String name) {
+    List<String> words = given.all(name);
     List<String> names = words.size() == 1 ? Splitter.on(',').splitToList(words.get(0)) : words;
-    if (given.has(CLASSES) && Set.copyOf(names).size() < Math.max(2, names.size())) {
-      throw UserException.expected(
-          CLASSES, "at least two names, each once", String.join(" ", words));
+    if (CLASSES.isGiven(given) && Set.copyOf(names).size() < Math.max(2, names.size())) {
+      throw CLASSES.expected("at least two names, each once", String.join(" ", words));
     }
     return names;
   }

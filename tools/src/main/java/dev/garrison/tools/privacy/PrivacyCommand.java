@@ -5,27 +5,24 @@ import static dev.garrison.experiments.privacy.PrivacyBounds.text;
 
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.core.cli.HelpText;
-import dev.garrison.core.cli.OptionSet;
-import dev.garrison.core.cli.Program;
+import dev.garrison.core.cli.Option;
+import dev.garrison.core.cli.Parsers;
 import dev.garrison.experiments.privacy.PrivacyAccount;
 import dev.garrison.experiments.privacy.PrivacyBounds;
 import dev.garrison.experiments.privacy.PrivacyBudget;
 import dev.garrison.experiments.privacy.PrivacyLedger;
 import dev.garrison.experiments.privacy.SampledGaussian;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.sites.member.LoggedCharges;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
-import org.apache.commons.cli.Options;
 
 /** The command {@code garrison privacy}. Its exit status is 0, or 2 for a user error. */
 public final class PrivacyCommand {
@@ -38,6 +35,43 @@ public final class PrivacyCommand {
   private static final String FOOTER =
       "\nExamples:\n  garrison privacy --rate 0.05 --noise 1.75 --steps 400\n  garrison privacy --rate 0.05 --epsilon 3 --steps 400\n  garrison privacy --home zurich\nSee docs/privacy.md.";
 
+  private static final CommandSyntax SYNTAX =
+      new CommandSyntax("garrison privacy [options]", HEADER, FOOTER);
+  private static final Option<Double> RATE =
+      SYNTAX.one(
+          "rate",
+          "Q",
+          bounded(PrivacyBounds::rate),
+          "the probability with which each row enters a gradient");
+  private static final Option<Double> NOISE =
+      SYNTAX.one(
+          "noise",
+          "SIGMA",
+          bounded(PrivacyBounds::noise),
+          "the deviation of the noise, as a multiple of the clipping norm");
+  private static final Option<Integer> STEPS =
+      SYNTAX.integer(
+          "steps", "N", 1, "the gradients that a site computes: steps times local steps");
+  private static final Option<Double> EPSILON =
+      SYNTAX.one(
+          "epsilon",
+          "E",
+          bounded(PrivacyBounds::epsilon),
+          "the bound on the privacy loss of all steps together");
+  private static final Option<Double> DELTA =
+      SYNTAX
+          .one(
+              "delta",
+              "D",
+              bounded(PrivacyBounds::delta),
+              "the guarantee's delta, well below one over the number of rows; default: 1e-5")
+          .orElse("1e-5");
+  private static final Option<Path> HOME =
+      SYNTAX.path(
+          "home",
+          "DIR",
+          "read this site's ledger, and count the steps that are left at --rate and --noise, or else at the latest settings");
+
   private PrivacyCommand() {}
 
   /** Runs the program and ends the process with its status. */
@@ -48,53 +82,30 @@ public final class PrivacyCommand {
 
   /** Runs the program without ending the process; returns the exit status. */
   static int run(String... words) {
-    return Program.<RuntimeException>run(
-        () -> {
-          Arguments arguments = Arguments.parse(options(), words);
-          if (arguments.has("help")) {
-            System.out.print(
-                HelpText.of(
-                    Terminal.pageWidth(), "garrison privacy [options]", HEADER, options(), FOOTER));
-          } else {
-            System.out.println(arguments.has("home") ? ledger(arguments) : plan(arguments));
-          }
+    return SYNTAX.run(
+        words,
+        arguments -> {
+          System.out.println(HOME.isGiven(arguments) ? ledger(arguments) : plan(arguments));
           return 0;
         });
   }
 
-  private static Options options() {
-    OptionSet all = OptionSet.withHelp();
-    all.one("rate", "Q", "the probability with which each row enters a gradient");
-    all.one("noise", "SIGMA", "the deviation of the noise, as a multiple of the clipping norm");
-    all.one("steps", "N", "the gradients that a site computes: steps times local steps");
-    all.one("epsilon", "E", "the bound on the privacy loss of all steps together");
-    all.one(
-        "delta",
-        "D",
-        "the guarantee's delta, well below one over the number of rows; default: 1e-5");
-    all.one(
-        "home",
-        "DIR",
-        "read this site's ledger, and count the steps that are left at --rate and --noise, or else at the latest settings");
-    return all.options();
-  }
-
   private static String plan(Arguments arguments) {
-    if (!arguments.has("rate")
-        || Stream.of("noise", "steps", "epsilon").filter(arguments::has).count() != 2) {
+    if (!RATE.isGiven(arguments)
+        || Stream.of(NOISE, STEPS, EPSILON).filter(option -> option.isGiven(arguments)).count()
+            != 2) {
       throw new UserException(
           "expected --rate and two of --noise, --steps and --epsilon, or else --home; see garrison help privacy");
     }
-    double delta =
-        arguments.has("delta") ? setting(arguments, "delta", PrivacyBounds::delta) : 1e-5;
-    long steps = arguments.integer("steps", 1, 1);
-    if (!arguments.has("epsilon")) {
+    double delta = DELTA.get(arguments);
+    long steps = STEPS.find(arguments).orElse(1);
+    if (!EPSILON.isGiven(arguments)) {
       return "epsilon=%s delta=%s"
           .formatted(text(roundedUp(mechanism(arguments).epsilon(steps, delta))), text(delta));
     }
-    double epsilon = setting(arguments, "epsilon", PrivacyBounds::epsilon);
-    if (arguments.has("steps")) {
-      double rate = setting(arguments, "rate", PrivacyBounds::rate);
+    double epsilon = EPSILON.get(arguments);
+    if (STEPS.isGiven(arguments)) {
+      double rate = RATE.get(arguments);
       return "noise=%s delta=%s"
           .formatted(text(SampledGaussian.noiseFor(rate, steps, epsilon, delta)), text(delta));
     }
@@ -103,37 +114,27 @@ public final class PrivacyCommand {
     return "steps=%s delta=%s".formatted(unspent.gradientsLeft(mechanism(arguments)), text(delta));
   }
 
-  private static String ledger(Arguments arguments) {
-    for (String option : List.of("steps", "epsilon", "delta")) {
-      if (arguments.has(option)) {
-        throw UserException.option(
-            option, "does not go with --home, whose ledger has its own; leave it out");
-      }
-    }
+  private static String ledger(Arguments arguments) throws IOException {
+    Option.refuseAny(
+        arguments,
+        "does not go with --home, whose ledger has its own; leave it out",
+        STEPS,
+        EPSILON,
+        DELTA);
     Path home =
-        arguments
-            .path("home")
+        HOME.find(arguments)
             .filter(Files::isDirectory)
-            .orElseThrow(
-                () ->
-                    UserException.expected(
-                        "home", "a site's home folder", arguments.text("home").orElse("")));
+            .orElseThrow(() -> HOME.expected("a site's home folder", HOME.text(arguments)));
     if (!PrivacyLedger.exists(home)) {
-      throw UserException.option(
-          "home",
+      throw HOME.refusal(
           home,
           "has no privacy ledger; either the site never joined with --privacy-budget, or its "
               + PrivacyLedger.FILE_NAME
               + " was lost");
     }
-    PrivacyAccount account;
-    try {
-      account = LoggedCharges.checkedAccount(home);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    PrivacyAccount account = LoggedCharges.checkedAccount(home);
     Optional<SampledGaussian> next =
-        arguments.has("rate") || arguments.has("noise")
+        RATE.isGiven(arguments) || NOISE.isGiven(arguments)
             ? Optional.of(mechanism(arguments))
             : account.latest();
     return "%s\nepsilon=%s delta=%s steps=%s%s"
@@ -151,19 +152,19 @@ public final class PrivacyCommand {
   }
 
   private static SampledGaussian mechanism(Arguments arguments) {
-    return new SampledGaussian(
-        setting(arguments, "rate", PrivacyBounds::rate),
-        setting(arguments, "noise", PrivacyBounds::noise));
+    String remedy = "give --rate and --noise together";
+    return new SampledGaussian(RATE.required(arguments, remedy), NOISE.required(arguments, remedy));
   }
 
-  private static double setting(Arguments arguments, String option, DoubleUnaryOperator check) {
-    arguments.required(option, "give --rate and --noise together");
-    double value = arguments.real(option, Double.NaN);
-    try {
-      return check.applyAsDouble(value);
-    } catch (UserException e) {
-      // The message begins with the setting's name, which is the option's
-      throw new UserException("--" + e.getMessage(), e);
-    }
+  private static Option.Parser<Double> bounded(DoubleUnaryOperator check) {
+    return (given, name) -> {
+      double value = Parsers.number(given, name);
+      try {
+        return check.applyAsDouble(value);
+      } catch (UserException e) {
+        // The message begins with the setting's name, which is the option's
+        throw new UserException("--" + e.getMessage(), e);
+      }
+    };
   }
 }

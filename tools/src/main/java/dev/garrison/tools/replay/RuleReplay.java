@@ -14,7 +14,6 @@ import dev.garrison.compare.options.Defences;
 import dev.garrison.compare.output.Chart;
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.checks.PluginChecks;
@@ -61,16 +60,15 @@ final class RuleReplay {
       throw new UserException(
           dir + ": has no recorded proposals; make the run with --record-proposals 10");
     }
-    out = asked.path("out").orElse(dir.resolve("replay"));
-    OutputPlace.checkFile("out", Path.of(out + ".csv"));
-    CommandInputs.ofRun(run).addModel(dir).checkFile("out", Path.of(out + ".csv"));
+    out = Replay.OUT.find(asked).orElse(dir.resolve("replay"));
+    Chart.checkPlace(Replay.OUT.name(), out, CommandInputs.ofRun(run.with(asked)).addModel(dir));
     if (run.text(Flags.WEIGHTS.name()).orElse("").equals("examples")) {
       System.err.println("warn: the run's weights are not recorded; all rows count the same");
     }
     List<String> rules =
-        asked.all("aggregator").isEmpty()
+        Replay.AGGREGATOR.get(asked).isEmpty()
             ? List.of(run.plugin(Flags.AGGREGATOR.name()).orElseThrow().toString())
-            : asked.all("aggregator");
+            : Replay.AGGREGATOR.get(asked);
     for (String rule : rules) {
       OptionValues options =
           run.with(asked)

@@ -1,13 +1,11 @@
 package dev.garrison.tools.signsgd;
 
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.cli.Program;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * {@code bin/signsgd}. Exit status 0 if the run completed, 128 plus the number of a signal that cut
@@ -32,15 +30,12 @@ public final class SignSgd {
 
   /** Runs the whole program without ending the process; returns the exit status. */
   public static int run(StopSignal stop, String... words) {
-    return Program.run(
-        () -> {
-          Optional<SignSgdRequest> request = SignSgdRequest.parse(words);
-          if (request.isEmpty()) {
-            System.out.print(SignSgdOptions.help(Terminal.pageWidth()));
-            return 0;
-          }
+    return SignSgdRequest.SYNTAX.run(
+        words,
+        given -> {
+          SignSgdRequest request = SignSgdRequest.of(given);
           try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
-            StudyRun run = new StudyRun(request.get(), registry, stop);
+            StudyRun run = new StudyRun(request, registry, stop);
             System.out.println(run.run());
             return run.isFinished() ? 0 : stop.status();
           }

@@ -3,8 +3,9 @@ package dev.garrison.tools.signsgd;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
+import dev.garrison.runner.cli.CommandSyntax;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -37,6 +38,121 @@ record SignSgdRequest(
   private static final String USAGE =
       "give the number of workers and a data set, like bin/signsgd 10 logreg -net logregnet";
 
+  private static final String HEADER =
+      "Trains with distributed SGD, signSGD or Signum on NPROCS workers, some of them adversaries."
+          + " DATASET: linreg, logreg, mnist or imagenet.\n\nOptions:";
+
+  private static final String FOOTER =
+      "\nOptions may also begin with one hyphen, like -net. linreg goes with linregnet,"
+          + " logreg with logregnet, mnist with torchnet and mnistnet, imagenet with resnet18"
+          + " and resnet50. garrison plot draws what is saved. Exit status: 0 done; 128 plus the"
+          + " number of a signal that stopped it; 1 the machine failed; 2 a mistake in the command; 3"
+          + " the model diverged; 130 ended at once by a second Ctrl-C.";
+
+  static final CommandSyntax SYNTAX =
+      new CommandSyntax(
+          "garrison signsgd NPROCS DATASET [options]", HEADER, FOOTER, "NPROCS", "DATASET");
+  private static final Option<Integer> BLIND_INV =
+      SYNTAX
+          .integer("blind-inv", "N", 0, "workers that send the opposite of their gradient")
+          .letter("i")
+          .orElse(0);
+  private static final Option<Integer> BYZANTINE =
+      SYNTAX
+          .integer(
+              "byzantine",
+              "N",
+              0,
+              "workers that collude, knowing what all others send; default 0; with --blind-inv fewer than"
+                  + " NPROCS")
+          .letter("b")
+          .orElse(0);
+  private static final Option<Long> SEED =
+      SYNTAX.whole("seed", "S", "seed of everything").letter("s").orElse(42);
+  private static final Option<Method> OPTIMIZER =
+      SYNTAX
+          .with(StudyArguments.NET)
+          .parsed(
+              "optimizer",
+              "NAME",
+              name -> Method.parse("--optimizer", name),
+              "distsgd, signsgd or signum")
+          .letter("o")
+          .orElse("signum");
+  private static final Option<Integer> EPOCHS =
+      SYNTAX.integer("epochs", "N", 1, "training epochs").letter("e").orElse(10);
+  private static final Option<Double> LR =
+      SYNTAX
+          .notNegative(
+              "lr",
+              "RATE",
+              "learning rate; distsgd's is multiplied by the sum of what the workers send, not by their mean")
+          .orElse(0.001);
+  private static final Option<Integer> LR_DECAY_STEP =
+      SYNTAX
+          .integer("lr-decay-step", "N", 1, "epochs from one change of the rate to the next")
+          .orElse(30);
+  private static final Option<Double> LR_DECAY_RATE =
+      SYNTAX
+          .notNegative("lr-decay-rate", "FACTOR", "what the rate is multiplied by then")
+          .orElse(0.1);
+  private static final Option<Double> MOMENTUM =
+      SYNTAX
+          .fraction("momentum", "BETA", "in [0, 1), for distsgd and signum, not used by signsgd")
+          .orElse(0);
+  private static final Option<Double> WEIGHT_DECAY =
+      SYNTAX
+          .notNegative("weight-decay", "LAMBDA", "for signsgd and signum, not used by distsgd")
+          .orElse(0);
+  private static final Option<Boolean> LOSS =
+      SYNTAX
+          .one(
+              "loss",
+              "BOOL",
+              StudyArguments::bool,
+              "True to save training and test loss of each epoch")
+          .orElse("True");
+  private static final Option<Boolean> ACC =
+      SYNTAX
+          .one(
+              "acc",
+              "BOOL",
+              StudyArguments::bool,
+              "True to save training and test accuracy of each epoch")
+          .orElse("True");
+  private static final Option<Integer> SAVE_STEP =
+      SYNTAX
+          .integer("save-step", "N", 1, "epochs from one writing of the files to the next")
+          .orElse(10);
+  private static final Option<Integer> VERBOSE =
+      SYNTAX
+          .integer(
+              "verbose",
+              "0|1|2",
+              0,
+              "0: progress; 1: and the means over the workers; 2: all metrics of all workers, which are saved too")
+          .letter("v")
+          .orElse(1);
+  private static final Option<Path> DATA_DIR =
+      SYNTAX
+          .with(StudyArguments.RESULTS, StudyArguments.MODEL)
+          .path(
+              "data-dir",
+              "DIR",
+              "folder of mnist's or imagenet's files; default: as for garrison train, in"
+                  + " $GARRISON_DATA_DIR");
+  private static final Option<Double> CHECKPOINT_PERIOD =
+      SYNTAX
+          .notNegative(
+              "checkpoint-period",
+              "SECONDS",
+              "from one checkpoint to the next; a run that was stopped or killed resumes from the last")
+          .orElse(120);
+  private static final Option<Boolean> KEEP =
+      SYNTAX.flag("keep", "reuse an existing run and print its result");
+  private static final Option<Boolean> OVERWRITE =
+      SYNTAX.flag("overwrite", "replace an existing run, finished or not");
+
   /** The absolute path of the data's files; empty if the data are generated. */
   Optional<Path> data() {
     return study.data().place(dataDir);
@@ -50,30 +166,20 @@ record SignSgdRequest(
   /**
    * Reads a command line.
    *
-   * @return empty if it asks for help
    * @throws UserException naming the option, its value and what was expected
    */
-  static Optional<SignSgdRequest> parse(String... words) {
-    Arguments arguments =
-        Arguments.parse(SignSgdOptions.all(), List.of("NPROCS", "DATASET"), words);
-    if (arguments.has("help")) {
-      return Optional.empty();
-    }
-    if (arguments.has("keep") && arguments.has("overwrite")) {
-      throw new UserException("--keep, --overwrite: give one of the two");
-    }
+  static SignSgdRequest of(Arguments arguments) {
+    KEEP.refuseBeside(OVERWRITE, arguments);
     int nprocs = StudyArguments.nprocs(arguments.operand(0, "NPROCS", USAGE));
     DataName data = DataName.parse(arguments.operand(1, "DATASET", USAGE));
-    Method optimizer =
-        Method.parse("--optimizer", arguments.text("optimizer").orElse(Method.SIGNUM.label()));
-    int blind = arguments.integer("blind-inv", 0, 0);
-    int byzantine = arguments.integer("byzantine", 0, 0);
+    Method optimizer = OPTIMIZER.get(arguments);
+    int blind = BLIND_INV.get(arguments);
+    int byzantine = BYZANTINE.get(arguments);
     checkAdversaries(nprocs, blind, byzantine);
     String net = StudyArguments.net(arguments, data);
-    double lr = atLeast(arguments, "lr", 0.001, 0);
-    double decayRate = atLeast(arguments, "lr-decay-rate", 0.1, 0);
-    double momentum = momentum(arguments);
-    double weightDecay = atLeast(arguments, "weight-decay", 0, 0);
+
+    double momentum = MOMENTUM.get(arguments);
+    double weightDecay = WEIGHT_DECAY.get(arguments);
     Study study =
         new Study(
             nprocs,
@@ -82,26 +188,25 @@ record SignSgdRequest(
             optimizer,
             blind,
             byzantine,
-            lr,
-            arguments.integer("lr-decay-step", 30, 1),
-            decayRate,
+            LR.get(arguments),
+            LR_DECAY_STEP.get(arguments),
+            LR_DECAY_RATE.get(arguments),
             optimizer.hasMomentum() ? momentum : 0,
             optimizer.hasWeightDecay() ? weightDecay : 0,
-            arguments.integer("epochs", 10, 1),
-            arguments.whole("seed", 42));
-    return Optional.of(
-        new SignSgdRequest(
-            study,
-            bool(arguments, "loss"),
-            bool(arguments, "acc") && data.hasAccuracy(),
-            arguments.integer("save-step", 10, 1),
-            verbose(arguments),
-            dataDir(arguments, data),
-            StudyArguments.results(arguments),
-            atLeast(arguments, "checkpoint-period", 120, 0),
-            arguments.has("keep"),
-            arguments.has("overwrite"),
-            unused(arguments, study)));
+            EPOCHS.get(arguments),
+            SEED.get(arguments));
+    return new SignSgdRequest(
+        study,
+        LOSS.get(arguments),
+        ACC.get(arguments) && data.hasAccuracy(),
+        SAVE_STEP.get(arguments),
+        verbose(arguments),
+        dataDir(arguments, data),
+        StudyArguments.RESULTS.get(arguments),
+        CHECKPOINT_PERIOD.get(arguments),
+        KEEP.isGiven(arguments),
+        OVERWRITE.isGiven(arguments),
+        unused(arguments, study));
   }
 
   /**
@@ -110,43 +215,37 @@ record SignSgdRequest(
    */
   private static ImmutableList<String> unused(Arguments arguments, Study study) {
     ImmutableList.Builder<String> unused = ImmutableList.builder();
-    if (momentum(arguments) > 0 && !study.optimizer().hasMomentum()) {
+    if (MOMENTUM.get(arguments) > 0 && !study.optimizer().hasMomentum()) {
       unused.add("--momentum: not used, signsgd has none; signum is signsgd with one");
     }
-    if (arguments.real("weight-decay", 0) > 0 && !study.optimizer().hasWeightDecay()) {
+    if (WEIGHT_DECAY.get(arguments) > 0 && !study.optimizer().hasWeightDecay()) {
       unused.add("--weight-decay: not used, distsgd has none");
     }
-    if (arguments.has("acc") && bool(arguments, "acc") && !study.data().hasAccuracy()) {
+    if (ACC.isGiven(arguments) && ACC.get(arguments) && !study.data().hasAccuracy()) {
       unused.add("--acc: not used, " + study.data().label() + " is a regression without accuracy");
     }
-    boolean saves = bool(arguments, "loss") || bool(arguments, "acc") && study.data().hasAccuracy();
-    if (arguments.has("save-step") && !saves) {
+    boolean saves = LOSS.get(arguments) || ACC.get(arguments) && study.data().hasAccuracy();
+    if (SAVE_STEP.isGiven(arguments) && !saves) {
       unused.add("--save-step: not used, neither losses nor accuracies are saved");
     }
     return unused.build();
   }
 
   private static Optional<Path> dataDir(Arguments arguments, DataName data) {
-    if (arguments.has("data-dir") && data.isDrawn()) {
-      throw UserException.option("data-dir", data.label() + " has no files, it is drawn");
+    if (DATA_DIR.isGiven(arguments) && data.isDrawn()) {
+      throw DATA_DIR.refusal(data.label() + " has no files, it is drawn");
     }
-    return arguments.path("data-dir");
-  }
-
-  private static boolean bool(Arguments arguments, String option) {
-    return StudyArguments.bool("--" + option, arguments.text(option).orElse("True"));
+    return DATA_DIR.find(arguments);
   }
 
   private static void checkAdversaries(int nprocs, int blind, int byzantine) {
     if (blind >= nprocs) {
-      throw UserException.option(
-          "blind-inv",
+      throw BLIND_INV.refusal(
           "expected fewer than NPROCS %d (someone must be honest), got %d"
               .formatted(nprocs, blind));
     }
     if (byzantine >= nprocs - blind) {
-      throw UserException.option(
-          "byzantine",
+      throw BYZANTINE.refusal(
           "expected fewer than NPROCS %d less %d --blind-inv (someone must be honest),"
                   .formatted(nprocs, blind)
               + " got "
@@ -154,31 +253,10 @@ record SignSgdRequest(
     }
   }
 
-  private static double momentum(Arguments arguments) {
-    double momentum = arguments.real("momentum", 0);
-    if (!(momentum >= 0 && momentum < 1)) {
-      throw UserException.option(
-          "momentum",
-          "expected a number in [0, 1), got \"" + arguments.text("momentum").orElse("") + "\"");
-    }
-    return momentum;
-  }
-
-  private static double atLeast(Arguments arguments, String option, double fallback, double least) {
-    double number = arguments.real(option, fallback);
-    if (number < least) {
-      throw UserException.option(
-          option,
-          "expected a number >= %s, got \"%s\""
-              .formatted(Study.plain(least), arguments.text(option).orElse("")));
-    }
-    return number;
-  }
-
   private static int verbose(Arguments arguments) {
-    int verbose = arguments.integer("verbose", 1, 0);
+    int verbose = VERBOSE.get(arguments);
     if (verbose > 2) {
-      throw UserException.option("verbose", "expected 0, 1 or 2, got \"" + verbose + "\"");
+      throw VERBOSE.refusal("expected 0, 1 or 2, got \"" + verbose + "\"");
     }
     return verbose;
   }

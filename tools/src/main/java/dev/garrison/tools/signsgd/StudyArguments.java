@@ -1,15 +1,31 @@
 package dev.garrison.tools.signsgd;
 
 import com.google.common.primitives.Ints;
+import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
+import dev.garrison.core.cli.OptionSet;
+import dev.garrison.core.cli.Parsers;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
 
 /** Arguments that several command lines of the study share. */
 public final class StudyArguments {
-  private static final String DEFAULT_NET = "mnistnet";
+  private static final OptionSet SHARED = new OptionSet();
+  public static final Option<String> NET =
+      SHARED
+          .one("net", "NET", "linregnet, logregnet, torchnet, mnistnet, resnet18 or resnet50")
+          .letter("n")
+          .orElse("mnistnet");
+  public static final Option<Path> RESULTS =
+      SHARED.path("results", "DIR", "folder of the runs' folders").orElse("runs/signsgd");
+  static final Option<PluginSpec> MODEL =
+      SHARED.one(
+          "model",
+          "SPEC",
+          Parsers::plugin,
+          "a model of Garrison's instead of --net, like cnn,conv1:8");
 
   private StudyArguments() {}
 
@@ -26,15 +42,11 @@ public final class StudyArguments {
     return number;
   }
 
-  /**
-   * Parses True or False, ignoring case.
-   *
-   * @param option the option with the value, for messages
-   * @throws UserException if it is neither
-   */
-  public static boolean bool(String option, String text) {
+  /** Parses True or False, ignoring case. */
+  public static boolean bool(OptionValues options, String name) {
+    String text = Parsers.text(options, name);
     if (!text.equalsIgnoreCase("true") && !text.equalsIgnoreCase("false")) {
-      throw new UserException("%s: expected True or False, got \"%s\"".formatted(option, text));
+      throw UserException.expected(name, "True or False", text);
     }
     return text.equalsIgnoreCase("true");
   }
@@ -45,19 +57,11 @@ public final class StudyArguments {
    * @throws UserException if the study does not use the net with the data
    */
   public static String net(Arguments arguments, DataName data) {
-    Optional<String> net = arguments.text("net");
-    if (arguments.has("model")) {
-      if (net.isPresent()) {
-        throw new UserException("--net, --model: give one of the two");
-      }
-      return Arguments.spec("model", arguments.text("model").orElseThrow(), List.of()).toString();
+    NET.refuseBeside(MODEL, arguments);
+    if (MODEL.isGiven(arguments)) {
+      return MODEL.get(arguments).toString();
     }
-    data.checkNet(net.orElse(DEFAULT_NET), net.isEmpty() ? " (the default)" : "");
-    return net.orElse(DEFAULT_NET);
-  }
-
-  /** The folder of the runs' folders. */
-  public static Path results(Arguments arguments) {
-    return arguments.path("results").orElse(Path.of("runs", "signsgd"));
+    data.checkNet(NET.get(arguments), NET.isGiven(arguments) ? "" : " (the default)");
+    return NET.get(arguments);
   }
 }

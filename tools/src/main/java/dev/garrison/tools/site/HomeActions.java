@@ -4,7 +4,6 @@ import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.compare.output.TextTable;
-import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.sites.member.Approvals;
 import dev.garrison.sites.member.LogSummary;
@@ -22,7 +21,7 @@ final class HomeActions {
 
   HomeActions(Arguments given) {
     this.given = given;
-    home = SiteArguments.read(given, "home", "name the site's home", UserPath::parse);
+    home = SiteOptions.HOME.required(given, "name the site's home");
   }
 
   void approve() throws IOException {

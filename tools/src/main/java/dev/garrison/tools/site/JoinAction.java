@@ -18,13 +18,10 @@ import dev.garrison.core.net.HttpProxy;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
-import dev.garrison.experiments.privacy.ClassWeights;
-import dev.garrison.experiments.privacy.PrivacyBudget;
 import dev.garrison.experiments.sites.SiteData;
 import dev.garrison.results.scores.Metric;
 import dev.garrison.results.scores.Scores;
 import dev.garrison.results.scores.Scoring;
-import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.sites.federation.Invitation;
@@ -57,40 +54,42 @@ final class JoinAction {
   boolean join(StopSignal stop) throws IOException, InterruptedException {
     MemberOptions options = memberOptions();
     Invitation invitation = Invitation.read(UserPath.parse(given.operands().get(1)));
-    Path home =
-        SiteArguments.read(
-            given, "home", "name a private folder for this site's key", UserPath::parse);
+    Path home = SiteOptions.HOME.required(given, "name a private folder for this site's key");
     OutputPlace.checkFolder("home", home);
-    Optional<Duration> longestWait = SiteArguments.duration(given, "max-wait");
+    Optional<Duration> longestWait = SiteOptions.MAX_WAIT.find(given);
     Optional<HttpProxy> proxy =
-        given.has("proxy")
-            ? given
-                .text("proxy")
+        SiteOptions.PROXY.isGiven(given)
+            ? SiteOptions.PROXY
+                .find(given)
                 .filter(text -> !text.equals("none"))
                 .map(text -> new HttpProxy("--proxy", text))
             : HttpProxy.of(System.getenv(), invitation.address().getHost());
-    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(given))) {
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, SiteOptions.PLUGINS.get(given))) {
       SitePolicy policy =
           new SitePolicy(
               registry,
-              SiteArguments.read(
+              SiteOptions.read(
                   given,
-                  "data",
+                  SiteOptions.DATA,
                   "name this site's examples, like csv,file:mine.csv",
                   text -> new SiteData(registry, PluginSpec.parse(text))),
-              given.integer("max-parameters", SitePolicy.MAX_PARAMETERS, 1),
-              given.has("trusted"),
-              given.has("use-gpu"),
-              given.has("local-attack")
-                  ? Optional.of(
-                      SiteArguments.read(
-                          given, "local-attack", "name one", text -> attack(registry, text)))
-                  : Optional.empty());
+              SiteOptions.MAX_PARAMETERS.get(given),
+              SiteOptions.TRUSTED.isGiven(given),
+              SiteOptions.USE_GPU.isGiven(given),
+              SiteOptions.LOCAL_ATTACK
+                  .find(given)
+                  .map(
+                      text ->
+                          SiteOptions.read(
+                              given,
+                              SiteOptions.LOCAL_ATTACK,
+                              "name one",
+                              spec -> attack(registry, spec))));
       SiteClient client = new SiteClient(invitation, home, policy, proxy, System.out::print);
-      if (proxy.isEmpty() && !given.has("proxy")) {
+      if (proxy.isEmpty() && !SiteOptions.PROXY.isGiven(given)) {
         httpProxy(invitation).ifPresent(client::alsoThrough);
       }
-      if (given.has("personal")) {
+      if (SiteOptions.PERSONAL.isGiven(given)) {
         client.personalizeBy(() -> personalize(home, registry, stop));
       }
       client.measureBy(JoinAction::metrics);
@@ -103,11 +102,11 @@ final class JoinAction {
         System.out.println("the run is complete");
       } else {
         System.out.println(
-            given.has("stay")
+            SiteOptions.STAY.isGiven(given)
                 ? "stopped; the same command starts the site again"
                 : "left the run; the same command joins it again");
       }
-      return (complete && !interrupted) || given.has("stay");
+      return (complete && !interrupted) || SiteOptions.STAY.isGiven(given);
     }
   }
 
@@ -116,7 +115,11 @@ final class JoinAction {
         "the home has the joint model, and garrison site report --personal chooses again";
     try (ModelComparison models =
         new ModelComparison(
-            home, registry, Optional.empty(), given.has("trusted"), given.has("use-gpu"))) {
+            home,
+            registry,
+            Optional.empty(),
+            SiteOptions.TRUSTED.isGiven(given),
+            SiteOptions.USE_GPU.isGiven(given))) {
       if (models.canTrain()) {
         ReportAction.keepPersonal(models, home, stop::isAsked);
       } else {
@@ -128,8 +131,8 @@ final class JoinAction {
       interrupted = true;
       LogManager.getLogger().warn("--personal: stopped; {}", remedy);
     } catch (UserException e) {
-      if (!given.has("stay")) {
-        throw UserException.option("personal", e.getMessage() + "; " + remedy).because(e);
+      if (!SiteOptions.STAY.isGiven(given)) {
+        throw SiteOptions.PERSONAL.refusal(e.getMessage() + "; " + remedy).because(e);
       }
       LogManager.getLogger().error("--personal: {}; {}", e.getMessage(), remedy);
     } catch (IOException e) {
@@ -139,7 +142,7 @@ final class JoinAction {
 
   private MemberOptions memberOptions() {
     MemberOptions options =
-        given.has("stay") ? MemberOptions.DEFAULTS.staying() : MemberOptions.DEFAULTS;
+        SiteOptions.STAY.isGiven(given) ? MemberOptions.DEFAULTS.staying() : MemberOptions.DEFAULTS;
     for (SiteLimits.Limit limit : SiteLimits.Limit.values()) {
       String option = limit.option();
       boolean lifted = limit.isSwitch() && given.has("no-" + option);
@@ -151,20 +154,8 @@ final class JoinAction {
         options = options.withLimit(limit, limit.isSwitch() ? 1 : value(limit));
       }
     }
-    if (given.has("class-weights")) {
-      options =
-          options.withClassWeights(
-              SiteArguments.read(
-                  given, "class-weights", "give them like no:0.1", ClassWeights::parse));
-    }
-    return given.has("privacy-budget")
-        ? options.withBudget(
-            SiteArguments.read(
-                given,
-                "privacy-budget",
-                "give one like epsilon:3,delta:1e-5",
-                PrivacyBudget::parse))
-        : options;
+    options = SiteOptions.CLASS_WEIGHTS.find(given).map(options::withClassWeights).orElse(options);
+    return SiteOptions.PRIVACY_BUDGET.find(given).map(options::withBudget).orElse(options);
   }
 
   private int value(SiteLimits.Limit limit) {

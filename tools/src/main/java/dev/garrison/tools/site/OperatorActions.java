@@ -2,7 +2,6 @@ package dev.garrison.tools.site;
 
 import com.google.common.net.HostAndPort;
 import dev.garrison.compare.output.TextTable;
-import dev.garrison.core.NodeAddresses;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
@@ -20,7 +19,6 @@ import java.util.Map;
 
 /** The actions of {@code garrison site} on a federation's folder. */
 final class OperatorActions {
-  private static final Duration VALIDITY = Duration.ofDays(7);
 
   private final Arguments given;
 
@@ -29,20 +27,16 @@ final class OperatorActions {
   }
 
   private Path folder() {
-    return OptionValues.path(
-        "federation", given.required("federation", "name the federation's folder"));
+    return SiteOptions.FEDERATION.required(given, "name the federation's folder");
   }
 
   void invite() throws IOException {
     List<String> names = given.operands().subList(1, given.operands().size());
     names.forEach(Federation::checkName);
     HostAndPort address =
-        SiteArguments.read(
-            given,
-            "address",
-            "say where the site will reach the server, as HOST:PORT",
-            NodeAddresses::parse);
-    Duration validity = SiteArguments.duration(given, "expires").orElse(VALIDITY);
+        SiteOptions.ADDRESS.required(
+            given, "say where the site will reach the server, as HOST:PORT");
+    Duration validity = SiteOptions.EXPIRES.get(given);
     OutputPlace.checkFolder("federation", folder());
     Map<String, Path> files = new LinkedHashMap<>();
     for (String name : names) {
@@ -66,16 +60,15 @@ final class OperatorActions {
 
   private Path invitationFile(String name, boolean several) throws IOException {
     Path out =
-        given
-            .text("out")
-            .map(text -> OptionValues.path("out", text))
+        SiteOptions.OUT
+            .find(given)
             .map(
                 place ->
                     several || Files.isDirectory(place) ? place.resolve(name + ".invite") : place)
             .orElseGet(() -> OptionValues.path("out", name + ".invite"));
     OutputPlace.checkFile("out", out);
     if (Files.exists(out) && Files.size(out) > 0 && !isInvitationOf(name, out)) {
-      throw UserException.option("out", out, "exists with other content; name another file");
+      throw SiteOptions.OUT.refusal(out, "exists with other content; name another file");
     }
     return out;
   }

@@ -60,7 +60,7 @@ final class Rehearsal {
   static int run(List<String> words, StopSignal stop) throws IOException, InterruptedException {
     Optional<RehearsalPlan> plan = RehearsalPlan.parse(words);
     if (plan.isEmpty()) {
-      System.out.print(RehearsalPlan.help());
+      System.out.print(RehearsalPlan.SYNTAX.help(Terminal.pageWidth()));
       return 0;
     }
     try (RehearsalFolder folder = new RehearsalFolder(plan.get())) {

@@ -6,11 +6,12 @@ import com.google.common.collect.Sets;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.core.cli.HelpText;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
+import dev.garrison.core.cli.Parsers;
+import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.ConfigFile;
-import dev.garrison.runner.process.Terminal;
 import dev.garrison.sites.federation.SiteMethods;
 import java.nio.file.Path;
 import java.util.List;
@@ -37,12 +38,6 @@ record RehearsalPlan(
     boolean overwrite,
     OptionValues server,
     ImmutableList<String> command) {
-  private static final int SITES = 4;
-  private static final int ROUNDS = 10;
-  private static final String DIR = "rehearsal";
-
-  private static final ImmutableSet<String> OWN =
-      ImmutableSet.of("sites", "f", "liars", "local-attack", "rounds", "dir", "overwrite");
 
   /** The server's options that a rehearsal decides, and those that start no run of sites. */
   private static final ImmutableSet<String> RESERVED =
@@ -88,40 +83,44 @@ record RehearsalPlan(
       "\nOther options go to the server, such as --aggregator and --local-steps; see garrison train --help."
           + " Exit status: 0 done; 1 a script or the machine failed; 2 a mistake; 3 the model diverged; 130 interrupted. The same command resumes.";
 
-  private static Options own() {
-    OptionSet all = OptionSet.withHelp();
-    all.one("sites", "N", "how many sites run the script, with the liars; default " + SITES);
-    all.one("liars", "K", "how many of them lie; default 0");
-    all.one("f", "F", "how many liars the defence withstands; default: K, and 1 from 3 sites on");
-    all.one(
-        "local-attack",
-        "NAME",
-        "how each lies by itself; default " + RehearsedAttack.DEFAULT.spec());
-    all.one(
-        "attack",
-        "NAME",
-        "instead, how they lie when they know all updates and the defence, like drift or optimal-empire");
-    all.one("rounds", "R", "how often the server combines the updates; default " + ROUNDS);
-    all.one("dir", "DIR", "the folder for the report, the export and the logs; default " + DIR);
-    all.flag("overwrite", "start again, in place of the folder's rehearsal");
-    return all.options();
-  }
-
-  static String help() {
-    return HelpText.of(
-        Terminal.pageWidth(), "garrison site rehearse [options] -- COMMAND", HEADER, own(), FOOTER);
-  }
+  static final CommandSyntax SYNTAX =
+      new CommandSyntax("garrison site rehearse [options] -- COMMAND", HEADER, FOOTER);
+  private static final Option<Integer> SITES =
+      SYNTAX.integer("sites", "N", 1, "how many sites run the script, with the liars").orElse(4);
+  private static final Option<Integer> LIARS =
+      SYNTAX.integer("liars", "K", 0, "how many of them lie").orElse(0);
+  private static final Option<Integer> F =
+      SYNTAX.integer(
+          "f", "F", 0, "how many liars the defence withstands; default: K, and 1 from 3 sites on");
+  private static final Option<String> LOCAL_ATTACK =
+      SYNTAX.one(
+          "local-attack",
+          "NAME",
+          "how each lies by itself; default " + RehearsedAttack.DEFAULT.spec());
+  private static final Option<String> ATTACK =
+      SYNTAX.one(
+          "attack",
+          "NAME",
+          "instead, how they lie when they know all updates and the defence, like drift or optimal-empire");
+  private static final Option<Integer> ROUNDS =
+      SYNTAX.integer("rounds", "R", 1, "how often the server combines the updates").orElse(10);
+  private static final Option<Path> DIR =
+      SYNTAX
+          .one("dir", "DIR", Parsers::path, "the folder for the report, the export and the logs")
+          .orElse("rehearsal");
+  private static final Option<Boolean> OVERWRITE =
+      SYNTAX.flag("overwrite", "start again, in place of the folder's rehearsal");
 
   /** Reads the words after the action; empty if they ask for help. */
   static Optional<RehearsalPlan> parse(List<String> words) {
     int end = words.contains("--") ? words.indexOf("--") : words.size();
-    Options all = own();
+    Options all = SYNTAX.options();
     Request.options().getOptions().stream()
         .filter(option -> !all.hasLongOption(option.getLongOpt()))
         .forEach(all::addOption);
     List<String> before = words.subList(0, end);
     Arguments given = Arguments.parse(all, before, before.toArray(String[]::new));
-    if (given.has("help")) {
+    if (OptionSet.HELP.isGiven(given)) {
       return Optional.empty();
     } else if (end >= words.size() - 1 || !given.operands().isEmpty()) {
       throw new UserException("rehearse: expected options, then -- and the script's command")
@@ -131,28 +130,29 @@ record RehearsalPlan(
   }
 
   private static RehearsalPlan of(Arguments given, List<String> command) {
-    OptionValues server = ConfigFile.complete(given.without(OWN));
+    OptionValues server =
+        ConfigFile.complete(given.without(Sets.difference(SYNTAX.names(), Set.of(ATTACK.name()))));
     for (String option : Sets.intersection(server.given(), RESERVED)) {
       throw UserException.option(option, "a rehearsal does not take it; see its --help");
     }
-    int sites = given.integer("sites", SITES, 1);
-    int liars = given.integer("liars", 0, 0);
+    int sites = SITES.get(given);
+    int liars = LIARS.get(given);
     if (sites > SiteMethods.MAX_SEATS) {
-      throw UserException.expected("sites", "at most " + SiteMethods.MAX_SEATS, sites);
+      throw SITES.expected("at most " + SiteMethods.MAX_SEATS, sites);
     } else if (liars >= sites) {
-      throw UserException.expected("liars", "fewer than the %d sites".formatted(sites), liars);
-    } else if (liars == 0 && (given.has("local-attack") || server.has("attack"))) {
+      throw LIARS.expected("fewer than the %d sites".formatted(sites), liars);
+    } else if (liars == 0 && (LOCAL_ATTACK.isGiven(given) || ATTACK.isGiven(server))) {
       throw UserException.option(
-          server.has("attack") ? "attack" : "local-attack", "no site lies; add --liars 1");
+          ATTACK.isGiven(server) ? "attack" : "local-attack", "no site lies; add --liars 1");
     }
-    RehearsedAttack attack = RehearsedAttack.read(given.text("local-attack"), server);
-    if (server.has("attack")) {
+    RehearsedAttack attack = RehearsedAttack.read(LOCAL_ATTACK.find(given), server);
+    if (ATTACK.isGiven(server)) {
       for (String option : Sets.intersection(server.given(), PLACEMENT)) {
         throw UserException.option(option, "the last --liars sites attack; leave it out");
       }
       server = server.without(Set.of("attack", "attack-args"));
     }
-    int f = given.integer("f", Math.max(liars, sites < 3 ? 0 : 1), 0);
+    int f = F.find(given).orElse(Math.max(liars, sites < 3 ? 0 : 1));
     if (f > (sites - 1) / 2 && !server.has("aggregator")) {
       throw new UserException(
               "the defence needs %d sites to withstand f=%d, got %d"
@@ -164,9 +164,9 @@ record RehearsalPlan(
         f,
         liars,
         attack,
-        given.integer("rounds", ROUNDS, 1),
-        OptionValues.path("dir", given.text("dir").orElse(DIR)),
-        given.has("overwrite"),
+        ROUNDS.get(given),
+        DIR.get(given),
+        OVERWRITE.isGiven(given),
         server.without(Set.of(ConfigFile.OPTION)),
         ImmutableList.copyOf(command));
   }

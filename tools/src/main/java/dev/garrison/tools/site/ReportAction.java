@@ -4,11 +4,9 @@ import dev.garrison.compare.output.TextTable;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.UserException;
-import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.sites.member.Estimate;
@@ -30,7 +28,6 @@ import org.apache.logging.log4j.Logger;
 
 /** {@code garrison site report}. */
 final class ReportAction {
-  static final int FINE_TUNE_STEPS = 20;
 
   private static final Logger LOG = LogManager.getLogger();
 
@@ -42,28 +39,37 @@ final class ReportAction {
 
   ReportAction(Arguments given) {
     this.given = given;
-    home = SiteArguments.read(given, "home", "name the site's home", UserPath::parse);
-    fineTuneSteps = given.integer("fine-tune-steps", FINE_TUNE_STEPS, 1);
-    aloneSteps = given.integer("alone-steps", 1, 1);
-    rate = given.has("lr") ? OptionalDouble.of(given.real("lr", 0)) : OptionalDouble.empty();
-    for (String option : List.of("keep", "lr", "alone-steps", "fine-tune-steps")) {
-      if (given.has("personal") && given.has(option)) {
-        throw UserException.option(option, "--personal decides that; leave one out");
-      }
+    home = SiteOptions.HOME.required(given, "name the site's home");
+    fineTuneSteps = SiteOptions.FINE_TUNE_STEPS.get(given);
+    aloneSteps = SiteOptions.ALONE_STEPS.find(given).orElse(1);
+    rate = SiteOptions.LR.find(given).map(OptionalDouble::of).orElse(OptionalDouble.empty());
+    if (SiteOptions.PERSONAL.isGiven(given)) {
+      Option.refuseAny(
+          given,
+          "--personal decides that; leave one out",
+          SiteOptions.KEEP,
+          SiteOptions.LR,
+          SiteOptions.ALONE_STEPS,
+          SiteOptions.FINE_TUNE_STEPS);
     }
     if (rate.orElse(1) <= 0) {
-      throw UserException.option("lr", "expected a positive number, got " + rate.getAsDouble());
+      throw SiteOptions.LR.refusal("expected a positive number, got " + rate.getAsDouble());
     }
   }
 
   void report(StopSignal stop) throws IOException {
     Optional<PluginSpec> data =
-        given.text("data").map(text -> OptionValues.spec("data", text, List.of()));
-    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(given));
+        SiteOptions.DATA.find(given).map(text -> OptionValues.spec("data", text, List.of()));
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, SiteOptions.PLUGINS.get(given));
         ModelComparison models =
-            new ModelComparison(home, registry, data, given.has("trusted"), given.has("use-gpu"))) {
+            new ModelComparison(
+                home,
+                registry,
+                data,
+                SiteOptions.TRUSTED.isGiven(given),
+                SiteOptions.USE_GPU.isGiven(given))) {
       ModelOrigin.tell(home);
-      if (models.canTrain() && given.has("personal")) {
+      if (models.canTrain() && SiteOptions.PERSONAL.isGiven(given)) {
         keepPersonal(models, home, stop::isAsked);
       } else if (models.canTrain()) {
         compareAll(models);
@@ -89,10 +95,11 @@ final class ReportAction {
   }
 
   private void compareAll(ModelComparison models) throws IOException {
-    long steps = given.has("alone-steps") ? aloneSteps : models.gradientsOfTheRun();
+    long steps = SiteOptions.ALONE_STEPS.isGiven(given) ? aloneSteps : models.gradientsOfTheRun();
     LOG.info("training alone for {} steps, and fine-tuning for {}", steps, fineTuneSteps);
     Optional<Outcome> alone = models.alone(steps, rate);
-    Optional<Outcome> fineTuned = models.fineTuned(fineTuneSteps, rate, given.has("keep"));
+    Optional<Outcome> fineTuned =
+        models.fineTuned(fineTuneSteps, rate, SiteOptions.KEEP.isGiven(given));
     print(
         models,
         List.of(
@@ -100,26 +107,29 @@ final class ReportAction {
             row("trained alone", alone),
             row("joint", models.joint()),
             row("joint, fine-tuned", fineTuned)));
-    if (!given.has("keep")) {
+    if (!SiteOptions.KEEP.isGiven(given)) {
       System.out.println("To predict with the fine-tuned model, repeat this command with --keep.");
     } else if (fineTuned.isPresent()) {
       System.out.printf(
           "Kept the fine-tuned model in %s. garrison predict %s now uses it.%n",
           HomeModels.current(home).orElseThrow(), home);
     } else {
-      throw UserException.option(
-          "keep", "fine-tuning diverged, so nothing was kept; give a lower --lr");
+      throw SiteOptions.KEEP.refusal(
+          "fine-tuning diverged, so nothing was kept; give a lower --lr");
     }
   }
 
   private void compareWithoutTraining(ModelComparison models) throws IOException {
     String reason =
         "all examples are test examples, so nothing can be trained here; give --data with a test-share";
-    for (String option : List.of("keep", "personal", "lr", "alone-steps", "fine-tune-steps")) {
-      if (given.has(option)) {
-        throw UserException.option(option, reason);
-      }
-    }
+    Option.refuseAny(
+        given,
+        reason,
+        SiteOptions.KEEP,
+        SiteOptions.PERSONAL,
+        SiteOptions.LR,
+        SiteOptions.ALONE_STEPS,
+        SiteOptions.FINE_TUNE_STEPS);
     LOG.info(reason);
     print(models, List.of(row("constant answer", models.constant()), row("joint", models.joint())));
   }

@@ -1,6 +1,5 @@
 package dev.garrison.tools.site;
 
-import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.LogTimes;
@@ -26,16 +25,12 @@ public final class Site {
 
   /** Runs the whole program without ending the process; returns the exit status. */
   static int run(StopSignal stop, String... words) throws InterruptedException {
-    return Program.run(
-        () -> {
-          if (words.length > 0 && words[0].equalsIgnoreCase("rehearse")) {
-            return Rehearsal.run(List.of(words).subList(1, words.length), stop);
-          }
-          Arguments given = SiteAction.parse(words);
-          if (given.has("help")) {
-            System.out.print(SiteAction.help());
-            return 0;
-          }
+    if (words.length > 0 && words[0].equalsIgnoreCase("rehearse")) {
+      return Program.run(() -> Rehearsal.run(List.of(words).subList(1, words.length), stop));
+    }
+    return SiteOptions.SYNTAX.run(
+        words,
+        given -> {
           switch (SiteAction.of(given)) {
             case INVITE -> new OperatorActions(given).invite();
             case SUMMARY -> new SummaryActions(given).summary();

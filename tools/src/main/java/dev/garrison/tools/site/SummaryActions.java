@@ -2,13 +2,13 @@ package dev.garrison.tools.site;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.compare.output.TextTable;
-import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.tables.SummaryMerge;
@@ -33,7 +33,6 @@ import org.apache.logging.log4j.Logger;
 
 /** The actions of {@code garrison site} that make a schema without a sample. */
 final class SummaryActions {
-  static final int MIN_COUNT = 5;
 
   private static final Logger LOG = LogManager.getLogger();
 
@@ -44,15 +43,16 @@ final class SummaryActions {
   }
 
   void summary() throws IOException {
-    int minCount = given.integer("min-count", MIN_COUNT, 1);
-    Optional<Path> out = given.path("out");
+    int minCount = SiteOptions.MIN_COUNT.get(given);
+    Optional<Path> out =
+        SiteOptions.OUT.find(given).filter(file -> !file.toString().equals(Option.NO_PATH));
     out.ifPresent(file -> checkOut(file, TableSummary::read));
     String text;
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
       text =
-          SiteArguments.read(
+          SiteOptions.read(
               given,
-              "data",
+              SiteOptions.DATA,
               "name this site's table, like csv,file:mine.csv,label:NAME",
               spec -> new SiteData(registry, PluginSpec.parse(spec)).summary(minCount).toJson());
     }
@@ -68,9 +68,8 @@ final class SummaryActions {
   }
 
   void merge() throws IOException {
-    given.required("f", "say how many of the summaries may be false");
-    int f = given.integer("f", 0, 0);
-    Path out = OptionValues.path("out", given.required("out", "name the schema's file"));
+    int f = SiteOptions.F.required(given, "say how many of the summaries may be false");
+    Path out = SiteOptions.OUT.required(given, "name the schema's file");
     checkOut(out, Schema::read);
     List<String> files = given.operands().subList(1, given.operands().size());
     new CommandInputs().addPaths(files).checkFile("out", out);
@@ -117,8 +116,7 @@ final class SummaryActions {
         reader.accept(out);
       }
     } catch (UserException e) {
-      throw UserException.option("out", out, "exists with other content; name another file")
-          .because(e);
+      throw SiteOptions.OUT.refusal(out, "exists with other content; name another file").because(e);
     }
   }
 }

@@ -7,9 +7,9 @@ class DataOptionsTest {
   /** Whoever adds an option adds a line; {@link EveryOption} says how. */
   @Test
   void everyOptionActsOrIsRefused() {
-    new EveryOption("digits", DataRequest::parse)
+    EveryOption.of("digits", DataRequest.SYNTAX, DataRequest::of)
         .holds(
-            DataOptions.all(),
+            DataRequest.SYNTAX.options(),
             """
             --help
             --check

@@ -17,9 +17,9 @@ class DetoxOptionsTest {
   @Test
   void everyOptionActsOrIsRefusedOrIsSaidToBeIgnored(@TempDir Path folder) throws IOException {
     Path hosts = Files.writeString(folder.resolve("hosts"), "a\nb\n");
-    new EveryOption("--np=16 --batch-size=30", DetoxRequest::parse)
+    EveryOption.of("--np=16 --batch-size=30", Translation.SYNTAX, DetoxRequest::of)
         .holds(
-            DetoxOptions.all(),
+            Translation.SYNTAX.options(),
             """
             --help
             --np 11
@@ -74,6 +74,7 @@ class DetoxOptionsTest {
   void saysWhatChangesNothing(String words, String ignored) {
     assertEquals(
         ignored.isEmpty() ? List.of() : List.of(ignored.split(" ")),
-        DetoxRequest.parse(("-n 16 --batch-size 30 " + words).split(" ")).orElseThrow().ignored());
+        DetoxRequest.of(Translation.SYNTAX.parse(("-n 16 --batch-size 30 " + words).split(" ")))
+            .ignored());
   }
 }

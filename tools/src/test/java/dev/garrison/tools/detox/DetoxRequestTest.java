@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class DetoxRequestTest {
   private static DetoxRequest parse(String words) {
-    return DetoxRequest.parse(words.split(" ")).orElseThrow();
+    return DetoxRequest.of(Translation.SYNTAX.parse(words.split(" ")));
   }
 
   /** What the runner reads from a command line. */

@@ -53,7 +53,8 @@ class DetoxScriptsTest {
   @Test
   void tuneGivesEachWorkerAWholeBatch() {
     DetoxRequest request =
-        DetoxRequest.parse(words(TUNE + "--network=ResNet18 --dataset=Cifar10")).orElseThrow();
+        DetoxRequest.of(
+            Translation.SYNTAX.parse(words(TUNE + "--network=ResNet18 --dataset=Cifar10")));
     assertTrue(request.words().get(1).startsWith("cifar10,model:cifar-resnet18,batch-size:32,"));
   }
 

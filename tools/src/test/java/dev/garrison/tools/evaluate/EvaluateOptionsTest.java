@@ -17,9 +17,9 @@ class EvaluateOptionsTest {
   /** Whoever adds an option adds a line; {@link EveryOption} says how. */
   @Test
   void everyOptionActsOrIsRefused() {
-    new EveryOption("--csv=-", EvaluateRequest::parse)
+    EveryOption.of("--csv=-", EvaluateRequest.SYNTAX, EvaluateRequest::of)
         .holds(
-            EvaluateOptions.all(),
+            EvaluateRequest.SYNTAX.options(),
             """
             --help
             --model-dir here
@@ -43,7 +43,7 @@ class EvaluateOptionsTest {
             Optional.empty(),
             Integer.MAX_VALUE,
             Optional.empty()),
-        EvaluateRequest.parse().orElseThrow());
+        EvaluateRequest.of(EvaluateRequest.SYNTAX.parse()));
   }
 
   @ParameterizedTest(name = "{0}")
@@ -59,7 +59,9 @@ class EvaluateOptionsTest {
       })
   void mistakesAreToldInOneLine(String words, String expected) {
     String message =
-        assertThrows(UserException.class, () -> EvaluateRequest.parse(words.split(" ")))
+        assertThrows(
+                UserException.class,
+                () -> EvaluateRequest.of(EvaluateRequest.SYNTAX.parse(words.split(" "))))
             .getMessage();
     assertTrue(message.startsWith(expected), message);
     assertEquals(1, message.lines().count(), message);

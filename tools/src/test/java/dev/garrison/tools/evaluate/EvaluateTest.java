@@ -183,7 +183,8 @@ class EvaluateTest {
   @Test
   void aRunThatReplacesAnotherIsEvaluatedFromItsBeginning() throws Exception {
     Path dir = unfinished();
-    EvaluateRequest request = EvaluateRequest.parse("--model-dir", dir.toString()).orElseThrow();
+    EvaluateRequest request =
+        EvaluateRequest.of(EvaluateRequest.SYNTAX.parse("--model-dir", dir.toString()));
     List<Scores> all = new ArrayList<>();
     try (Follower follower =
         new Follower(
@@ -206,7 +207,8 @@ class EvaluateTest {
   @Test
   void aSignalEndsItInOrder() throws Exception {
     StopSignal stop = new StopSignal();
-    EvaluateRequest request = EvaluateRequest.parse("--model-dir", done.toString()).orElseThrow();
+    EvaluateRequest request =
+        EvaluateRequest.of(EvaluateRequest.SYNTAX.parse("--model-dir", done.toString()));
     List<Scores> all = new ArrayList<>();
     try (Follower follower =
         new Follower(

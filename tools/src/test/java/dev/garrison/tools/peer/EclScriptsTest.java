@@ -97,8 +97,7 @@ class EclScriptsTest {
   @Tag("gate")
   void theyLearn(String method) {
     OptionValues options =
-        PeerRequest.parse(words(method, "node0"))
-            .orElseThrow()
+        PeerRequest.of(PeerOptions.SYNTAX.parse(words(method, "node0")))
             .run()
             .options()
             .without(Set.of("peers", "node", "insecure", "swap-timeout"));

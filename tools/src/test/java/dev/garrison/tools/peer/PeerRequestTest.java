@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.options.EveryOption;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -46,7 +48,7 @@ class PeerRequestTest {
   }
 
   private OptionValues options(String... words) {
-    return PeerRequest.parse(words).orElseThrow().run().options();
+    return PeerRequest.of(PeerOptions.SYNTAX.parse(words)).run().options();
   }
 
   @Test
@@ -85,14 +87,16 @@ class PeerRequestTest {
     String[] more = new String[parts.length - 1];
     System.arraycopy(parts, 1, more, 0, more.length);
     UserException e =
-        assertThrows(UserException.class, () -> PeerRequest.parse(words(parts[0], more)));
+        assertThrows(
+            UserException.class,
+            () -> PeerRequest.of(PeerOptions.SYNTAX.parse(words(parts[0], more))));
     assertTrue(e.getMessage().startsWith(message), e.getMessage());
   }
 
   private PeerRequest request(String method, String more) {
     String[] words = words("a", more.split(" "));
     words[2] = method;
-    return PeerRequest.parse(words).orElseThrow();
+    return PeerRequest.of(PeerOptions.SYNTAX.parse(words));
   }
 
   @ParameterizedTest
@@ -111,7 +115,7 @@ class PeerRequestTest {
         // K = 4, E = 1: 4/(8 - 1)
         "AdmmISVR | --use_gcoef --lr 7 | initial-rate:4.0",
         "AdmmISVR | --swap_timeout 7 | --swap-timeout 7",
-        "AdmmISVR | --swap 7 --model logistics --data fashion | --swap-timeout 7"
+        "AdmmISVR | --swap-t 7 --model logistics --data fashion | --swap-timeout 7"
       })
   void optionsActUnderTheirMethod(String method, String more, String expected) {
     PeerRequest request = request(method, more);
@@ -164,7 +168,9 @@ class PeerRequestTest {
     for (String text :
         new String[] {"", "[]", "{}", "{\"hosts\":3}", "{\"hosts\":[{\"name\":[]}]}"}) {
       Files.writeString(hosts, text);
-      UserException e = assertThrows(UserException.class, () -> PeerRequest.parse(words("a")));
+      UserException e =
+          assertThrows(
+              UserException.class, () -> PeerRequest.of(PeerOptions.SYNTAX.parse(words("a"))));
       assertTrue(
           e.getMessage()
               .matches(
@@ -179,7 +185,7 @@ class PeerRequestTest {
   void everyOptionActsOrIsRefused() {
     new EveryOption("--seed=5", this::asked)
         .holds(
-            PeerOptions.all(),
+            PeerOptions.SYNTAX.options(),
             """
             --help
             --epochs 3
@@ -223,6 +229,7 @@ class PeerRequestTest {
   }
 
   private Object asked(String... words) {
-    return PeerRequest.parse(words("a", words)).toString();
+    Arguments given = PeerOptions.SYNTAX.parse(words("a", words));
+    return OptionSet.HELP.isGiven(given) ? "help" : PeerRequest.of(given).toString();
   }
 }

@@ -7,9 +7,9 @@ class PlotOptionsTest {
   /** Whoever adds an option adds a line; {@link EveryOption} says how. */
   @Test
   void everyOptionActsOrIsRefused() {
-    new EveryOption("10 mnist signum acc plot", PlotRequest::parse)
+    EveryOption.of("10 mnist signum acc plot", PlotOptions.SYNTAX, PlotRequest::of)
         .holds(
-            PlotOptions.all(),
+            PlotOptions.SYNTAX.options(),
             """
             --help
             --net torchnet

@@ -10,9 +10,9 @@ class SignSgdOptionsTest {
   /** Whoever adds an option adds a line; {@link EveryOption} says how. */
   @Test
   void everyOptionActsOrIsRefused() {
-    new EveryOption("10 mnist", SignSgdRequest::parse)
+    EveryOption.of("10 mnist", SignSgdRequest.SYNTAX, SignSgdRequest::of)
         .holds(
-            SignSgdOptions.all(),
+            SignSgdRequest.SYNTAX.options(),
             """
             --help
             --blind-inv 2
@@ -51,6 +51,6 @@ class SignSgdOptionsTest {
   }
 
   private static List<String> unused(String words) {
-    return SignSgdRequest.parse(words.split(" ")).orElseThrow().unused();
+    return SignSgdRequest.of(SignSgdRequest.SYNTAX.parse(words.split(" "))).unused();
   }
 }

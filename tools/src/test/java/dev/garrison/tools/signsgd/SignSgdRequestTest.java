@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SignSgdRequestTest {
   private static SignSgdRequest parse(String words) {
-    return SignSgdRequest.parse(words.split(" ")).orElseThrow();
+    return SignSgdRequest.of(SignSgdRequest.SYNTAX.parse(words.split(" ")));
   }
 
   @Test

@@ -276,7 +276,7 @@ class SignSgdTest {
   }
 
   private static SignSgdRequest request(String words) {
-    return SignSgdRequest.parse(words.split(" ")).orElseThrow();
+    return SignSgdRequest.of(SignSgdRequest.SYNTAX.parse(words.split(" ")));
   }
 
   /** What bin/signsgd leaves of a run; no files of the data are needed to look at it. */

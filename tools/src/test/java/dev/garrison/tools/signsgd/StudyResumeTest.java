@@ -83,7 +83,7 @@ class StudyResumeTest {
   }
 
   private static Path dir(Path results) {
-    return SignSgdRequest.parse(words(results, WORDS)).orElseThrow().folder();
+    return SignSgdRequest.of(SignSgdRequest.SYNTAX.parse(words(results, WORDS))).folder();
   }
 
   /** Whether the run would resume from a later epoch than that. */

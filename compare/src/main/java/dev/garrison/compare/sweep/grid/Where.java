@@ -1,6 +1,7 @@
 package dev.garrison.compare.sweep.grid;
 
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -9,12 +10,10 @@ import java.util.Set;
 
 /** The option {@code --where}, which keeps some of a grid's cells. */
 public final class Where {
-  private Where() {}
+  public static final Option<List<String>> OPTION =
+      new OptionSet().many("where", "KEY=VALUE", "only the cells with these values");
 
-  /** Adds the option. */
-  public static void addOption(OptionSet set) {
-    set.many("where", "KEY=VALUE", "only the cells with these values");
-  }
+  private Where() {}
 
   /**
    * The cells that meet all conditions, in their order. A value that some cell has exactly means
@@ -30,7 +29,7 @@ public final class Where {
     for (String condition : conditions) {
       String[] parts = condition.split("=", 2);
       if (parts.length < 2) {
-        throw UserException.expected("where", "KEY=VALUE", condition);
+        throw OPTION.expected("KEY=VALUE", condition);
       }
       String key = key("where", parts[0], keys);
       List<String> values = left.stream().map(cell -> cell.get(key)).distinct().toList();
@@ -43,8 +42,7 @@ public final class Where {
                           : cell.matches(Setting.EMPTY.with(key, parts[1])))
               .toList();
       if (left.isEmpty()) {
-        throw UserException.option(
-            "where", condition, "no cell has that; there are: " + String.join(" ", values));
+        throw OPTION.refusal(condition, "no cell has that; there are: " + String.join(" ", values));
       }
     }
     return left;

@@ -2,7 +2,7 @@ package dev.garrison.compare.sweep.results;
 
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
 import java.util.IntSummaryStatistics;
 import java.util.List;
@@ -30,31 +30,34 @@ public record EstimateStyle(Spread spread, boolean percent, boolean isChosen) {
     DEVIATION
   }
 
-  /** Adds {@code --percent} and {@code --spread}. */
-  public static void addOptions(OptionSet set) {
-    set.flag("percent", "shares as percentages, with one decimal");
-    set.one(
-        "spread",
-        "ci|sd",
-        "beside a mean, its 95% confidence interval or the seeds' standard deviation; default ci");
-  }
+  /** {@code --percent} and {@code --spread}. */
+  public static final OptionSet OPTIONS = new OptionSet();
+
+  static final Option<Boolean> PERCENT =
+      OPTIONS.flag("percent", "shares as percentages, with one decimal");
+  private static final Option<String> SPREAD =
+      OPTIONS
+          .one(
+              "spread",
+              "ci|sd",
+              "beside a mean, its 95% confidence interval or the seeds' standard deviation")
+          .orElse("ci");
 
   /** Reads those options, and any {@code --bootstrap} and {@code --bold}. */
   public static EstimateStyle of(OptionValues options) {
-    String name = options.text("spread").orElse("ci");
+    String name = SPREAD.get(options);
     Spread spread =
         switch (name) {
           case "ci" -> options.has("bootstrap") ? Spread.BOOTSTRAP : Spread.STUDENT;
           case "sd" -> Spread.DEVIATION;
-          default -> throw UserException.expected("spread", "ci or sd", name);
+          default -> throw SPREAD.expected("ci or sd", name);
         };
     if (spread == Spread.DEVIATION && options.has("bootstrap")) {
-      throw UserException.option(
-          "spread", name, "--bootstrap gives intervals; leave one of the two out");
+      throw SPREAD.refusal(name, "--bootstrap gives intervals; leave one of the two out");
     }
     return new EstimateStyle(
         spread,
-        options.has("percent"),
+        PERCENT.isGiven(options),
         Stream.of("percent", "spread", "bold").anyMatch(options::has));
   }
 

@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Option;
 import dev.garrison.results.records.NoteSummary;
 import dev.garrison.results.records.NoteSummary.Workers;
 import dev.garrison.results.records.Point;
@@ -106,12 +107,13 @@ record NoteMetric(String name, Workers workers, boolean lastOnly, int sign) {
    * Refuses a ranking without a direction, and a note that no run has once every cell has a result.
    */
   void check(OptionValues options, List<Cell> cells) {
-    for (String option : List.of("worst", "best", "bold")) {
-      if (sign == 0 && options.has(option)) {
-        throw UserException.option(
-            option,
-            "needs to know which values of a note are good; add ,better:higher or ,better:lower to --metric");
-      }
+    if (sign == 0) {
+      Option.refuseAny(
+          options,
+          "needs to know which values of a note are good; add ,better:higher or ,better:lower to --metric",
+          Query.WORST,
+          Query.BEST,
+          Query.BOLD);
     }
     List<FinishedRun> runs = cells.stream().flatMap(cell -> cell.runs().values().stream()).toList();
     boolean pending =

@@ -13,6 +13,7 @@ import dev.garrison.compare.sweep.store.SweepFile;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.votes.VoteScores;
@@ -26,35 +27,44 @@ import java.util.stream.Stream;
 /** One question to a sweep's results. One thread. */
 public final class Query {
   private static final int ENOUGH_FOR_BOOTSTRAP = 10;
+
+  /** The options of a query. */
+  public static final OptionSet OPTIONS = new OptionSet();
+
+  public static final Option<String> METRIC =
+      OPTIONS.one(
+          "metric",
+          "NAME",
+          Score.NAMES
+              + "; default last. When running: the score for tuning, the report, and tables that name none");
+  static final Option<List<String>> WORST =
+      OPTIONS.many("worst", "AXIS", "keep the worst along an axis, like attack");
+  private static final Option<List<String>> SELECT =
+      OPTIONS.many("select", "AXIS", "then keep the best on the validation examples");
+  static final Option<List<String>> BEST =
+      OPTIONS.many("best", "AXIS", "then keep the best by the metric itself, which flatters");
+  private static final Option<String> COLUMNS =
+      OPTIONS.one("columns", "AXIS", "a column for each value; in curves, a line");
+  private static final Option<List<String>> COMPARE =
+      OPTIONS.many("compare", "AXIS A B", "paired tests of two values over equal seeds");
+  static final Option<Boolean> BOOTSTRAP =
+      OPTIONS.flag("bootstrap", "BCa intervals in place of Student's t; for ten seeds or more");
+  static final Option<String> BOLD =
+      OPTIONS
+          .with(EstimateStyle.OPTIONS)
+          .one("bold", "AXIS", "the best cells along an axis in bold, like aggregator");
+  static final Option<Boolean> TUNING =
+      OPTIONS.flag("tuning", "the runs of the tuning stage in place of the final ones");
+
   private final OptionValues options;
   private final List<Cell> cells;
   private final Set<String> keys = new LinkedHashSet<>();
   private final Answer answer;
   private final Set<Setting> bold;
 
-  /** Adds the options of a query. */
-  public static void addOptions(OptionSet set) {
-    set.one(
-        "metric",
-        "NAME",
-        Score.NAMES
-            + "; default last. When running: the score for tuning, the report, and tables that name none");
-    set.many("worst", "AXIS", "keep the worst along an axis, like attack");
-    set.many("select", "AXIS", "then keep the best on the validation examples");
-    set.many("best", "AXIS", "then keep the best by the metric itself, which flatters");
-    set.one("columns", "AXIS", "a column for each value; in curves, a line");
-    set.many("compare", "AXIS A B", "paired tests of two values over equal seeds");
-    set.flag("bootstrap", "BCa intervals in place of Student's t; for ten seeds or more");
-    EstimateStyle.addOptions(set);
-    set.one("bold", "AXIS", "the best cells along an axis in bold, like aggregator");
-    set.flag("tuning", "the runs of the tuning stage in place of the final ones");
-  }
-
   /** The options in a line of a grid's {@code tables}. */
   public static OptionValues parse(String line) {
-    OptionSet set = new OptionSet();
-    Where.addOption(set);
-    addOptions(set);
+    OptionSet set = new OptionSet().with(Where.OPTION).with(OPTIONS);
     return Arguments.parse(
         set.options(),
         Splitter.on(' ').omitEmptyStrings().splitToList(line).toArray(String[]::new));
@@ -67,11 +77,10 @@ public final class Query {
    */
   public Query(SweepFile sweep, RunStore store, OptionValues options) {
     this.options = options;
-    boolean tuning = options.has("tuning");
+    boolean tuning = TUNING.isGiven(options);
     cells = Cell.of(sweep.entries().stream().filter(entry -> entry.tuning() == tuning), store);
     if (cells.isEmpty()) {
-      throw UserException.option(
-          "tuning",
+      throw TUNING.refusal(
           tuning
               ? "the grid has no \"tune\"; leave it out"
               : "the sweep has only tuning runs so far; give this option");
@@ -83,7 +92,8 @@ public final class Query {
     List<String> axes = List.copyOf(keys);
     cells.forEach(cell -> keys.addAll(cell.setting().values().keySet()));
     Set<Setting> kept =
-        Set.copyOf(Where.filter(cells.stream().map(Cell::setting).toList(), options.all("where")));
+        Set.copyOf(
+            Where.filter(cells.stream().map(Cell::setting).toList(), Where.OPTION.get(options)));
     cells.removeIf(cell -> !kept.contains(cell.setting()));
     Score score = score();
     List<Cell> scored = new ArrayList<>(cells);
@@ -100,31 +110,31 @@ public final class Query {
             EstimateStyle.of(options),
             reportsBestStep(options),
             chooser(options));
-    for (String axis : options.all("worst")) {
+    for (String axis : WORST.get(options)) {
       all = all.worst(reducible("worst", axis, all));
     }
-    for (String axis : options.all("select")) {
+    for (String axis : SELECT.get(options)) {
       all = all.select(reducible("select", axis, all));
     }
-    for (String axis : options.all("best")) {
+    for (String axis : BEST.get(options)) {
       all = all.best(reducible("best", axis, all));
     }
     answer = all;
     columns();
     bold = winners();
-    if (options.has("compare")) {
+    if (COMPARE.isGiven(options)) {
       compared();
     }
   }
 
   /** Whether a query is about each cell's best step, so that choices among cells must be too. */
   public static boolean reportsBestStep(OptionValues options) {
-    return options.text("metric").orElse("").matches("(best|validated|validation)(:.+)?");
+    return METRIC.find(options).orElse("").matches("(best|validated|validation)(:.+)?");
   }
 
   /** The model's score that a query names; empty for the default, or for a cost like a time. */
   public static Optional<Criterion> metric(OptionValues options) {
-    return options.text("metric").map(Score::named).flatMap(Score::metric);
+    return METRIC.find(options).map(Score::named).flatMap(Score::metric);
   }
 
   /**
@@ -133,20 +143,14 @@ public final class Query {
    */
   public static Optional<Criterion> chooser(OptionValues options) {
     return metric(options)
-        .filter(
-            metric ->
-                !options
-                    .text("metric")
-                    .orElseThrow()
-                    .matches("last|best|validated|validation|loss"));
+        .filter(metric -> !METRIC.get(options).matches("last|best|validated|validation|loss"));
   }
 
   /** Refuses a query about accuracies, for runs that are regressions. */
   public static void refuseAccuracies(OptionValues options) {
-    String name = options.text("metric").orElse("");
+    String name = METRIC.find(options).orElse("");
     if (name.matches("last|best|validated|validation|nodes|(steps|seconds|mb)-to:.*")) {
-      throw UserException.option(
-          "metric", name, "a regression has no accuracy; use rmse, r2, loss or train-loss");
+      throw METRIC.refusal(name, "a regression has no accuracy; use rmse, r2, loss or train-loss");
     }
   }
 
@@ -159,52 +163,49 @@ public final class Query {
         && cells.stream().noneMatch(cell -> cell.isPossible() && cell.runs().isEmpty())) {
       refuseAccuracies(options);
     }
-    String name = options.text("metric").orElse(regression ? "loss" : "last");
-    if ((name.startsWith("validat") || options.has("select"))
+    String name = METRIC.find(options).orElse(regression ? "loss" : "last");
+    if ((name.startsWith("validat") || SELECT.isGiven(options))
         && cells.stream()
             .map(cell -> cell.entries().get(0))
             .noneMatch(entry -> entry.cell().with(entry.tuned()).isValidated())) {
       throw UserException.option(
-          options.has("select") ? "select" : "metric",
+          SELECT.isGiven(options) ? "select" : "metric",
           "the runs have no validation examples; add \"validation\": 0.1 to the grid");
     }
     if (name.equals(EvaluationLine.ATTACK_SUCCESS)
         && cells.stream()
             .noneMatch(cell -> cell.has(name) || (cell.isPossible() && cell.runs().isEmpty()))) {
-      throw UserException.option(
-          "metric", name, "no run has it; add a targeted attack or \"measure-attack\" to the grid");
+      throw METRIC.refusal(
+          name, "no run has it; add a targeted attack or \"measure-attack\" to the grid");
     }
     if (name.equals(VoteScores.CEILING)
         && cells.stream()
             .noneMatch(cell -> cell.has(name) || (cell.isPossible() && cell.runs().isEmpty()))) {
-      throw UserException.option(
-          "metric",
-          name,
-          "no run has it; add \"trainer\": \"ensemble\" and \"measure-attack\" to the grid");
+      throw METRIC.refusal(
+          name, "no run has it; add \"trainer\": \"ensemble\" and \"measure-attack\" to the grid");
     }
     chooser(options)
         .ifPresent(
             metric -> {
               Cell.require(cells, "", metric);
-              if (name.startsWith("validat") || options.has("select")) {
+              if (name.startsWith("validat") || SELECT.isGiven(options)) {
                 Cell.require(cells, EvaluationLine.VALIDATION, metric);
               }
             });
     Score score = Score.named(name);
     score.note().ifPresent(note -> note.check(options, cells));
-    if (options.has("percent") && !score.share() && score.note().isEmpty()) {
-      throw UserException.option(
-          "percent", "the metric %s is not a share; leave it out".formatted(name));
+    if (EstimateStyle.PERCENT.isGiven(options) && !score.share() && score.note().isEmpty()) {
+      throw EstimateStyle.PERCENT.refusal(
+          "the metric %s is not a share; leave it out".formatted(name));
     }
     return score;
   }
 
   private Set<Setting> winners() {
-    if (options.has("bold") && options.has("compare")) {
-      throw UserException.option("bold", "does not go with --compare; leave one of the two out");
+    if (BOLD.isGiven(options) && COMPARE.isGiven(options)) {
+      throw BOLD.refusal("does not go with --compare; leave one of the two out");
     }
-    return options
-        .text("bold")
+    return BOLD.find(options)
         .map(name -> answer.winners(reducible("bold", name, answer)))
         .orElse(Set.of());
   }
@@ -224,13 +225,15 @@ public final class Query {
   /** What the numbers are. */
   public String title() {
     return answer.title()
-        + (options.has("where") ? " (" + String.join(", ", options.all("where")) + ")" : "");
+        + (Where.OPTION.isGiven(options)
+            ? " (" + String.join(", ", Where.OPTION.get(options)) + ")"
+            : "");
   }
 
   /** A sentence on the constant answer, if the table has no column for it. */
   public Optional<String> note() {
     return Optional.of(answer)
-        .filter(all -> options.has("columns"))
+        .filter(all -> COLUMNS.isGiven(options))
         .map(all -> all.constantNote().strip())
         .filter(text -> !text.isEmpty());
   }
@@ -239,10 +242,10 @@ public final class Query {
   public List<String> warnings() {
     int seeds = answer.lines().stream().mapToInt(line -> line.values().size()).max().orElse(0);
     List<String> warnings = new ArrayList<>();
-    if (options.has("bootstrap") && seeds < ENOUGH_FOR_BOOTSTRAP) {
+    if (BOOTSTRAP.isGiven(options) && seeds < ENOUGH_FOR_BOOTSTRAP) {
       warnings.add("--bootstrap: its intervals are too narrow for %d seeds".formatted(seeds));
     }
-    if (options.has("compare")) {
+    if (COMPARE.isGiven(options)) {
       SeedTables.tooFewForTests(seeds).ifPresent(warnings::add);
     }
     long useless = answer.lines().stream().mapToLong(line -> line.cell().useless()).sum();
@@ -272,11 +275,11 @@ public final class Query {
   public EstimateTable estimates(TextTable.Format format) {
     EstimateStyle style = answer.style();
     EstimateTable table;
-    if (options.has("compare")) {
-      List<String> words = options.all("compare");
+    if (COMPARE.isGiven(options)) {
+      List<String> words = COMPARE.get(options);
       TextTable tests = Tables.comparison(answer, compared(), words.get(1), words.get(2));
       table = new EstimateTable(tests, style, style.unit(), (row, column) -> false);
-    } else if (options.has("columns")) {
+    } else if (COLUMNS.isGiven(options)) {
       return Tables.pivot(answer, columns(), bold);
     } else {
       table = Tables.list(answer, bold);
@@ -293,24 +296,23 @@ public final class Query {
   }
 
   private String compared() {
-    List<String> words = options.all("compare");
-    if (words.size() != 3 || options.has("columns")) {
-      throw UserException.expected(
-          "compare", "an axis and two of its values, without --columns", String.join(" ", words));
+    List<String> words = COMPARE.get(options);
+    if (words.size() != 3 || COLUMNS.isGiven(options)) {
+      throw COMPARE.expected(
+          "an axis and two of its values, without --columns", String.join(" ", words));
     }
     String axis = Where.key("compare", words.get(0), answer.axes());
     for (String value : words.subList(1, 3)) {
       if (!answer.values(axis).contains(value)) {
-        throw UserException.expected(
-            "compare", "two of " + String.join(" ", answer.values(axis)), value);
+        throw COMPARE.expected("two of " + String.join(" ", answer.values(axis)), value);
       }
     }
     return axis;
   }
 
   private String columns() {
-    return options
-        .text("columns")
+    return COLUMNS
+        .find(options)
         .map(name -> reducible("columns", name, answer))
         .orElseGet(() -> usualColumns(answer));
   }

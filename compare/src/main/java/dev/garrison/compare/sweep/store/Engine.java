@@ -4,6 +4,7 @@ import com.google.common.base.Splitter;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.process.ChildJvm;
 import java.nio.file.Files;
@@ -46,21 +47,23 @@ public record Engine(String kind, List<String> hosts, String submit) {
   /** What Slurm's default MaxArraySize allows. */
   private static final int MOST_ARRAY_TASKS = 1000;
 
-  /** Adds {@code --on} and {@code --submit}. */
-  public static void addOptions(OptionSet set) {
-    set.one(
-        "on", "WHERE", "local, ssh:HOST,HOST, slurm or spark; the machines share a file system");
-    set.one("submit", "COMMAND", "ssh, sbatch or spark-submit with options of your own");
-  }
+  /** The options that {@link #of} reads. */
+  public static final OptionSet OPTIONS = new OptionSet();
+
+  private static final Option<String> ON =
+      OPTIONS.one(
+          "on", "WHERE", "local, ssh:HOST,HOST, slurm or spark; the machines share a file system");
+  private static final Option<String> SUBMIT =
+      OPTIONS.one("submit", "COMMAND", "ssh, sbatch or spark-submit with options of your own");
 
   /** Reads {@code --on} and {@code --submit}. */
   public static Engine of(OptionValues options) {
-    String on = options.text("on").orElse("local");
+    String on = ON.find(options).orElse("local");
     if (!on.matches("local|slurm|spark|ssh:[^-,][^,]*(,[^-,][^,]*)*")) {
-      throw UserException.expected("on", "local, ssh:HOST,HOST, slurm or spark", on);
+      throw ON.expected("local, ssh:HOST,HOST, slurm or spark", on);
     }
-    if (on.equals("local") && options.has("submit")) {
-      throw UserException.option("submit", "goes with --on ssh:HOST, slurm or spark");
+    if (on.equals("local") && SUBMIT.isGiven(options)) {
+      throw SUBMIT.refusal("goes with --on ssh:HOST, slurm or spark");
     }
     if (on.equals("spark") && options.has("processes")) {
       throw UserException.option("processes", "Spark decides that; leave it out");
@@ -71,7 +74,7 @@ public record Engine(String kind, List<String> hosts, String submit) {
         kind.equals("ssh")
             ? Splitter.on(',').splitToList(on.substring("ssh:".length()))
             : List.of(),
-        options.text("submit").orElse(PROGRAMS.get(kind)));
+        SUBMIT.find(options).orElse(PROGRAMS.get(kind)));
   }
 
   /** Whether the runs are made on this machine. */
@@ -165,10 +168,8 @@ public record Engine(String kind, List<String> hosts, String submit) {
         .findFirst()
         .orElseThrow(
             () ->
-                UserException.option(
-                    "on",
-                    "spark",
-                    "garrison-spark.jar is not built; run mvn -B package -DskipTests"))
+                ON.refusal(
+                    "spark", "garrison-spark.jar is not built; run mvn -B package -DskipTests"))
         .toString();
   }
 }

@@ -82,7 +82,7 @@ class QueryTest {
         "--worst attack | a,x,2,0.7100,0.5829,0.8371",
         "--worst attack --best aggregator | x,a,2,0.7100",
         "--worst attack --select aggregator | x,b,2,0.5100",
-        "--wo attack --se aggregator --bo | x,b,2,0.5100",
+        "--wo attack --se aggregator --boo | x,b,2,0.5100",
         "--metric best | a,none,2,0.9900",
         "--metric validated | a,none,2,0.3000",
         "--metric steps-to:0.5 | a,none,2,1.0000",
