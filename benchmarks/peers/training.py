@@ -46,7 +46,7 @@ def colour_images(folder: Path) -> str:
     draws, file = numpy.random.default_rng(0), folder / "images.npz"
     inputs = {f"x_{part}": draws.integers(256, size=(n, 32, 32, 3), dtype="uint8") for part, n in EXAMPLES.items()}
     numpy.savez(file, **inputs, **{f"y_{part}": numpy.arange(n) % 10 for part, n in EXAMPLES.items()})
-    return f"npz,file:{file}"
+    return f"npz,file:{file},scale:false"
 
 
 def garrison_step(

@@ -98,12 +98,8 @@ def test_follows_a_new_address_and_sends_its_host_though_no_certificate_has_it(j
 
 @both
 @pytest.mark.parametrize("encoding", ["utf-8-sig", "utf-16"])
-def test_reads_an_invitation_that_is_quoted_in_a_mail(encoding, join, server):
-    def mail(text):
-        quoted = f"Grüezi,\n{text}\nBye".replace("  ", "\xa0 ").replace("\n", "\r\n> > ")
-        return quoted.encode(encoding)
-
-    server.invite(mail)
+def test_reads_an_invitation_with_a_byte_order_mark(encoding, join, server):
+    server.invite(lambda text: text.encode(encoding))
     join()
 
 
@@ -112,6 +108,7 @@ def test_reads_an_invitation_that_is_quoted_in_a_mail(encoding, join, server):
     "change, cause",
     [
         ({"mail": lambda text: b"[]"}, "not an invitation"),
+        ({"mail": lambda text: f"Here it is:\n> {text}".encode()}, "quoting of a mail"),
         ({"format": 99}, "upgrade"),
         ({"fingerprint": "00"}, "damaged"),
         ({"address": "127.0.0.1:70000"}, "HOST:PORT"),

@@ -15,7 +15,7 @@ from garrison._errors import GarrisonError
 class Invitation:
     def __init__(self, file: Path) -> None:
         try:
-            given = json.loads(_without_mail(file.read_bytes()))
+            given = json.loads(file.read_bytes())
             _formats.check_format(file, given["format"], _formats.SITES)
             self.address, self.token = str(given["address"]), str(given["token"])
             self.token_hash = hashlib.sha256(self.token.encode()).hexdigest()[:16]
@@ -27,14 +27,10 @@ class Invitation:
         except (KeyError, RecursionError, TypeError, ValueError):
             whole = False
         if not whole:
-            raise GarrisonError(f"{file}: not an invitation, or a damaged one; ask for it again")
+            raise GarrisonError(
+                f"{file}: not an invitation, or a damaged one; ask for it again,"
+                " as a file without the text or quoting of a mail"
+            )
         form = re.fullmatch(r"[\w.:\[\]-]+:([0-9]{1,5})", self.address)
         if not (form and 0 < int(form[1]) < 2**16):
             raise GarrisonError(f"{file}: address: expected HOST:PORT, got {self.address[:80]!r}")
-
-
-def _without_mail(data: bytes) -> str:
-    """Drops what a mail adds: text around the object, quoting, and no-break spaces."""
-    text = data.decode(json.detect_encoding(data), "replace").replace("\N{NO-BREAK SPACE}", " ")
-    text = re.sub(r"(?m)^>[> ]*", "", text)
-    return text[text.index("{") : text.rindex("}") + 1]

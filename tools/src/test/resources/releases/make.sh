@@ -61,7 +61,7 @@ while read -r -u 3 -a words; do
     tail -n 1 "$name.again/metrics.csv" | grep -o '[^,]*$' >"$here/$1/$name.checksum"
   fi
   prune "$name"
-  find "$name" \( -name sweep.json -o -name manifest.json \) -exec sed -i "s|$work/||" {} +
+  find "$name" \( -name sweep.json -o -name '*manifest.json' \) -exec sed -i "s|$work/||" {} +
   mv "$name" "$here/$1/"
 done 3<"$here/$1/commands.txt"
 

@@ -3,6 +3,7 @@ package dev.garrison.core;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSetMultimap;
+import com.google.common.collect.ImmutableTable;
 import com.google.gson.JsonObject;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
@@ -110,6 +111,13 @@ public final class Retired {
       ImmutableSetMultimap.of(
           "csv", "reading:literal", "csv", "notation:whole-file", "imagenet", "revision:1");
 
+  /** The defaults that plugins had up to {@link #LAST_FORMAT}, by the name of their plugin. */
+  private static final ImmutableTable<String, String, String> EARLIER_DEFAULTS =
+      ImmutableTable.<String, String, String>builder()
+          .put("imagenet", "augment", "standard")
+          .put("npz", "scale", "false")
+          .buildOrThrow();
+
   /** The earlier simple names of bundled classes. A class that only moves needs no entry. */
   private static final ImmutableMap<String, String> RENAMED =
       ImmutableMap.of("Random", "RandomRows");
@@ -160,6 +168,13 @@ public final class Retired {
         argumentsOf(type).containsKey("revision")
             && spec.args().getOrDefault("revision", "").matches("[34]");
     return thorough && !spec.args().containsKey("isolated") ? spec.set("isolated", "false") : spec;
+  }
+
+  /** Returns a plugin of an earlier release's command with the defaults that have changed since. */
+  public static PluginSpec withEarlierDefaults(PluginSpec spec) {
+    Map<String, String> args = new LinkedHashMap<>(spec.args());
+    EARLIER_DEFAULTS.row(spec.name()).forEach(args::putIfAbsent);
+    return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
   }
 
   /** Refuses the data of a new run if they ask for a reading that only stored runs may have. */

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +13,8 @@ import java.util.List;
 
 /** Reads the file of {@code --config} on the driver, since executors do not see its files. */
 final class InlineConfig {
+  private static final String EXPECTED = "expected a JSON object of options, saved as UTF-8";
+
   private InlineConfig() {}
 
   /** The same options, with the file's text in the place of its name. */
@@ -26,6 +30,8 @@ final class InlineConfig {
     if (at > 0 && at < all.size() && !all.get(at).strip().startsWith("{")) {
       try {
         all.set(at, text(Path.of(all.get(at))));
+      } catch (CharacterCodingException e) {
+        throw new Refusal("--config " + all.get(at) + ": " + EXPECTED);
       } catch (IOException e) {
         throw new Refusal("--config " + all.get(at) + ": cannot be read on the driver: " + e);
       }
@@ -38,11 +44,11 @@ final class InlineConfig {
     Path file = Files.isDirectory(path) ? path.resolve("run.json") : path;
     byte[] bytes = Files.readAllBytes(file);
     boolean utf16 = bytes.length > 0 && Byte.toUnsignedInt(bytes[0]) >= 0xfe;
-    String text = new String(bytes, utf16 ? UTF_16 : UTF_8).replaceFirst("^\uFEFF", "");
-    // Other encodings leave replacement characters, or zeros, which no command line can carry
-    if (text.contains("\uFFFD") || text.contains("\0") || !text.contains("{")) {
-      throw new Refusal("--config " + file + ": expected a JSON object of options, saved as UTF-8");
+    String text = (utf16 ? UTF_16 : UTF_8).newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
+    // No command line can carry a zero.
+    if (text.contains("\0") || !text.contains("{")) {
+      throw new Refusal("--config " + file + ": " + EXPECTED);
     }
-    return text;
+    return text.replaceFirst("^\uFEFF", "");
   }
 }

@@ -1,9 +1,11 @@
 package dev.garrison.core.text;
 
-import static java.nio.charset.StandardCharsets.UTF_16;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Ascii;
+import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -20,13 +22,20 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The reader of users' text files. It unpacks gzip, recognizes UTF-8, UTF-16 and UTF-32, and skips
- * a byte-order mark. Every failure is a {@link UserException} that begins with the file's name; an
- * undecodable byte is never replaced. One thread.
+ * The reader of users' text files. It unpacks gzip, and decodes UTF-8, or the encoding that a
+ * byte-order mark or the user names. Every failure is a {@link UserException} that begins with the
+ * file's name; an undecodable byte is never replaced. One thread.
  */
 public final class UserText extends Reader {
   /** The largest file that {@link #readAll} and {@link #lines} take, after unpacking. */
   public static final int MAX_BYTES = 64 << 20;
+
+  private static final String MARK = "\uFEFF";
+
+  /** The mark of UTF-32LE begins with that of UTF-16LE, so it comes first. */
+  private static final ImmutableList<Charset> UNICODE =
+      ImmutableList.of(
+          Charset.forName("UTF-32LE"), Charset.forName("UTF-32BE"), UTF_16LE, UTF_16BE, UTF_8);
 
   private final Path file;
   private final InputStream in;
@@ -34,13 +43,9 @@ public final class UserText extends Reader {
   private final CharBuffer chars = CharBuffer.allocate(1 << 16).flip();
   private CharsetDecoder decoder;
 
-  /** Whether Windows-1252 is still possible: nothing names an encoding, and all so far is ASCII. */
-  private boolean undecided;
-
   /** A zero byte betrays a binary file, unless the user has said that it is text. */
   private boolean zerosAllowed;
 
-  private boolean guessed;
   private boolean ended;
   private long line = 1;
   private long column = 1;
@@ -54,12 +59,12 @@ public final class UserText extends Reader {
   /**
    * Opens a file of any size for streaming.
    *
-   * @param encoding what the user named; a byte-order mark overrides it. Without either, a file
-   *     whose first non-ASCII byte is not UTF-8 is read as Windows-1252; see {@link #guess}
+   * @param encoding what the user named; a byte-order mark overrides it. Without either, it is
+   *     UTF-8
    */
   public static UserText open(Path file, Optional<Charset> encoding) {
     try {
-      return new UserText(file, UserBytes.open(file)).start(encoding, true);
+      return new UserText(file, UserBytes.open(file)).start(encoding);
     } catch (IOException e) {
       throw UserBytes.unreadable(file, e);
     }
@@ -76,38 +81,37 @@ public final class UserText extends Reader {
   }
 
   /**
-   * A file's bytes for a model of bytes: UTF-16 and UTF-32 become UTF-8, a byte-order mark is
-   * removed, and everything else stays as it is.
+   * A file's bytes for a model of bytes: a text with a byte-order mark becomes UTF-8 without one,
+   * and everything else stays as it is.
    */
   public static byte[] corpus(Path file, int limit) {
     byte[] all = UserBytes.read(file, limit);
-    return Encodings.marked(all)
-        .or(() -> Encodings.unmarkedUtf16(all))
-        .map(
-            charset ->
-                charset.equals(UTF_8)
-                    ? Arrays.copyOfRange(all, Encodings.mark(UTF_8).length, all.length)
-                    : decode(file, all).getBytes(UTF_8))
-        .orElse(all);
+    Optional<Charset> marked = marked(ByteBuffer.wrap(all));
+    if (marked.isEmpty()) {
+      return all;
+    }
+    return marked.get().equals(UTF_8)
+        ? Arrays.copyOfRange(all, MARK.getBytes(UTF_8).length, all.length)
+        : decode(file, all).getBytes(UTF_8);
   }
 
-  /** The encoding of a name, in Java's or Python's spelling. */
+  /**
+   * The encoding of a name, in Java's or Python's spelling. As in Python, {@code cp932} and its
+   * like are Microsoft's code pages rather than IBM's, and UTF-16 without a mark is little-endian.
+   */
   public static Charset encoding(String name) {
     String known =
         Ascii.toLowerCase(name)
             .replaceFirst("^latin[-_]", "latin")
-            .replaceFirst("^utf[-_]?(\\d+)[-_]?(?:sig|([lb]e))?$", "utf-$1$2");
+            .replaceFirst("^utf[-_]?(\\d+)[-_]?(?:sig|([lb]e))?$", "utf-$1$2")
+            .replaceFirst("^utf-16$", "utf-16le")
+            .replaceFirst("^cp(874|932|949|950)$", "ms$1");
     try {
       return Charset.forName(known);
     } catch (IllegalArgumentException e) {
       throw new UserException(
           "expected an encoding such as utf-8, utf-16 or windows-1252, got \"" + name + "\"", e);
     }
-  }
-
-  /** The encoding that had to be guessed for the text so far. The caller tells the user. */
-  public Optional<Charset> guess() {
-    return guessed ? Optional.of(decoder.charset()) : Optional.empty();
   }
 
   @Override
@@ -132,7 +136,7 @@ public final class UserText extends Reader {
   private static String decode(Path file, byte[] all) {
     StringBuilder text = new StringBuilder();
     try (UserText reader =
-        new UserText(file, new ByteArrayInputStream(all)).start(Optional.empty(), false)) {
+        new UserText(file, new ByteArrayInputStream(all)).start(Optional.empty())) {
       while (reader.decodeMore()) {
         text.append(reader.chars.array(), 0, reader.chars.limit());
       }
@@ -140,32 +144,28 @@ public final class UserText extends Reader {
     return text.toString();
   }
 
-  private UserText start(Optional<Charset> named, boolean mayGuess) {
+  private static Optional<Charset> marked(ByteBuffer head) {
+    for (Charset charset : UNICODE) {
+      ByteBuffer mark = ByteBuffer.wrap(MARK.getBytes(charset));
+      if (head.slice(0, Math.min(head.limit(), mark.limit())).equals(mark)) {
+        return Optional.of(charset);
+      }
+    }
+    return Optional.empty();
+  }
+
+  private UserText start(Optional<Charset> named) {
     try {
       fill();
-      byte[] head = Arrays.copyOf(bytes.array(), Math.min(bytes.limit(), Encodings.HEAD));
-      Optional<String> binary = Encodings.binaryFormat(head);
-      if (binary.isPresent()) {
-        throw new UserException(
-            "%s: is not text but %s; unpack it if it is an archive, or export it as text such as CSV"
-                .formatted(file, binary.get()));
-      }
-      Optional<Charset> marked = Encodings.marked(head);
-      marked.ifPresent(charset -> bytes.position(Encodings.mark(charset).length));
-      // The name "UTF-16" leaves the byte order open
-      Optional<Charset> known =
-          marked
-              .or(() -> named.filter(charset -> !charset.equals(UTF_16)))
-              .or(() -> Encodings.unmarkedUtf16(head))
-              .or(() -> named);
-      decoder = known.orElse(UTF_8).newDecoder();
-      undecided = mayGuess && known.isEmpty();
-      zerosAllowed = named.isPresent();
-      return this;
     } catch (UserException e) {
       close();
       throw e;
     }
+    Optional<Charset> marked = marked(bytes);
+    marked.ifPresent(charset -> bytes.position(MARK.getBytes(charset).length));
+    decoder = marked.or(() -> named).orElse(UTF_8).newDecoder();
+    zerosAllowed = named.isPresent();
+    return this;
   }
 
   /** Replaces the decoded characters by the next ones; false at the end of the file. */
@@ -175,12 +175,8 @@ public final class UserText extends Reader {
       if (chars.flip().hasRemaining()) {
         track();
         return true;
-      } else if (result.isError() && undecided) {
-        decoder = Encodings.WINDOWS.newDecoder();
-        undecided = false;
-        guessed = true;
       } else if (result.isError()) {
-        throw refusal("not text in " + (guessed ? "UTF-8 or " : "") + decoder.charset());
+        throw refusal("it has another encoding, or is an archive or another binary file");
       } else if (ended) {
         return false;
       } else {
@@ -208,9 +204,9 @@ public final class UserText extends Reader {
         line += c == '\n' && previous == '\r' ? 0 : 1;
         column = 1;
       } else if (c == 0 && !zerosAllowed) {
-        throw refusal("not text: it has a zero byte");
+        throw refusal(
+            "it has a zero byte, as do archives, other binary files and UTF-16 without a byte-order mark");
       } else {
-        undecided &= c < 128;
         column++;
       }
       previous = c;
@@ -219,7 +215,8 @@ public final class UserText extends Reader {
 
   private UserException refusal(String problem) {
     return new UserException(
-            "%s: cannot be read: %s (line %d, column %d)".formatted(file, problem, line, column))
+            "%s: cannot be read: not text in %s (line %d, column %d): %s"
+                .formatted(file, decoder.charset(), line, column, problem))
         .withRemedy("save it as text in UTF-8");
   }
 }

@@ -1,7 +1,6 @@
 package dev.garrison.core.text;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
-import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -19,12 +18,15 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UserTextTest {
   @TempDir Path dir;
@@ -39,11 +41,8 @@ class UserTextTest {
         random
             .ints(trial < 2 ? 70_000 : random.nextInt(300), 0, alphabet.length)
             .forEach(k -> built.appendCodePoint(alphabet[k]));
-        boolean marked = trial % 2 == 0 || encoding.contains("32");
-        String text =
-            marked || encoding.equals("UTF-8")
-                ? built.toString()
-                : built.toString().replace("😀", "");
+        boolean marked = trial % 2 == 0 || !encoding.equals("UTF-8");
+        String text = built.toString();
         byte[] bytes = ((marked ? "\uFEFF" : "") + text).getBytes(Charset.forName(encoding));
         int cut = random.nextInt(bytes.length);
         Path file =
@@ -61,22 +60,27 @@ class UserTextTest {
   }
 
   @Test
-  void windows1252IsGuessedHoweverLateItShows() throws IOException {
+  void anotherEncodingIsRefusedHoweverLateItShows() throws IOException {
     for (int length : new int[] {0, 65_535, 65_536, 200_000}) {
-      String text = "a".repeat(length) + "é 5 €";
-      try (UserText reader =
-          UserText.open(write(text.getBytes(Encodings.WINDOWS)), Optional.empty())) {
-        assertEquals(text, CharStreams.toString(reader));
-        assertEquals(Optional.of(Encodings.WINDOWS), reader.guess());
-      }
+      assertRefused(
+          ("a".repeat(length) + "é 5").getBytes(ISO_8859_1),
+          "not text in UTF-8 (line 1, column %d): it has another encoding".formatted(length + 1));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"cp932, 954f968a8775, 桧槙㎡", "CP949, 8141, 갂", "cp950, a3e1, €"})
+  void codePagesAreMicrosofts(String name, String bytes, String text) throws IOException {
+    Path file = write(HexFormat.of().parseHex(bytes));
+    assertEquals(text, stream(file, Optional.of(UserText.encoding(name))));
   }
 
   @Test
   void aNamedEncodingIsUsed() throws IOException {
     Charset cyrillic = UserText.encoding("cp1251");
     assertEquals("да", stream(write("да".getBytes(cyrillic)), Optional.of(cyrillic)));
-    assertEquals("ab", stream(write("ab".getBytes(UTF_16LE)), Optional.of(UTF_16)));
+    assertEquals(
+        "ab", stream(write("ab".getBytes(UTF_16LE)), Optional.of(UserText.encoding("utf-16"))));
     assertEquals(UTF_8, UserText.encoding("utf-8-sig"));
     assertEquals(UTF_16LE, UserText.encoding("utf_16_le"));
     assertEquals(ISO_8859_1, UserText.encoding("Latin-1"));
@@ -88,8 +92,9 @@ class UserTextTest {
     assertRefused(
         Bytes.concat("é\r\nab".getBytes(UTF_8), "é!".getBytes(ISO_8859_1)),
         "not text in UTF-8 (line 2, column 3)");
-    assertRefused("PK\3\4".getBytes(UTF_8), "a zip archive");
-    assertRefused("abcdefg\0".getBytes(UTF_8), "zero byte (line 1, column 8)");
+    assertRefused("PK\3\4\24\0".getBytes(UTF_8), "archives");
+    assertRefused("abcdefg\0".getBytes(UTF_8), "(line 1, column 8): it has a zero byte");
+    assertRefused("ab".getBytes(UTF_16LE), "UTF-16 without a byte-order mark");
     assertRefused(Arrays.copyOf(gzip("some text".getBytes(UTF_8)), 15), "ends too early");
   }
 

@@ -29,6 +29,11 @@ final class Dates {
               + PART
               + "(?:st|nd|rd|th)?([.,] |[-/. ])(\\d{1,4}+)");
   private static final Pattern COMPACT = Pattern.compile("(\\d{4})(\\d\\d)(\\d\\d)");
+
+  /** Year, month and day as Chinese, Japanese and Korean write them. */
+  private static final Pattern EAST_ASIAN =
+      Pattern.compile("^(\\d{4})[年년] ?(\\d\\d?)[月월] ?(\\d\\d?)[日일] ?");
+
   private static final Pattern TIME =
       Pattern.compile(
           "(?:t|,? +)([01]?\\d|2[0-3]):([0-5]\\d)(?::([0-5]\\d(?:\\.\\d+)?))?\\h?([ap]m)? ?(z|utc|gmt)?(?:([-+])([01]\\d):?([0-5]\\d)?)?");
@@ -42,7 +47,9 @@ final class Dates {
         || CharMatcher.inRange('0', '9').matchesNoneOf(cell)) {
       return Readings.NONE;
     }
-    String text = cell.toLowerCase(Locale.ROOT);
+    Matcher eastAsian = EAST_ASIAN.matcher(cell);
+    String written = eastAsian.lookingAt() ? eastAsian.replaceFirst("$1-$2-$3 ").strip() : cell;
+    String text = written.toLowerCase(Locale.ROOT);
     Matcher date = DATE.matcher(text);
     if (!date.lookingAt()) {
       Matcher compact = COMPACT.matcher(text);

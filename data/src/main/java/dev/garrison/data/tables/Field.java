@@ -34,13 +34,12 @@ final class Field {
   private final boolean learns;
 
   private Optional<DatePart> part = Optional.empty();
-  private Optional<Mistake> mistake = Optional.empty();
   private Optional<Column.Text> textColumn = Optional.empty();
   private long emptyTexts;
   private Optional<VectorEncoder> vectors = Optional.empty();
   private Optional<SparseCell> lastText = Optional.empty();
   private boolean anyWord;
-  private boolean skipsMistakes;
+  private int toleratedSources;
   private Predicate<String> learnable = word -> true;
   private final Set<String> blamedSources = new LinkedHashSet<>();
   private boolean marksGaps;
@@ -182,13 +181,18 @@ final class Field {
     learnable = words;
   }
 
-  /** Lets the cells that cannot be read count as missing. */
-  void skipMistakes() {
-    skipsMistakes = true;
+  /** Lets the unreadable cells of up to this many sources count as missing. */
+  void tolerate(int sources) {
+    toleratedSources = sources;
   }
 
-  boolean skipsMistakes() {
-    return skipsMistakes;
+  /** Returns whether an unreadable cell counts as missing, and remembers its source. */
+  boolean tolerates(Mistake found) {
+    if (toleratedSources <= 0 || found.source().isEmpty()) {
+      return false;
+    }
+    blamedSources.add(found.source());
+    return blamedSources.size() <= toleratedSources;
   }
 
   /** The raw value of a cell that is not missing; NaN for a word that the schema lacks. */
@@ -209,7 +213,7 @@ final class Field {
       emptyTexts += lastText().indices().length == 0 ? 1 : 0;
       return lastText().digest();
     } else if (parser.isPresent()) {
-      double value = parser.get().parse(row);
+      double value = parse(row);
       if (Double.isNaN(value)) {
         throw Mistake.inCell(
             row,
@@ -228,6 +232,14 @@ final class Field {
       return part.isPresent() ? number(row, part.get().of(value)) : value;
     }
     return learnable.test(cell(row)) ? number(row, cell(row)) : Double.NaN;
+  }
+
+  private double parse(Row row) throws Mistake {
+    try {
+      return parser.orElseThrow().parse(row);
+    } catch (Mistake e) {
+      throw learns ? e.followedBy(argument(Kind.CATEGORY).within(", or say %s")) : e;
+    }
   }
 
   private double number(Row row, String cell) {
@@ -337,21 +349,6 @@ final class Field {
 
   Extremes extremes() {
     return extremes;
-  }
-
-  void blame(Mistake found) {
-    mistake = mistake.or(() -> Optional.of(found));
-    blamedSources.add(found.source());
-  }
-
-  /** Returns the sources that have a mistake in this column. */
-  Set<String> blamedSources() {
-    return blamedSources;
-  }
-
-  /** The first mistake among its cells. */
-  Optional<Mistake> mistake() {
-    return mistake;
   }
 
   String cell(Row row) {

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -54,11 +55,18 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
     all.stream().filter(field -> columns.contains(field.name())).forEach(Field::allowAnyWord);
   }
 
-  /** Lets unreadable cells count as missing in these columns, and in the parts of their dates. */
-  void skipMistakesIn(Set<String> columns) {
-    List<Integer> positions =
-        written().filter(field -> columns.contains(field.name())).map(Field::position).toList();
-    all.stream().filter(field -> positions.contains(field.position())).forEach(Field::skipMistakes);
+  /** Lets some sources have unreadable cells in these columns, and in the parts of their dates. */
+  void tolerate(Set<String> columns, int sources) {
+    Set<Integer> positions =
+        written()
+            .filter(field -> columns.contains(field.name()))
+            .map(Field::position)
+            .collect(Collectors.toSet());
+    for (Field field : all) {
+      if (positions.contains(field.position())) {
+        field.tolerate(sources);
+      }
+    }
   }
 
   /** The units of the cells so far, by column. */

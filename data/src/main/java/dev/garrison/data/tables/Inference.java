@@ -16,6 +16,7 @@ import dev.garrison.experiments.schema.TableLimits;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -54,8 +55,8 @@ final class Inference {
   /** Hashes of each column's different words, up to the limit, where identifiers are dropped. */
   private final SetMultimap<Integer, Integer> words = HashMultimap.create();
 
-  /** Columns whose cells are all taken as they are written. */
-  private final Set<String> asWords;
+  /** Columns of amounts or dates, in which a minority of the sources may have unreadable cells. */
+  private final Set<String> tolerant = new HashSet<>();
 
   private final Optional<SourceColumn> source;
   private Optional<SourceVote> vote = Optional.empty();
@@ -70,8 +71,7 @@ final class Inference {
   private boolean sharded;
   private ShardOrigin origin = ShardOrigin.FILES;
 
-  Inference(TableFile file, TableRequest request, TableOptions options, Set<String> asWords) {
-    this.asWords = asWords;
+  Inference(TableFile file, TableRequest request, TableOptions options) {
     this.options = options;
     this.file = file;
     this.request = request;
@@ -237,6 +237,11 @@ final class Inference {
     return strayLabels.isPresent() && strayLabels.get().test(row);
   }
 
+  /** Lets a minority of the sources have unreadable amounts and dates, which count as missing. */
+  void tolerateFewSources(Fields fields) {
+    fields.tolerate(tolerant, (file.sources().count() - 1) / 2);
+  }
+
   /** What was seen of a column; empty if an argument gives its kind. */
   Optional<ColumnSurvey> guessed(int position) {
     return declared.containsKey(position) ? Optional.empty() : Optional.of(surveys.get(position));
@@ -258,7 +263,7 @@ final class Inference {
 
   /** Returns the unit that all words of most sources have, among the file's first rows. */
   private Optional<String> unitOfMostSources(int k) {
-    if (source.isEmpty() || !options.readsBySource() || !Fallbacks.guessesCells(request)) {
+    if (source.isEmpty() || !options.readsBySource() || !request.guessesCells()) {
       return Optional.empty();
     }
     Map<String, List<Row>> bySource =
@@ -328,7 +333,7 @@ final class Inference {
       // The guess of its kind leaves it out, for a reason that tells more.
       return;
     }
-    boolean listed = summarizes && (kind(k) == Kind.CATEGORY || asWords.contains(name));
+    boolean listed = summarizes && kind(k) == Kind.CATEGORY;
     if (key.name() != KeyName.NONE || listed || (summarizes && unusable)) {
       declared.put(k, Kind.DROP);
       tellOfKey(k);
@@ -522,9 +527,7 @@ final class Inference {
     if (survey.kind() == Kind.CATEGORY && !file.format().literal()) {
       adviseOnDurations(k);
     }
-    if (asWords.contains(names.get(k))) {
-      return Kind.CATEGORY;
-    } else if (options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k)) {
+    if (options.identifiers() == TableOptions.Identifiers.DROP && isIdentifier(k)) {
       tellOfIdentifier(k);
       return Kind.DROP;
     } else if (file.format().literal()) {
@@ -685,9 +688,7 @@ final class Inference {
         declared.getOrDefault(
             label,
             task.orElse(
-                surveys.get(label).holdsClasses()
-                        || strayLabels.isPresent()
-                        || asWords.contains(names.get(label))
+                surveys.get(label).holdsClasses() || strayLabels.isPresent()
                     ? Kind.CATEGORY
                     : Kind.NUMBER));
     if (kind == Kind.DROP || kind == Kind.DATE || kind == Kind.TEXT || kind != task.orElse(kind)) {
@@ -717,8 +718,11 @@ final class Inference {
       return Field.ofText(
           file, k, new Column.Text(names.get(k), buckets, TextHashing.REVISION), true);
     } else if (kind != Kind.CATEGORY) {
-      if (!sharded && !declared.containsKey(k) && Fallbacks.guessesCells(request)) {
-        survey.parser(kind).bySource().ifPresent(SourceNotation::allowWords);
+      if (!sharded && !declared.containsKey(k) && request.guessesCells()) {
+        survey.parser(kind).bySource().ifPresent(SourceNotation::leaveDatesOpen);
+        if (survey.holdsLiteralWords() && (survey.hasUnits() || !survey.holdsManyNumbers())) {
+          tolerant.add(names.get(k));
+        }
       }
       return Field.ofValues(
           k,
@@ -729,7 +733,7 @@ final class Inference {
           true);
     }
     Predicate<String> usual;
-    if (!markers || asWords.contains(names.get(k)) || hasOwnNulls(k)) {
+    if (!markers || hasOwnNulls(k)) {
       usual = String::isEmpty;
     } else if (kind(k) == Kind.NUMBER && !declared.containsKey(k)) {
       usual = MissingValues::amongNumbers;

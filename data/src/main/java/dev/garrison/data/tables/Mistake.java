@@ -1,6 +1,7 @@
 package dev.garrison.data.tables;
 
 import dev.garrison.data.notes.Harm;
+import dev.garrison.data.notes.ListArgument;
 import dev.garrison.data.notes.TableNote;
 import java.util.function.Supplier;
 
@@ -26,6 +27,11 @@ final class Mistake extends Exception {
   /** Returns a mistake in one cell, which a refusal groups with those of other columns. */
   static Mistake inCell(Row row, Supplier<TableNote> problem) {
     return new Mistake(row.line(), row.source(), problem);
+  }
+
+  /** Returns the same mistake with a further remedy. */
+  Mistake followedBy(ListArgument remedy) {
+    return new Mistake(line, source, () -> problem.get().followedBy(remedy));
   }
 
   String source() {

@@ -56,7 +56,6 @@ final class Mistakes {
    * columns.
    */
   void addCell(Field field, Row row, Mistake mistake) {
-    field.blame(mistake);
     if (!field.isComputed() && !file.isHeading(row)) {
       Map<String, TableNote> cells =
           badCells.computeIfAbsent(field, unused -> new LinkedHashMap<>());

@@ -4,30 +4,8 @@ import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Names other readings of a table whose columns were guessed, above all the literal one. */
+/** Names other readings of a table whose columns were guessed. */
 record OtherReadings(TableRequest request, TableFile file, Inference inference, Fields fields) {
-  /**
-   * Whether a column that cannot be read may become words, as it does in the literal reading. Many
-   * different numbers are quantities, and as words they would only give a useless model.
-   */
-  boolean mayBeWords(String name) {
-    int position = file.names().find(name).orElseThrow();
-    boolean label = position == fields.label().position();
-    return inference
-        .guessed(position)
-        .filter(
-            survey ->
-                label
-                    ? request
-                        .classes()
-                        .orElse(
-                            !survey.holdsManyNumbers()
-                                && (survey.holdsClasses() || survey.holdsLiteralWords()))
-                    : survey.holdsLiteralWords()
-                        && (survey.hasUnits() || !survey.holdsManyNumbers()))
-        .isPresent();
-  }
-
   /** Warns of a regression whose label may hold classes. */
   void warnOfTask(Rows rows) {
     Field label = fields.label();

@@ -219,7 +219,7 @@ final class RawRows {
       try {
         values[k] = lacking[k] ? gap(row, field, label) : value(row, field, label);
       } catch (Mistake e) {
-        if (field.skipsMistakes() && !field.cell(row).isEmpty()) {
+        if (!field.cell(row).isEmpty() && field.tolerates(e)) {
           skip(field, e);
           values[k] = Double.NaN;
           usable &= !dropsRowFor(field);

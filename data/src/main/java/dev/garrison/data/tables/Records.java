@@ -26,6 +26,8 @@ final class Records implements RowSource {
   private static final Pattern LINE = Pattern.compile("[^\\r\\n]*+(?:\\r\\n?|\\n)");
   private static final Pattern JSON =
       Pattern.compile("\\s*+\\[?\\s*+\\{\\s*+\"[^\"\\r\\n]*+\"\\s*+:[^\\t\\r\\n]*+(?:\\R|$)");
+  private static final String NAME_THE_ENCODING =
+      ", or say encoding:NAME (in garrison predict, --table encoding:NAME) with a name like windows-1252, windows-1250, cp932 or utf-16";
   private static final int CHUNK = 1 << 16;
 
   private final UserText text;
@@ -111,16 +113,6 @@ final class Records implements RowSource {
     try {
       rowLength = 0;
       if (!records.hasNext()) {
-        if (text.guess().isPresent()) {
-          notes.findings().addSharedChoice(SharedChoice.ENCODING, 0);
-        }
-        text.guess()
-            .ifPresent(
-                guess ->
-                    notes.warn(
-                        "is not UTF-8, and is read as "
-                            + guess
-                            + "; if letters look wrong, say encoding:NAME"));
         return null;
       }
     } catch (UncheckedIOException e) {
@@ -199,7 +191,7 @@ final class Records implements RowSource {
       return text.read(target, offset, length);
     } catch (UserException e) {
       throw new UserException(
-          "csv: " + e.getMessage() + (e.remedy().isPresent() ? ", or say encoding:NAME" : ""), e);
+          "csv: " + e.getMessage() + (e.remedy().isPresent() ? NAME_THE_ENCODING : ""), e);
     }
   }
 

@@ -115,7 +115,7 @@ public final class SampledSchema {
       if (byShard) {
         surveyed.sources().readFromRows();
       }
-      Inference inference = new Inference(surveyed, settled, options, Set.of()).ofShards(origin);
+      Inference inference = new Inference(surveyed, settled, options).ofShards(origin);
       Fields fields = (summarizes ? inference.ofSummary() : inference).fields();
       file.checkConversions(fields);
       Rows rows = readable(file, fields, request, SourceColumn.of(file, options, row -> false));

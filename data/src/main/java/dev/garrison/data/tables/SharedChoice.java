@@ -6,7 +6,6 @@ public enum SharedChoice {
   NOTATION("the file's decimal mark or date order", "notation:by-source"),
   DECIMAL_MARK("another source's decimal mark", "decimal:point or decimal:comma"),
   DATE_ORDER("another source's date order", "date-order:day-first or date-order:month-first"),
-  ENCODING("the file's encoding", "encoding:NAME"),
   JOINED_ROWS("which lines quotation marks join", "no line breaks within cells"),
   MERGED_GROUPS("which groups are held out together", "only one of split:inputs and split-by");
 

@@ -159,7 +159,7 @@ public final class SiteTable {
 
   /** Summarizes a table, leaving out what fewer than {@code minCount} rows have. */
   public static TableSummary summarize(TableRequest request, TableOptions options, int minCount) {
-    TableLoader loader = new TableLoader(request, options, Set.of());
+    TableLoader loader = new TableLoader(request, options);
     try {
       return loader.summary(minCount);
     } finally {

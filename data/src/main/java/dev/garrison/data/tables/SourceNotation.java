@@ -36,7 +36,7 @@ final class SourceNotation {
   private List<SourceNotation> columns = List.of();
   private Convention ofSchema = Convention.OPEN;
   private Scaling trained = Scaling.NONE;
-  private boolean mayBecomeWords;
+  private boolean leavesDatesOpen;
 
   private enum Reason {
     OWN_CELLS,
@@ -76,9 +76,9 @@ final class SourceNotation {
     trained = scaling;
   }
 
-  /** States that dates of an unknown order will not stop the run. */
-  void allowWords() {
-    mayBecomeWords = true;
+  /** Makes a source's dates unreadable unless the vote settles their order. */
+  void leaveDatesOpen() {
+    leavesDatesOpen = true;
   }
 
   void observe(Row row, Readings cell) {
@@ -171,8 +171,8 @@ final class SourceNotation {
             date ? SharedChoice.DATE_ORDER : SharedChoice.DECIMAL_MARK,
             guessedFromOthers ? 0 : vote.get().margin(presumed));
     Convention settled = vote.get().settle(presumed);
-    // Where the file would be refused otherwise, one source's dates count, with a warning
-    return mayBecomeWords ? settled : settled.or(vote.get().leader());
+    // Under a schema or given arguments, one source's dates count, with a warning.
+    return leavesDatesOpen ? settled : settled.or(vote.get().leader());
   }
 
   private void explain(Row row, String cell, Readings readings, Presumption presumed) {

@@ -19,6 +19,6 @@ public record Table(Schema schema, Dataset train, Dataset test, ImmutableList<St
    */
   public static Table load(
       TableRequest request, TableOptions options, SchemaAnnotations annotations) {
-    return Fallbacks.read(request, options, annotations).logged();
+    return new TableLoader(request, options).unlogged(annotations).logged();
   }
 }

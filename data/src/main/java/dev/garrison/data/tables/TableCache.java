@@ -38,14 +38,15 @@ public final class TableCache {
       TableRequest request, TableOptions options, SchemaAnnotations annotations) {
     // A reading by a schema also depends on the annotations.
     if (request.schema().isPresent()) {
-      return logged(Fallbacks.read(request, options, annotations));
+      return logged(new TableLoader(request, options).unlogged(annotations));
     }
     last =
         last.filter(entry -> entry.request().equals(request))
             .flatMap(entry -> entry.under(options));
     if (last.isEmpty()) {
       last =
-          Optional.of(new Entry(request, options, Fallbacks.read(request, options, annotations)));
+          Optional.of(
+              new Entry(request, options, new TableLoader(request, options).unlogged(annotations)));
     }
     return logged(last.get().table());
   }

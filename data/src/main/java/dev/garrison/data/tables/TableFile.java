@@ -397,11 +397,6 @@ final class TableFile implements AutoCloseable {
     }
   }
 
-  /** Returns whether a row so far looked like a header with the columns in another order. */
-  boolean isReordered() {
-    return reordered;
-  }
-
   /** As where files were concatenated. Numbers as names, or one name, could be an example too. */
   private boolean repeatsHeader(Row row) {
     return !format.literal()

@@ -4,8 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
+import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
-import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
@@ -15,10 +15,7 @@ import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -38,10 +35,7 @@ final class TableLoader {
   private final Optional<SplitMemory> memory;
   private final ColumnMisfits misfits = new ColumnMisfits();
   private final boolean atSite;
-  private final Set<String> asWords;
   private final List<Runnable> heldBack = new ArrayList<>();
-  private final List<Field> used = new ArrayList<>();
-  private Set<String> lenient = Set.of();
   private Optional<String> overview = Optional.empty();
   private Optional<OtherReadings> guesses = Optional.empty();
   private Optional<SourceColumn> source = Optional.empty();
@@ -49,25 +43,20 @@ final class TableLoader {
   /** The test rows are empty where they have their own file. */
   private record Parts(Rows train, Rows test) {}
 
-  TableLoader(TableRequest request, TableOptions options, Set<String> asWords) {
-    this(request, options, asWords, Optional.empty(), false);
+  TableLoader(TableRequest request, TableOptions options) {
+    this(request, options, Optional.empty(), false);
   }
 
   /** For a site, which reports the {@link #misfits} itself. */
   TableLoader(TableRequest request, TableOptions options, Optional<SplitMemory> memory) {
-    this(request, options, Set.of(), memory, true);
+    this(request, options, memory, true);
   }
 
   private TableLoader(
-      TableRequest request,
-      TableOptions options,
-      Set<String> asWords,
-      Optional<SplitMemory> memory,
-      boolean atSite) {
+      TableRequest request, TableOptions options, Optional<SplitMemory> memory, boolean atSite) {
     this.atSite = atSite;
     this.memory = memory;
     mapping = Mapping.of(options.mapping());
-    this.asWords = asWords;
     this.options = options;
     this.request = request;
     notes = new Notes(request.file(), heldBack::add);
@@ -76,15 +65,7 @@ final class TableLoader {
     testNotes.hold();
   }
 
-  void warn(String text) {
-    notes.warn(text);
-  }
-
-  void add(TableNote note) {
-    notes.add(note);
-  }
-
-  /** Logs the notes, which are held back until it is known that this reading counts. */
+  /** Logs the notes, which are held back until the table is read or refused. */
   void log() {
     loggingCalls().forEach(Runnable::run);
   }
@@ -97,48 +78,9 @@ final class TableLoader {
     return calls;
   }
 
-  /** The first mistake of each column that has any, by its name. */
-  Map<String, TableNote> mistakes() {
-    Map<String, TableNote> mistakes = new LinkedHashMap<>();
-    used.stream()
-        .filter(field -> !field.isComputed())
-        .forEach(
-            field ->
-                field
-                    .mistake()
-                    .ifPresent(first -> mistakes.putIfAbsent(field.name(), first.note())));
-    return mistakes;
-  }
-
-  /** Lets the unreadable cells of these columns count as missing. */
-  void skipMistakesIn(Set<String> columns) {
-    lenient = columns;
-  }
-
-  /**
-   * Returns the columns of numbers or dates in which only a minority of the sources has mistakes.
-   */
-  Set<String> spoiltByFewSources() {
-    int sources = guesses.orElseThrow().file().sources().count();
-    Set<String> columns = new HashSet<>(lenient);
-    for (Field field : used) {
-      Set<String> blamed = field.blamedSources();
-      boolean attributed = !blamed.isEmpty() && !blamed.contains("");
-      if (field.kind().isQuantity() && attributed && 2 * blamed.size() < sources) {
-        columns.add(field.name());
-      }
-    }
-    return columns;
-  }
-
   /** The columns that do not fit the schema. */
   ColumnMisfits misfits() {
     return misfits;
-  }
-
-  /** Empty until the columns' kinds have been guessed. */
-  Optional<OtherReadings> guesses() {
-    return guesses;
   }
 
   /** Reads the table. The annotations are those of an imposed schema. */
@@ -156,10 +98,15 @@ final class TableLoader {
     return request.schema().isPresent() ? imposed(annotations) : learnt();
   }
 
-  /** Like {@link #load}, with the notes that were held back. */
+  /** Like {@link #load}, with the notes that were held back. A refusal logs them at once. */
   UnloggedTable unlogged(SchemaAnnotations annotations) {
-    Table table = load(annotations);
-    return new UnloggedTable(table, loggingCalls());
+    try {
+      Table table = load(annotations);
+      return new UnloggedTable(table, loggingCalls());
+    } catch (UserException refusal) {
+      log();
+      throw refusal;
+    }
   }
 
   static void checkRequest(TableRequest request, TableOptions options, Notes notes) {
@@ -183,7 +130,7 @@ final class TableLoader {
     checkFile(request, notes);
     Fields fields;
     try (TableFile file = open()) {
-      fields = new Inference(file, request, options, asWords).ofSummary().fields();
+      fields = new Inference(file, request, options).ofSummary().fields();
     }
     try (TableFile file = open()) {
       Rows rows = read(file, fields, request.missing());
@@ -222,7 +169,7 @@ final class TableLoader {
   private Table learnt() {
     Fields fields;
     try (TableFile file = open()) {
-      Inference inference = new Inference(file, request, options, asWords);
+      Inference inference = new Inference(file, request, options);
       fields = inference.fields();
       guesses = Optional.of(new OtherReadings(request, file, inference, fields));
     }
@@ -313,8 +260,7 @@ final class TableLoader {
       Optional<SourceColumn> sources,
       Consumer<Row> examples) {
     file.checkConversions(fields);
-    used.addAll(fields.all());
-    fields.skipMistakesIn(lenient);
+    guesses.ifPresent(guessed -> guessed.inference().tolerateFewSources(fields));
     Optional<SplitKeys> keys =
         (options.hashes() || memory.isPresent()) && !isTestFileWithoutGroups(file)
             ? Optional.of(new SplitKeys(file, fields, options.splitBy()))

@@ -2,6 +2,7 @@ package dev.garrison.data.tables;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
@@ -33,30 +34,13 @@ public record TableRequest(
   /** Stands for the label that the schema names. */
   public static final String SCHEMAS_LABEL = "from-schema";
 
-  /** The same in the literal reading. */
-  TableRequest literal() {
-    TableFormat plain =
-        new TableFormat(
-            format.separator(),
-            format.header(),
-            format.decimal(),
-            format.dates(),
-            format.encoding(),
-            format.skipLines(),
-            true);
-    return new TableRequest(
-        file,
-        plain,
-        testFile,
-        testShare,
-        dataSeed,
-        label,
-        classes,
-        kinds,
-        missing,
-        missingValues,
-        scale,
-        schema);
+  /** A user who has said how cells are written wants to hear of those that do not comply. */
+  boolean guessesCells() {
+    return schema.isEmpty()
+        && missingValues.isEmpty()
+        && !format.literal()
+        && format.decimal() == Notation.Decimal.AUTO
+        && format.dates() == Notation.DateOrder.AUTO;
   }
 
   TableRequest asClassification() {

@@ -343,10 +343,10 @@ final class ValueParser {
             TableNote.ofColumn(
                 Harm.NONE,
                 column,
-                "column %s: cells like %s are read as %s",
+                "column %s: cells like %s are read as "
+                    + (unit.equals("%") ? "hundredths" : "numbers"),
                 column,
-                Notes.quoted(cell),
-                unit.equals("%") ? "hundredths" : "numbers"));
+                Notes.quoted(cell)));
   }
 
   /** The unit of the cells so far, or their offset from UTC; empty if they have none. */

@@ -54,7 +54,8 @@ public record CsvOptions(
         Optional<String> missingValues,
     @Arg(
             name = "encoding",
-            help = "of the files, such as shift_jis; unset: Unicode, else windows-1252")
+            help =
+                "of the files, such as windows-1252 or cp932; unset: UTF-8, or what a byte-order mark says")
         Optional<String> encoding,
     @Arg(
             name = "skip-lines",

@@ -36,7 +36,7 @@ class SavedTablesTest {
       thousands-comma.csv      |                | table | line 2: column income: "1,526" is read as 1526
       currency.csv             |                | table | cells like "$1526" are read as numbers
       decimal-comma-tabs.tsv   |                | table |
-      windows-1252.csv         |                | table | is read as windows-1252
+      windows-1252.csv         | encoding:cp1252 | table |
       windows-1252.csv         | encoding:latin-1 | table |
       utf-16.tsv               |                | table |
       empty-last-column.csv    |                | table | column 4 is empty
@@ -81,7 +81,6 @@ class SavedTablesTest {
           """
       thousands-point.csv | | 300 | 2 | line 2: column income: "1.526" is read as 1.526; if it means 1526, say decimal:comma
       label-case.csv      | | 300 | 4 | "No" and "no", "Yes" and "yes" are different classes
-      label-na.csv        | | 300 | 3 | the label "NA" stands for a missing value
       words-only.csv      | | 300 | 2 | say header:false
       id-column.csv       | | 300 | 2 | column customer looks like the key of a person or device, and is left out
       drop-most.csv | label:outcome,missing:drop | 20 | 2 | 280 of 300 rows are dropped for missing cells: 280 in remark
@@ -99,6 +98,8 @@ class SavedTablesTest {
       delimiter = '|',
       textBlock =
           """
+      windows-1252.csv   | or say encoding:NAME (in garrison predict, --table encoding:NAME)
+      label-na.csv       | the label "NA" stands for a missing value
       label-twice.csv    | the name "outcome" occurs twice
       codes.csv          | line 5: column rooms: expected a number, got "4+"; correct it, or say category:rooms
       null-most.csv      | line 2: column income: "NULL" stands for a missing value

@@ -189,9 +189,9 @@ class SourceNotationTest {
   }
 
   @Test
-  void oneSourceSettlesTheOthersDatesOnlyWhereTheFileWouldBeRefused() {
+  void oneSourceSettlesTheOthersDatesOnlyInAColumnThatTheUserNames() {
     Path file = table(row -> row == 0 ? "03/25/2019" : firstOfMonth(row));
-    assertSays("may begin with the day or with the month", read(file, "").notes());
+    assertRefuses("may begin with the day or with the month", () -> read(file, ""));
     assertSays("if it means 2020-06-01, say date-order:day-first", read(file, ",date:x").notes());
   }
 
@@ -241,6 +241,6 @@ class SourceNotationTest {
     Path swallowing = table(row -> row == 9 ? "w~B,w1,5,no~A,w" : "w1");
     assertEquals(List.of(SharedChoice.JOINED_ROWS), openTo(1, read(swallowing, schema)));
     Files.writeString(file, Files.readString(file), StandardCharsets.ISO_8859_1);
-    assertEquals(List.of(SharedChoice.ENCODING), openTo(1, read(file, schema)));
+    assertRefuses("not text in UTF-8", () -> read(file, schema));
   }
 }

@@ -120,9 +120,9 @@ class TablePropertiesTest {
     Path file = folder.resolve("saved");
     try (OutputStream plain = Files.newOutputStream(file);
         OutputStream out = random.nextBoolean() ? new GZIPOutputStream(plain) : plain) {
-      out.write(
-          (any("", "\ufeff") + text)
-              .getBytes(Charset.forName(any("UTF-8", "UTF-16LE", "UTF-16BE"))));
+      String encoding = any("UTF-8", "UTF-16LE", "UTF-16BE");
+      String mark = encoding.equals("UTF-8") ? any("", "\ufeff") : "\ufeff";
+      out.write((mark + text).getBytes(Charset.forName(encoding)));
     }
     return file;
   }

@@ -4,6 +4,7 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.marks.Internal;
 import dev.garrison.experiments.datasets.SlimFiles;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -23,8 +24,10 @@ public final class SlimData extends DatasetExperiment {
    * @param dataDir folder of the files
    * @param imageSize height and width of examples
    * @param testSplit part for tests
+   * @param augment whether training images are changed at random
    * @param registry finds model and partition
    */
+  @Internal
   public SlimData(
       @ArgGroup ImagenetOptions options,
       @Arg(
@@ -43,12 +46,25 @@ public final class SlimData extends DatasetExperiment {
               name = "test-split",
               help = "the part that is for tests, as files are named; unset: test, else validation")
           Optional<String> testSplit,
+      @Arg(
+              name = "augment",
+              value = "none",
+              earlier = "standard",
+              help =
+                  "standard: training images are cropped and mirrored at random; none: they are not")
+          ImageOptions.Augment augment,
       PluginRegistry registry) {
     super(
         "slim-data",
         "resnet18",
         options.asOptions(),
         registry,
-        () -> SlimFiles.load("slim-data", dataDir, imageSize, testSplit));
+        () ->
+            SlimFiles.load(
+                "slim-data",
+                dataDir,
+                imageSize,
+                testSplit,
+                augment == ImageOptions.Augment.STANDARD));
   }
 }

@@ -94,10 +94,6 @@ final class ClassFolders {
                       test.map(used -> used + " has the test images")
                           .orElse("it has no class folders")));
     }
-    if (options.augmented()) {
-      LOG.info(
-          "training images are cropped and mirrored at random; if position or direction tells the class, say augment:none");
-    }
     FolderImages listed = ofTraining.apply(train);
     EqualImages equal =
         new EqualImages(

@@ -79,7 +79,7 @@ public final class FlowerFiles {
   public Split load(Optional<Path> dataDir, int side) {
     Path folder = dataDir.or(() -> common).orElse(cache);
     if (SlimFiles.areIn(folder)) {
-      return SlimFiles.load("flowers", folder, side, Optional.of("validation"));
+      return SlimFiles.load("flowers", folder, side, Optional.of("validation"), true);
     }
     Path photos =
         photos(folder)

@@ -4,6 +4,7 @@ import com.google.common.math.LongMath;
 import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.text.UserBytes;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -11,19 +12,17 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.zip.GZIPInputStream;
 import java.util.zip.ZipException;
 
 /**
  * Unsigned bytes in the IDX format of the original MNIST distribution: a magic number, the
- * dimensions (all big-endian 32-bit integers), then the values. Files whose name ends in {@code
- * .gz} are decompressed while they are read. Not changed once read.
+ * dimensions (all big-endian 32-bit integers), then the values. Gzip is unpacked while it is read.
+ * Not changed once read.
  */
 final class IdxFile {
   private static final int UNSIGNED_BYTES = 0x0800;
   // The best that deflate can do: a file of b bytes never holds more than 1032 b.
   private static final long DEFLATE_LIMIT = 1032;
-  private static final int BUFFER = 1 << 16;
 
   private final ImmutableIntArray dimensions;
   private final byte[] values;
@@ -42,8 +41,7 @@ final class IdxFile {
    *     be read
    */
   static IdxFile read(Path file, int rank) {
-    try (InputStream raw = Files.newInputStream(file);
-        DataInputStream in = new DataInputStream(decompressed(file, raw))) {
+    try (DataInputStream in = new DataInputStream(UserBytes.open(file))) {
       int[] dimensions = header(file, rank, in);
       return new IdxFile(dimensions, values(file, dimensions, in));
     } catch (EOFException e) {
@@ -70,14 +68,6 @@ final class IdxFile {
     return values;
   }
 
-  private static InputStream decompressed(Path file, InputStream raw) throws IOException {
-    return isGzip(file) ? new GZIPInputStream(raw, BUFFER) : raw;
-  }
-
-  private static boolean isGzip(Path file) {
-    return file.toString().endsWith(".gz");
-  }
-
   private static int[] header(Path file, int rank, DataInputStream in) throws IOException {
     int expected = UNSIGNED_BYTES | rank;
     int magic = in.readInt();
@@ -100,7 +90,7 @@ final class IdxFile {
   private static byte[] values(Path file, int[] dimensions, InputStream in) throws IOException {
     long expected = 1;
     // Refused before memory for it is asked for: a corrupt header may promise anything.
-    long most = Files.size(file) * (isGzip(file) ? DEFLATE_LIMIT : 1);
+    long most = Files.size(file) * DEFLATE_LIMIT;
     for (int dimension : dimensions) {
       expected = LongMath.saturatedMultiply(expected, dimension);
     }

@@ -2,6 +2,8 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.formats.TestShare;
+import dev.garrison.experiments.images.FolderOptions;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,9 +37,11 @@ public final class SlimFiles {
    * @param experiment its name, for messages
    * @param side height and width of examples
    * @param testSplit the part that is for tests; empty for {@code test}, or else {@code validation}
+   * @param augmented whether training images are cropped and mirrored at random
    * @throws UserException if there are none, or a file is not sound; the message names it
    */
-  public static Split load(String experiment, Path folder, int side, Optional<String> testSplit) {
+  public static Split load(
+      String experiment, Path folder, int side, Optional<String> testSplit, boolean augmented) {
     String subject = experiment + ": data-dir " + folder;
     if (!areIn(folder)) {
       throw new UserException("%s: %s; %s".formatted(subject, NEEDS, FolderListing.of(folder)));
@@ -70,7 +74,12 @@ public final class SlimFiles {
       throw new UserException(subject + ": all images are of class 0, at least 2 are needed");
     }
     return EncodedImageDataset.split(
-        trainImages, testImages, Math.max(classes, names.size()), side, folder);
+        trainImages,
+        testImages,
+        Math.max(classes, names.size()),
+        side,
+        folder,
+        new FolderOptions(TestShare.DEFAULTS, augmented, true));
   }
 
   /** The name of the set is the first group; it may be missing. */

@@ -135,14 +135,17 @@ public final class ImportedModel implements ModelWithGradient {
 
   /**
    * Tells the experiment {@code npz} which targets a model takes, if it answers several times per
-   * example. Arguments that are given stay, and other experiments are returned as they are.
+   * example, and that the model takes the arrays unscaled, as it does in Keras. Arguments that are
+   * given stay, and other experiments are returned as they are.
    *
    * @throws UserException if the model cannot be read
    */
   public static PluginSpec withTargets(ModelFile from, Path dir, PluginSpec data) {
     try {
       return data.name().equals("npz")
-          ? DeclaredTargets.addTo(data, SavedModelFile.read(from, dir).graph())
+          ? DeclaredTargets.addTo(
+              data.set("scale", data.args().getOrDefault("scale", "false")),
+              SavedModelFile.read(from, dir).graph())
           : data;
     } catch (UserException e) {
       throw new UserException("saved-model %s: %s".formatted(dir, e.getMessage()), e);

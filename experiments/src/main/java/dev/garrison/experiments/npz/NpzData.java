@@ -11,7 +11,6 @@ import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.formats.TestShare;
 import dev.garrison.experiments.schema.Label;
-import dev.garrison.experiments.schema.Scaling;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
@@ -102,11 +101,6 @@ public record NpzData(Split split, ImmutableList<String> classes) {
       BiFunction<ImmutableList<String>, NpzParts, NpzLabels> among,
       Function<NpzParts, NpzLabels> values,
       Consumer<NpzParts> prepare) {
-    if (label instanceof Label.Value value && !value.scaling().equals(Scaling.NONE)) {
-      throw new UserException(
-          file
-              + ": the schema scales its targets, and arrays are read as they are; use data that it describes");
-    }
     return load(
         file,
         TestShare.DEFAULTS,

@@ -3,7 +3,7 @@ package dev.garrison.experiments.npz;
 import com.google.common.collect.ImmutableList;
 import com.google.common.math.StatsAccumulator;
 import dev.garrison.core.Batch;
-import dev.garrison.core.UserException;
+import dev.garrison.core.DataShape;
 import dev.garrison.data.tables.ConstantColumns;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.Split;
@@ -16,6 +16,7 @@ import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -34,12 +35,11 @@ public final class Standardization {
 
   private Standardization() {}
 
-  /** The standardized examples, which know their schema. */
+  /** The standardized examples, which know their schema. Those with several targets stay raw. */
   public static NpzData of(NpzData raw) {
     Dataset train = raw.split().train();
     if (train.shape().targets() > 1) {
-      throw new UserException(
-          "npz: scale:true does not go with sequences of tokens, or other arrays of targets; leave it out");
+      return raw;
     }
     Inputs inputs = new ArrayInputs(train.shape().input());
     List<Integer> shape = inputs.shape();
@@ -63,16 +63,51 @@ public final class Standardization {
               ImageInputs.Resize.NONE,
               false);
     } else {
-      LOG.warn(
+      LOG.info(
           "npz: the inputs stay unscaled, as they are neither vectors nor pixels from 0 to 255; scale them yourself unless they are near 1 in size");
     }
-    Schema schema = new Schema(inputs, label(raw));
     return new NpzData(
-        new Split(
-            new ScaledArrays(train, schema, scalings),
-            new ScaledArrays(raw.split().test(), schema, scalings),
-            raw.split().place()),
-        raw.classes());
+        scaled(raw.split(), new Schema(inputs, label(raw)), scalings), raw.classes());
+  }
+
+  /**
+   * Scales a site's arrays as a schema says that was made of other arrays. Empty if it describes
+   * something else.
+   */
+  public static Optional<Split> by(Schema schema, Split raw) {
+    DataShape shape = raw.train().shape();
+    if (shape.targets() > 1 || shape.features() != schema.shape().features()) {
+      return Optional.empty();
+    }
+    List<Scaling> scalings = new ArrayList<>();
+    if (schema.inputs() instanceof TableInputs table && shape.input().size() == 1) {
+      for (Column column : table.columns()) {
+        if (!(column instanceof Column.Numeric numbers
+            && column.name().equals("" + scalings.size()))) {
+          return Optional.empty();
+        }
+        scalings.add(numbers.scaling());
+      }
+    } else if (schema.inputs() instanceof ImageInputs images
+        && images.resize() == ImageInputs.Resize.NONE
+        && shape.input().size() > 1
+        && shape.input().subList(0, 2).equals(List.of(images.height(), images.width()))) {
+      for (Scaling channel : images.channels()) {
+        scalings.add(new Scaling(channel.mean() * WHITE, channel.deviation() * WHITE));
+      }
+    } else if (schema.inputs().equals(new ArrayInputs(shape.input()))) {
+      scalings.add(Scaling.NONE);
+    } else {
+      return Optional.empty();
+    }
+    return Optional.of(scaled(raw, schema, scalings));
+  }
+
+  private static Split scaled(Split raw, Schema schema, List<Scaling> scalings) {
+    return new Split(
+        new ScaledArrays(raw.train(), schema, scalings),
+        new ScaledArrays(raw.test(), schema, scalings),
+        raw.place());
   }
 
   private static Label label(NpzData raw) {

@@ -17,6 +17,7 @@ import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,12 +43,17 @@ public final class Manifest {
   public static final ImmutableList<String> KEYS =
       ImmutableList.of(StoredFormat.KEY, "schema", "reading", "folders", "left-out", "shards");
 
+  private static final int LAST_EARLY_FORMAT = 2;
+
   private final Schema schema;
   private final SchemaAnnotations annotations;
   private final String reading;
   private final List<String> folders;
   private final List<Shard> shards;
   private final List<String> leftOut;
+
+  /** Whether it has the format of a release that recorded no guessed encoding. */
+  private final boolean early;
 
   /** Takes the schema as text, and the arguments that say how the files are written. */
   Manifest(
@@ -56,7 +62,9 @@ public final class Manifest {
       String reading,
       List<String> folders,
       List<Shard> shards,
-      List<String> leftOut) {
+      List<String> leftOut,
+      boolean early) {
+    this.early = early;
     this.schema = Schema.parse(schema, source);
     annotations = SchemaAnnotations.parse(schema, source);
     this.reading = reading;
@@ -93,6 +101,7 @@ public final class Manifest {
 
   static Manifest of(Path file, UserJson json) {
     StoredFormat.MANIFEST.check(file, json.get(StoredFormat.KEY).word());
+    int format = Integer.parseInt(json.get(StoredFormat.KEY).word());
     json.allowOnly(KEYS.toArray(String[]::new));
     String schema = json.get("schema").tree().toString();
     int classes = Schema.parse(schema, file.toString()).shape().classes();
@@ -108,7 +117,8 @@ public final class Manifest {
         json.find("left-out").stream()
             .flatMap(list -> list.items().stream())
             .map(UserJson::text)
-            .toList());
+            .toList(),
+        format <= LAST_EARLY_FORMAT);
   }
 
   /** Joins at least one manifest, keeping their parts in order. It reads no shard. */
@@ -150,7 +160,9 @@ public final class Manifest {
                 one.folders.size());
       }
     }
-    return new Manifest("--merge", first.schemaJson(), first.reading, folders, shards, leftOut);
+    boolean early = parts.values().stream().anyMatch(part -> part.early);
+    return new Manifest(
+        "--merge", first.schemaJson(), first.reading, folders, shards, leftOut, early);
   }
 
   /** The same shards under the schema in a file, as if they had been listed with it. */
@@ -162,7 +174,8 @@ public final class Manifest {
         reading,
         folders,
         shards.stream().map(new Reencoding(schema, other, file)::apply).toList(),
-        leftOut);
+        leftOut,
+        early);
   }
 
   /**
@@ -203,7 +216,7 @@ public final class Manifest {
   public String toJson() {
     return "{\n  \"format\": %s,\n  \"schema\": %s,\n  \"reading\": %s,\n  \"folders\": %s,%s\n  \"shards\": [\n    %s\n  ]\n}\n"
         .formatted(
-            StoredFormat.MANIFEST.current(),
+            early ? LAST_EARLY_FORMAT : StoredFormat.MANIFEST.current(),
             schemaJson().indent(2).strip(),
             Json.SPACED.text(reading),
             Json.SPACED.text(folders),
@@ -266,7 +279,9 @@ public final class Manifest {
   }
 
   ShardFormat format() {
-    return ShardFormat.of(schema, annotations, reading);
+    return early && schema.inputs() instanceof TableInputs
+        ? new TableShards(schema, annotations, reading, true)
+        : ShardFormat.of(schema, annotations, reading);
   }
 
   /** All that decides what a file's rows become. */

@@ -77,7 +77,7 @@ public final class ManifestMaker {
       @Arg(name = "data-dir", help = "folder of the TFRecord files") Path folder,
       @Arg(name = "image-size", min = 8, help = "height and width; unset: the schema's, or 224")
           OptionalInt side,
-      @Arg(name = "augment", value = "standard", help = "standard or none") String augment,
+      @Arg(name = "augment", value = "none", help = "standard or none") String augment,
       @Arg(name = "resize", help = "center-crop or stretch; unset: the schema's, or center-crop")
           Optional<ImageArguments.Fit> fit,
       @Arg(
@@ -344,6 +344,7 @@ public final class ManifestMaker {
         reading,
         List.of(source),
         shards,
-        leftOut.stream().map(file -> folder.relativize(file).toString()).toList());
+        leftOut.stream().map(file -> folder.relativize(file).toString()).toList(),
+        false);
   }
 }

@@ -2,8 +2,6 @@ package dev.garrison.experiments.shards;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
-import dev.garrison.data.tables.StreamedTable;
-import dev.garrison.data.tables.TableFormat;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
@@ -21,7 +19,7 @@ import java.util.function.Consumer;
 interface ShardFormat {
   static ShardFormat of(Schema schema, SchemaAnnotations annotations, String reading) {
     return schema.inputs() instanceof TableInputs
-        ? new TableShards(new StreamedTable(schema, annotations, TableFormat.parse(reading)))
+        ? new TableShards(schema, annotations, reading, false)
         : new RecordShards(schema, reading);
   }
 

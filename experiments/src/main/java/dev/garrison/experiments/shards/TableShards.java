@@ -4,10 +4,14 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.data.folders.PartFiles;
 import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.data.tables.EarlierEncoding;
 import dev.garrison.data.tables.StreamedTable;
+import dev.garrison.data.tables.TableFormat;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -17,10 +21,27 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /** Shards of a table. Their decoded rows are all that training reads. */
-record TableShards(StreamedTable table) implements ShardFormat {
+final class TableShards implements ShardFormat {
+  private final StreamedTable table;
+  private final Function<Path, StreamedTable> forFile;
+
+  /** The files of an early manifest each have their {@link EarlierEncoding}. */
+  TableShards(Schema schema, SchemaAnnotations annotations, String reading, boolean early) {
+    table = new StreamedTable(schema, annotations, TableFormat.parse(reading));
+    forFile =
+        early
+            ? file -> new StreamedTable(schema, annotations, EarlierEncoding.format(reading, file))
+            : file -> table;
+  }
+
+  StreamedTable table() {
+    return table;
+  }
+
   @Override
   public int width() {
     return table.width();
@@ -28,7 +49,7 @@ record TableShards(StreamedTable table) implements ShardFormat {
 
   @Override
   public void read(Path folder, Path file, Executor log, Consumer<double[]> sink) {
-    table.read(folder, file, log, (raw, sparse) -> sink.accept(raw));
+    forFile.apply(file).read(folder, file, log, (raw, sparse) -> sink.accept(raw));
   }
 
   boolean hasSparseCells() {
@@ -86,6 +107,6 @@ record TableShards(StreamedTable table) implements ShardFormat {
 
   @Override
   public Dataset test(Path path, Optional<String> sourceColumn) {
-    return table.load(path, sourceColumn);
+    return forFile.apply(path).load(path, sourceColumn);
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.experiments.sites;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.npz.NpzData;
 import dev.garrison.experiments.npz.NpzFile;
+import dev.garrison.experiments.npz.Standardization;
 import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Files;
@@ -33,8 +34,7 @@ public final class ArrayData implements SiteFormat {
       SiteData source, Path schemaFile, Optional<Path> home, Optional<Consumer<String>> farOff) {
     Schema schema = Schema.read(schemaFile);
     Split data = NpzData.load(source.place(), schema.label()).split();
-    return source.checked(
-        data, new Schema(new ArrayInputs(data.train().shape().input()), schema.label()), schema);
+    return scaled(source, data, schema);
   }
 
   @Override
@@ -53,7 +53,15 @@ public final class ArrayData implements SiteFormat {
     BitSet train = new BitSet();
     BitSet test = new BitSet();
     Split data = NpzData.loadMarking(source.place(), schema.label(), train, test).split();
-    Schema found = new Schema(new ArrayInputs(data.train().shape().input()), schema.label());
-    return PrivateExamples.without(source.checked(data, found, schema), train, test);
+    return PrivateExamples.without(scaled(source, data, schema), train, test);
+  }
+
+  private static Split scaled(SiteData source, Split raw, Schema schema) {
+    Optional<Split> scaled = Standardization.by(schema, raw);
+    if (scaled.isPresent()) {
+      return scaled.get();
+    }
+    Schema found = new Schema(new ArrayInputs(raw.train().shape().input()), schema.label());
+    return source.checked(raw, found, schema);
   }
 }

@@ -66,7 +66,7 @@ public final class ImageData implements SiteFormat {
         && !source.spec().args().get("revision").equals(displayed ? "2" : "1")) {
       throw new UserException("imagenet: revision contradicts the schema; leave it out");
     }
-    String augment = source.spec().args().getOrDefault("augment", "standard");
+    String augment = source.spec().args().getOrDefault("augment", "none");
     if (!augment.matches("standard|none")) {
       throw new UserException("imagenet: augment: expected standard or none, got " + augment);
     }

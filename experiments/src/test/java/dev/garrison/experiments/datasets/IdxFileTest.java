@@ -90,9 +90,8 @@ class IdxFileTest {
   }
 
   @Test
-  void namesAFileThatIsNotCompressedAsItsNameSays() throws IOException {
-    Path file = write("a.gz", IdxSamples.labels(50));
-    assertEquals(file + ": corrupt: not a sound gzip file: Not in GZIP format", failure(file, 1));
+  void gzipIsRecognizedByItsContentAndNotByTheName() throws IOException {
+    assertEquals(50, IdxFile.read(write("a.gz", IdxSamples.labels(50)), 1).count());
   }
 
   @Test

@@ -31,7 +31,7 @@ class SlimFilesTest {
   }
 
   private Split load(String... testSplit) {
-    return SlimFiles.load("slim-data", folder, 48, Arrays.stream(testSplit).findFirst());
+    return SlimFiles.load("slim-data", folder, 48, Arrays.stream(testSplit).findFirst(), true);
   }
 
   private String failure() {

@@ -116,30 +116,28 @@ class TableColumnsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "$5 $10 $20 free, y",
-    "5% 10% none, y",
-    "2024-01-31 2024-02-29 never, y",
-    "01/05/2024 01/12/2024, y",
-    "$5 €5, y",
-    "yes no N/A, c",
-    "5% 10% 20% all, c"
+    "$5 $10 $20 free, y, category:c",
+    "5% 10% none, y, category:c",
+    "2024-01-31 2024-02-29 never, y, category:c",
+    "01/05/2024 01/12/2024, y, category:c",
+    "$5 €5, y, category:c",
+    "yes no N/A, c, missing-values:()",
+    "5% 10% 20% all, c, category:c"
   })
-  void columnsThatTheLiteralReadingAcceptsBecomeWords(String cells, String label) {
+  void aColumnBecomesWordsOnlyOnRequest(String cells, String label, String remedy) {
     Path file = table(cells);
-    CsvTable table = Tables.read(file, "label:" + label);
+    Tables.assertRefuses(remedy, () -> Tables.read(file, "label:" + label));
     assertEquals(
         Tables.fingerprint(Tables.read(file, "reading:literal,label:" + label)),
-        Tables.fingerprint(table));
-    Tables.assertSays("column c is read as a category or class, because of", table.notes());
+        Tables.fingerprint(Tables.read(file, "label:" + label + "," + remedy)));
   }
 
   @Test
-  void aWordInTheTestFileChangesOnlyItsOwnColumn() {
+  void aWordInTheTestFileIsRefusedByItsLine() {
     Path test = Tables.write(folder, "d,c,y~2024-01-01,free,0");
-    CsvTable table =
-        Tables.read(
-            Tables.write(folder, "d,c,y~2024-01-01,$5,0~2024-01-02,$6,1"), "test-file:" + test);
-    assertArrayEquals(new float[] {-1, 1, 0, 1, 0, 1}, Tables.inputs(table.split().train()));
+    Path file = Tables.write(folder, "d,c,y~2024-01-01,$5,0~2024-01-02,$6,1");
+    Tables.assertRefuses(
+        "line 2: column c: expected a number in $", () -> Tables.read(file, "test-file:" + test));
   }
 
   @ParameterizedTest
@@ -237,6 +235,7 @@ class TableColumnsTest {
     Tables.assertRefuses(
         "is JSON or JSON Lines",
         () -> Tables.read(Tables.write(folder, "{\"a\":1,\"y\":0}~{\"a\":2,\"y\":1}"), ""));
-    Tables.assertRefuses("Feather", () -> Tables.read(Tables.write(folder, "ARROW1\0\0"), ""));
+    Tables.assertRefuses(
+        "other binary files", () -> Tables.read(Tables.write(folder, "ARROW1\0\0"), ""));
   }
 }

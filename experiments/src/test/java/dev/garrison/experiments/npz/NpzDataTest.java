@@ -79,7 +79,7 @@ class NpzDataTest {
         Npys.floats(
             shape,
             Splitter.on(' ').splitToStream(values).mapToDouble(Double::parseDouble).toArray());
-    Dataset test = create(arguments, X, y, X, y).test();
+    Dataset test = create(arguments + ",scale:false", X, y, X, y).test();
     assertEquals(classes, test.shape().classes());
     assertEquals(targets, Arrays.toString(all(test).targets()));
   }

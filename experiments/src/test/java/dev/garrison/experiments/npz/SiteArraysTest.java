@@ -1,13 +1,16 @@
 package dev.garrison.experiments.npz;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.Batch;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
@@ -67,5 +70,26 @@ class SiteArraysTest {
         assertThrows(UserException.class, () -> read(3, Npys.floats("2,", 5, 7)))
             .getMessage()
             .contains("expected inputs [2] and 3 classes, got [3]"));
+  }
+
+  @Test
+  void vectorsAreScaledByDefaultAndASiteScalesThemByThatSchema() throws IOException {
+    byte[] x = Npys.floats("2, 2", 20, 30_000, 60, 90_000);
+    byte[] y = Npys.floats("2,", 0.5, 2.5);
+    Path file = Npys.zip(dir.resolve("raw.npz"), x, y, x, y);
+    PluginSpec data = PluginSpec.of("npz").set("file", file.toString());
+    try (PluginRegistry registry =
+        PluginRegistry.load(
+            List.of(Experiment.KIND, Model.KIND, Partition.KIND, Objective.KIND), List.of())) {
+      Experiment pooled = Experiment.create(registry, data, new Seed(0));
+      Path schema = Files.writeString(dir.resolve("schema.json"), pooled.schema().toJson());
+      for (Dataset train :
+          List.of(pooled.train(), new SiteData(registry, data).read(schema).train())) {
+        Batch example = new Batch(train.shape(), 1);
+        train.read(1, example, 0);
+        assertArrayEquals(new float[] {1, 1}, example.inputs());
+        assertEquals(1, train.target(1));
+      }
+    }
   }
 }

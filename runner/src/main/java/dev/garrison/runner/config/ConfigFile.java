@@ -5,8 +5,6 @@ import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.PluginSpec;
-import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.files.StoredFormat;
@@ -15,6 +13,7 @@ import dev.garrison.core.text.UserJson;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.stored.SavedRun;
+import dev.garrison.runner.stored.StoredData;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -61,7 +60,7 @@ public final class ConfigFile {
    * @param change applied before the given options override them
    */
   public static OptionValues complete(OptionValues given, UnaryOperator<OptionValues> change) {
-    refuseStoredReading(given);
+    StoredData.refuseInNewRun(given);
     if (!given.has(OPTION)) {
       return given;
     }
@@ -100,16 +99,6 @@ public final class ConfigFile {
         .with(given.without(ImmutableSet.of(OPTION)));
   }
 
-  /** A stored run keeps its reading, whether it is resumed or repeated. */
-  private static void refuseStoredReading(OptionValues given) {
-    Optional<PluginSpec> data = Flags.EXPERIMENT.find(given);
-    if (data.isPresent()
-        && (HostFlags.OVERWRITE.isGiven(given)
-            || HostFlags.CHECKPOINT_DIR.get(given).flatMap(SavedRun::findIntact).isEmpty())) {
-      Retired.refuseStoredReading(data.get());
-    }
-  }
-
   private static OptionValues withoutCluster(OptionValues file) {
     return HostFlags.SERVER.isGiven(file) ? file.without(RunOptions.ELSEWHERE) : file;
   }
@@ -119,8 +108,13 @@ public final class ConfigFile {
     try {
       JsonObject json = file.tree().getAsJsonObject();
       if (!json.has("identity") && !json.has(StoredFormat.KEY)) {
-        return RunOptions.check(
-            OptionValues.of(FileSpellings.read(file.find(OPTIONS).orElse(file))));
+        OptionValues plain =
+            RunOptions.check(OptionValues.of(FileSpellings.read(file.find(OPTIONS).orElse(file))));
+        // Launchers hand a repeated run's options to its processes as JSON text.
+        if (!UserJson.beginsAsObject(source)) {
+          StoredData.refuseInNewRun(plain.with(given));
+        }
+        return plain;
       }
       // A saved run's options are repeated as that run took them
       OptionValues stored =

@@ -4,6 +4,8 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
 import dev.garrison.experiments.bundled.Csv;
+import dev.garrison.experiments.bundled.Npz;
+import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
@@ -13,7 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Chooses a table's isolated reading where one row must not decide about another. */
+/** Chooses a table's isolated reading, or raw arrays, where no row may decide about another. */
 public final class IsolatedReading {
   /** The argument of the experiment csv. */
   public static final String ARGUMENT = "isolated";
@@ -22,6 +24,9 @@ public final class IsolatedReading {
 
   /** Returns the data of a run, unchanged if a schema or the user has settled their reading. */
   public static PluginSpec choose(PluginSpec data, OptionValues options) {
+    if (data.isOneOf(Npz.class) && !data.args().containsKey("scale") && needsRawArrays(options)) {
+      return data.set("scale", "false");
+    }
     boolean isOpen =
         data.isOneOf(Csv.class)
             && !data.args().containsKey("schema")
@@ -33,6 +38,16 @@ public final class IsolatedReading {
   public static boolean isUsedBy(SavedRun run) {
     PluginSpec data = PluginTree.spec(run.identity().getAsJsonObject(Flags.EXPERIMENT.name()));
     return !"false".equals(Retired.withSuccessors(Csv.class, data).args().get(ARGUMENT));
+  }
+
+  /** Peers may have different files, and initial weights may have been trained without scaling. */
+  private static boolean needsRawArrays(OptionValues options) {
+    Optional<Path> weights = HostFlags.INIT_FROM.get(options);
+    if (weights.isEmpty()) {
+      return HostFlags.PEERS.isGiven(options);
+    }
+    Path schema = weights.get().resolve(Schema.FILE_NAME);
+    return !Files.exists(schema) || Schema.read(schema).inputs() instanceof ArrayInputs;
   }
 
   /**

@@ -13,6 +13,7 @@ import dev.garrison.experiments.arrays.SuppliedData;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
+import dev.garrison.runner.stored.StoredData;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collection;
@@ -46,6 +47,7 @@ public final class RunConfigBuilder {
       throw new UserException(
           "a RunConfig cannot hold data or a Model object; pass the builder itself to Training.fit, without build()");
     }
+    StoredData.refuseInNewRun(options);
     return RunConfig.of(options);
   }
 
@@ -56,6 +58,7 @@ public final class RunConfigBuilder {
       throw new UserException(
           "a Model object needs data(…); with a named experiment, make the model a plugin and give its class name");
     }
+    StoredData.refuseInNewRun(options);
     return RunConfig.of(
         data.isPresent() ? SuppliedDataOptions.of(options, data.get(), model) : options);
   }

@@ -12,6 +12,8 @@ import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.stored.AddedArguments;
 import dev.garrison.runner.stored.DataPlaces;
 import dev.garrison.runner.stored.OneDnnSetting;
+import dev.garrison.runner.stored.StoredData;
+import dev.garrison.runner.stored.StoredTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -87,7 +89,8 @@ public final class Changes {
       } else if (isPlugin(first.get(key)) && isPlugin(second.get(key))) {
         Predicate<String> differs =
             name ->
-                !text(args(one.get(key)).get(name)).equals(text(args(other.get(key)).get(name)));
+                !text(args(one.get(key)).get(name)).equals(text(args(other.get(key)).get(name)))
+                    && !(hasSameTable(key, first, second) && StoredTable.SUPPLIED.contains(name));
         plugin(key, first.getAsJsonObject(key), second.getAsJsonObject(key), differs)
             .ifPresent(lines::add);
       } else if (!text(one.get(key)).equals(text(other.get(key)))) {
@@ -95,6 +98,13 @@ public final class Changes {
       }
     }
     return lines.build();
+  }
+
+  private static boolean hasSameTable(String key, JsonObject first, JsonObject second) {
+    return key.equals(Flags.EXPERIMENT.name())
+        && first.getAsJsonObject(key).get("name").getAsString().equals("csv")
+        && knowsData(first)
+        && first.get(DATA).equals(second.get(DATA));
   }
 
   private List<String> data(JsonObject first, JsonObject second) {
@@ -125,11 +135,20 @@ public final class Changes {
   }
 
   /** The location of an experiment's data does not matter if the data are the same. */
-  private static boolean hasOnlyMoved(String argument, JsonObject first, JsonObject second) {
-    return DataPlaces.isPlace(first.get("name").getAsString(), argument)
-        || (argument.matches("(site-|test-)?data")
-            && DataPlaces.removedFrom(text(args(first).get(argument)))
-                .equals(DataPlaces.removedFrom(text(args(second).get(argument)))));
+  private boolean hasOnlyMoved(String argument, JsonObject first, JsonObject second) {
+    if (DataPlaces.isPlace(first.get("name").getAsString(), argument)) {
+      return true;
+    }
+    return (argument.equals("data") || StoredData.OF_PARTIES.contains(argument))
+        && withoutPlaces(argument, first).equals(withoutPlaces(argument, second));
+  }
+
+  private String withoutPlaces(String argument, JsonObject experiment) {
+    String specs = text(args(experiment).get(argument));
+    return DataPlaces.removedFrom(
+        specs.equals("unset") || specs.equals(NONE)
+            ? specs
+            : new StoredData(arguments.registry()).comparable(argument, specs));
   }
 
   private static Map<String, JsonElement> args(JsonElement plugin) {

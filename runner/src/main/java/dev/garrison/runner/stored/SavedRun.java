@@ -151,7 +151,8 @@ public final class SavedRun {
           OptionValues options = PrivacyClaim.inherit(options(), identity);
           options = ServerRate.asIn(identity, OneDnnSetting.inherit(options, identity));
           options = new AddedArguments(registry).complete(options, identity);
-          return new RetiredForms(registry).removedFrom(options);
+          options = new RetiredForms(registry).removedFrom(options);
+          return new StoredData(registry).migrate(options, this);
         });
   }
 

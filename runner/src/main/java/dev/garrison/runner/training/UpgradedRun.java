@@ -18,6 +18,7 @@ import dev.garrison.runner.stored.PrivacyClaim;
 import dev.garrison.runner.stored.RetiredForms;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.stored.ServerRate;
+import dev.garrison.runner.stored.StoredData;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -77,7 +78,8 @@ final class UpgradedRun {
       return config;
     }
     OptionValues options = RetiredStage.replacedIn(config.options(), saved.get());
-    return withOptions(config, new RetiredForms(registry).removedFrom(options));
+    options = new RetiredForms(registry).removedFrom(options);
+    return withOptions(config, new StoredData(registry).migrate(options, saved.get()));
   }
 
   private static RunConfig withOptions(RunConfig config, OptionValues options) {

@@ -45,10 +45,11 @@ public record Invitation(
    * @throws UserException if it is something else
    */
   public static Invitation read(Path file) {
-    String text = withoutMail(UserText.readAll(file));
+    String text = UserText.readAll(file);
     if (!UserJson.beginsAsObject(text) || !text.contains("token")) {
       throw new UserException(
-          file + ": is not an invitation; name the file that garrison site invite wrote");
+          file
+              + ": is not an invitation; name the file that garrison site invite wrote, without the text or quoting of a mail");
     }
     // A site may have edited the address, so the file may have what people type
     UserJson json = UserJson.parse(file.toString(), text);
@@ -69,14 +70,6 @@ public record Invitation(
           e);
     }
     return read;
-  }
-
-  /** Drops what a mail adds: text around the object, quoting, and no-break spaces. */
-  private static String withoutMail(String text) {
-    String plain = text.replace('\u00a0', ' ').replaceAll("(?m)^>[> ]*", "");
-    int first = plain.indexOf('{');
-    int last = plain.lastIndexOf('}');
-    return first >= 0 && first < last ? plain.substring(first, last + 1) : plain;
   }
 
   static HostAndPort address(UserJson value) {

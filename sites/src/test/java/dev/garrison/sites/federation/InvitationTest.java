@@ -22,16 +22,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class InvitationTest {
   @Test
-  void survivesAMail(@TempDir Path folder) throws IOException {
+  void isReadAsWrittenButNotWithinAMail(@TempDir Path folder) throws IOException {
     Path file = folder.resolve("invitation");
     Invitation sent =
         Federation.create(folder.resolve("federation"), Clock.systemUTC())
             .invite("zurich", HostAndPort.fromParts("127.0.0.1", 7443), Duration.ofDays(1));
     sent.write(file);
-    String quoted = Files.readString(file).replace(' ', '\u00a0').replaceAll("(?m)^", "> > ");
-    assertEquals(
-        sent,
-        Invitation.read(Files.writeString(file, "Here it is:\n" + quoted + "\n-- \nRegards\n")));
+    assertEquals(sent, Invitation.read(file));
+    Files.writeString(file, "Here it is:\n" + Files.readString(file).replaceAll("(?m)^", "> "));
+    String message = assertThrows(UserException.class, () -> Invitation.read(file)).getMessage();
+    assertTrue(message.contains("quoting of a mail"), message);
   }
 
   @ParameterizedTest

@@ -123,11 +123,12 @@ public record Study(
 
   private String experimentSpec(Optional<Path> dataDir) {
     // Byzantine workers also have shares of the data, which are not used for training.
-    return "%s%s%s,model:(%s),batch-size:%d,partition:(iid,parts:%d)"
+    return "%s%s%s%s,model:(%s),batch-size:%d,partition:(iid,parts:%d)"
         .formatted(
             data.label(),
             data.isDrawn() ? ",data-seed:" + seed : "",
             dataDir.map(dir -> ",data-dir:(" + dir + ")").orElse(""),
+            data == DataName.IMAGENET && dataDir.isPresent() ? ",augment:standard" : "",
             net,
             batchSize(),
             nprocs);

@@ -98,7 +98,8 @@ class EveryStoredRunTest {
   void predictsAsItsReleaseDid(String name) throws IOException {
     StoredFolder run = StoredFolder.copy(name, folder);
     Path output = folder.resolve("predicted.csv");
-    run(0, Predict.class, run.dir(), "--input", input(name), "--output", output);
+    String table = name.endsWith("/windows") ? "encoding:windows-1252" : "separator:auto";
+    run(0, Predict.class, run.dir(), "--input", input(name), "--table", table, "--output", output);
     if (!name.endsWith("/ensemble")) {
       Path export = folder.resolve("exported");
       run(0, Export.class, run.dir(), export);

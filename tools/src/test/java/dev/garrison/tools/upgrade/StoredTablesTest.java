@@ -2,20 +2,27 @@ package dev.garrison.tools.upgrade;
 
 import static dev.garrison.tools.upgrade.StoredFolder.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.Iterables;
+import dev.garrison.compare.sweep.Sweep;
+import dev.garrison.core.UserException;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.results.records.EvaluationFile;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.runner.Main;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.tools.evaluate.Evaluate;
+import dev.garrison.tools.predict.Predict;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,6 +52,9 @@ class StoredTablesTest {
       strings = {
         "14c95fac/table",
         "14c95fac/windows",
+        "14c95fac/dates-as-words",
+        "14c95fac/short-words",
+        "14c95fac/literal",
         "14c95fac/text",
         "14c95fac/sharded",
         "14c95fac/short",
@@ -92,5 +102,41 @@ class StoredTablesTest {
                 folder.resolve("run"))
             .err();
     assertTrue(error.contains(argument) && error.contains("leave the argument out"), error);
+  }
+
+  @Test
+  void soAreFilesOfOptionsGridsAndPrograms() throws IOException {
+    String data = "csv,file:%sparcels.csv,label:late,reading:literal".formatted(RELEASES);
+    String options = "{'experiment': '%s', 'nb-workers': 3, 'aggregator': 'median', 'max-step': 1}";
+    Path file = Files.writeString(folder.resolve("run-options.json"), options.formatted(data));
+    List<String> errors =
+        List.of(
+            run(2, Main.class, "--config", file, "--checkpoint-dir", "-").err(),
+            run(2, Sweep.class, file, "--dir", folder.resolve("sweeps")).err(),
+            assertThrows(
+                    UserException.class,
+                    () -> RunConfig.builder().option("experiment", data).build())
+                .getMessage());
+    for (String error : errors) {
+      assertTrue(error.contains("reading:literal is only for stored runs"), error);
+    }
+  }
+
+  @Test
+  @Tag("gate")
+  void aRunIsResumedTwiceUnderItsFirstCommand() throws IOException {
+    for (String name : List.of("dates-as-words", "literal", "na-class", "arrays", "rehearsal")) {
+      StoredFolder stored = StoredFolder.copy("14c95fac/" + name, folder);
+      stored.again(0);
+      stored.again(0);
+      assertEquals(4, SavedRun.read(stored.dir()).json().get("first-step").getAsInt(), name);
+    }
+  }
+
+  @Test
+  void anInputInAnotherEncodingIsRefusedWithTheOptionThatNamesIt() throws IOException {
+    Path model = StoredFolder.copy("14c95fac/windows", folder).dir();
+    String error = run(2, Predict.class, model, "--input", RELEASES + "towns.csv").err();
+    assertTrue(error.contains("not text in UTF-8") && error.contains("--table encoding:"), error);
   }
 }

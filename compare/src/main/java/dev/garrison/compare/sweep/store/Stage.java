@@ -8,6 +8,7 @@ import dev.garrison.compare.sweep.grid.Setting;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.stored.StoredData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ public final class Stage {
    */
   public void add(Setting cell, Setting tuned, long seed) {
     OptionValues options = manifests.options(cell.with(tuned), seed);
+    StoredData.refuseInNewRun(options);
 
     Optional<String> obstacle = manifests.obstacle(options, store.folder());
     String key = "";

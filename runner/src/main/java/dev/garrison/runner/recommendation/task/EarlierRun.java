@@ -2,6 +2,7 @@ package dev.garrison.runner.recommendation.task;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.data.items.MajorityLabels;
 import dev.garrison.runner.config.IsolatedReading;
@@ -11,6 +12,7 @@ import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.stored.SavedRun;
+import dev.garrison.runner.stored.StoredTable;
 import dev.garrison.runner.trials.PooledTraining;
 import java.nio.file.Files;
 import java.util.List;
@@ -25,9 +27,14 @@ import java.util.Optional;
  * @param resumed false if only its weights are used
  * @param sourcesTogether whether it read all sources of its table in one notation
  * @param isolated whether its table had the isolated reading
+ * @param saved its description
  */
 record EarlierRun(
-    OptionValues options, boolean resumed, boolean sourcesTogether, boolean isolated) {
+    OptionValues options,
+    boolean resumed,
+    boolean sourcesTogether,
+    boolean isolated,
+    SavedRun saved) {
   private static final ImmutableList<RunOption<?>> OF_THE_METHOD =
       ImmutableList.of(
           Flags.PRE_AGGREGATORS,
@@ -61,11 +68,17 @@ record EarlierRun(
         resumed ? RetiredStage.replacedIn(run.options(), run) : run.options(),
         resumed,
         run.readsSourcesTogether(),
-        IsolatedReading.isUsedBy(run));
+        IsolatedReading.isUsedBy(run),
+        run);
   }
 
   PluginSpec data() {
     return RunConfig.experiment(options);
+  }
+
+  /** Returns data with the arguments that this run did not record, if it is resumed. */
+  PluginSpec asRead(PluginRegistry registry, PluginSpec data) {
+    return resumed ? StoredTable.asRead(registry, data, saved) : data;
   }
 
   /** Returns a table with this run's argument for majority labels, unless it has its own. */

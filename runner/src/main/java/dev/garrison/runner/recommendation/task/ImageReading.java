@@ -33,7 +33,7 @@ final class ImageReading {
           .forEach(args::putIfAbsent);
     } else {
       // Random crops nearly keep an image's proportions, so test images must keep theirs too
-      boolean unaugmented = "none".equals(args.get("augment"));
+      boolean unaugmented = !"standard".equals(args.get("augment"));
       if (HostFlags.INIT_FROM
           .get(given)
           .map(ImageReading::expectsWholeImages)

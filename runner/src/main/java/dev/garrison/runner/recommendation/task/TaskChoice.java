@@ -48,7 +48,9 @@ public record TaskChoice(
     Optional<EarlierRun> earlier = EarlierRun.find(given, typed);
     PluginSpec completed = ChosenReading.complete(typed, given, earlier);
     PluginSpec spec =
-        earlier.map(run -> ChosenReading.keepCopiesTogether(completed, run)).orElse(completed);
+        earlier
+            .map(run -> run.asRead(registry, ChosenReading.keepCopiesTogether(completed, run)))
+            .orElse(completed);
     if (HostFlags.CHECK_DATA.isGiven(given)) {
       return new TaskChoice(
           given.with(Flags.EXPERIMENT.name(), spec),
