@@ -1,12 +1,20 @@
 package dev.garrison.deploy;
 
+import static dev.garrison.deploy.DeployOptions.DOCTOR;
+import static dev.garrison.deploy.DeployOptions.EXPORT;
+import static dev.garrison.deploy.DeployOptions.GRAPH;
+import static dev.garrison.deploy.DeployOptions.IMAGE;
+import static dev.garrison.deploy.DeployOptions.MPI;
+import static dev.garrison.deploy.DeployOptions.TO;
+
 import com.google.common.io.Closer;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** What a command line of {@code bin/deploy} asks for. */
 interface Command {
@@ -25,32 +33,27 @@ interface Command {
    * @param resources closed when the command is done
    * @throws UserException with a message that names the option, its value and what is expected
    */
-  static Command read(Arguments arguments, Map<String, String> environment, Closer resources) {
-    if (arguments.has("export")) {
+  static Command read(OptionValues arguments, Map<String, String> environment, Closer resources) {
+    if (EXPORT.isGiven(arguments)) {
       return ExportCommand.read(arguments, environment);
     }
-    for (String option : List.of("to", "image")) {
-      if (arguments.has(option)) {
-        throw UserException.option(option, "only together with --export");
-      }
-    }
-    if (arguments.has("doctor")) {
+    Option.refuseAny(arguments, "only together with --export", TO, IMAGE);
+    if (DOCTOR.isGiven(arguments)) {
       return DoctorCommand.read(arguments, environment, resources);
     }
-    if (arguments.has("graph")) {
+    if (GRAPH.isGiven(arguments)) {
       return PeersRequest.read(arguments, environment, resources);
     }
-    return arguments.has("MPI")
+    return MPI.isGiven(arguments)
         ? MpiCommand.read(arguments, environment, resources)
         : DeployRequest.read(arguments, environment, resources);
   }
 
   /** Refuses all options but one and those that go with it. */
-  static void refuseOthers(Arguments arguments, String chosen, String... allowed) {
-    for (String option : arguments.given()) {
-      if (!option.equals(chosen) && !List.of(allowed).contains(option)) {
-        throw UserException.option(option, "has no meaning with --" + chosen + "; leave it out");
-      }
-    }
+  static void refuseOthers(OptionValues arguments, Option<?> chosen, Option<?>... allowed) {
+    Option.refuseOthers(
+        arguments.without(Set.of(chosen.name())),
+        "has no meaning with " + chosen + "; leave it out",
+        allowed);
   }
 }

@@ -1,5 +1,24 @@
 package dev.garrison.deploy;
 
+import static dev.garrison.deploy.DeployOptions.CLUSTER;
+import static dev.garrison.deploy.DeployOptions.DEPLOY;
+import static dev.garrison.deploy.DeployOptions.ENV;
+import static dev.garrison.deploy.DeployOptions.ID;
+import static dev.garrison.deploy.DeployOptions.INSECURE;
+import static dev.garrison.deploy.DeployOptions.INSTALL_DIR;
+import static dev.garrison.deploy.DeployOptions.JAVA;
+import static dev.garrison.deploy.DeployOptions.LAUNCHER;
+import static dev.garrison.deploy.DeployOptions.MPI;
+import static dev.garrison.deploy.DeployOptions.NICE;
+import static dev.garrison.deploy.DeployOptions.NO_RESTART;
+import static dev.garrison.deploy.DeployOptions.OMIT;
+import static dev.garrison.deploy.DeployOptions.PS_JOB_NAME;
+import static dev.garrison.deploy.DeployOptions.REQUIRE;
+import static dev.garrison.deploy.DeployOptions.RUNNER;
+import static dev.garrison.deploy.DeployOptions.SSH;
+import static dev.garrison.deploy.DeployOptions.TRANSPORT;
+import static dev.garrison.deploy.DeployOptions.UDP;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
@@ -10,7 +29,7 @@ import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.ClusterSource;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.runner.options.HostFlags;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -49,21 +68,6 @@ record DeployRequest(
     boolean restarts,
     ImmutableList<Path> plugins)
     implements Command {
-  private static final ImmutableList<String> NEED_DEPLOY =
-      ImmutableList.of(
-          "omit",
-          "runner",
-          "UDP",
-          "MPI",
-          "transport",
-          "launcher",
-          "ssh",
-          "java",
-          "install-dir",
-          "require",
-          "no-restart",
-          "env");
-
   /**
    * Reads a command line.
    *
@@ -72,13 +76,13 @@ record DeployRequest(
    * @throws UserException with a message that names the option, its value and what is expected
    */
   static DeployRequest read(
-      Arguments arguments, Map<String, String> environment, Closer resources) {
+      OptionValues arguments, Map<String, String> environment, Closer resources) {
 
     ClusterMembers roster = roster(arguments, environment);
-    Optional<TaskId> id = arguments.text("id").map(slot -> roster.slot("id", slot));
-    boolean deploys = arguments.has("deploy");
+    Optional<TaskId> id = ID.find(arguments).map(slot -> roster.slot(ID.name(), slot));
+    boolean deploys = DEPLOY.isGiven(arguments);
     checkTogether(arguments, deploys, id);
-    Optional<TaskId> own = arguments.has("omit") ? Optional.empty() : id;
+    Optional<TaskId> own = OMIT.isGiven(arguments) ? Optional.empty() : id;
     ImmutableSet<TaskId> remote =
         deploys
             ? Sets.difference(
@@ -88,29 +92,28 @@ record DeployRequest(
     Sets.SetView<TaskId> all =
         Sets.union(remote, own.stream().collect(ImmutableSet.toImmutableSet()));
     boolean tensorFlow = tensorFlow(arguments, roster);
-    checkNodes(roster, all, arguments.has("insecure") && !tensorFlow && !arguments.has("MPI"));
+    checkNodes(roster, all, INSECURE.isGiven(arguments) && !tensorFlow && !MPI.isGiven(arguments));
     if ((tensorFlow || roster.spec().hasFreePorts())
         && (own.isPresent() || all.contains(roster.server()))) {
-      throw UserException.option(
-          tensorFlow ? "transport" : "cluster",
-          "%s goes with --deploy --id %s --omit"
-              .formatted(tensorFlow ? "tensorflow" : "port 0", roster.server()));
+      throw (tensorFlow ? TRANSPORT : CLUSTER)
+          .refusal(
+              "%s goes with --deploy --id %s --omit"
+                  .formatted(tensorFlow ? "tensorflow" : "port 0", roster.server()));
     }
-    if (arguments.has("runner") && all.contains(roster.server())) {
-      throw UserException.option(
-          "runner",
+    if (RUNNER.isGiven(arguments) && all.contains(roster.server())) {
+      throw RUNNER.refusal(
           "that runner is the parameter server; leave the node out with --id "
               + roster.server()
               + " --omit");
     }
-    if (deploys && remote.isEmpty() && own.isEmpty() && !arguments.has("runner")) {
+    if (deploys && remote.isEmpty() && own.isEmpty() && !RUNNER.isGiven(arguments)) {
       throw new UserException(
           "--deploy, --omit: no node is left to start, "
               + id.orElseThrow()
               + " is the only one; leave --omit out, or train in one process with --runner");
     }
-    ImmutableSet<String> nice = ImmutableSet.copyOf(arguments.all("nice"));
-    nice.forEach(job -> roster.checkJob("nice", job));
+    ImmutableSet<String> nice = ImmutableSet.copyOf(NICE.get(arguments));
+    nice.forEach(job -> roster.checkJob(NICE.name(), job));
     LauncherChoice choice = LauncherChoice.read(arguments, roster.addresses(), resources);
     return new DeployRequest(
         roster,
@@ -118,16 +121,16 @@ record DeployRequest(
         own,
         remote,
         nice,
-        arguments.has("nice")
+        NICE.isGiven(arguments)
             && (nice.isEmpty() || own.isPresent() && nice.contains(own.get().job())),
-        arguments
-            .text("runner")
+        RUNNER
+            .find(arguments)
             .map(words -> RunnerArguments.read(arguments, words, roster, choice.plugins())),
-        arguments.has("insecure"),
+        INSECURE.isGiven(arguments),
         tensorFlow,
         Hosts.read(arguments, choice.launcher()),
-        NodeQuorum.parse(arguments.text("require").orElse("all")),
-        !arguments.has("no-restart"),
+        REQUIRE.get(arguments),
+        !NO_RESTART.isGiven(arguments),
         choice.plugins());
   }
 
@@ -157,51 +160,56 @@ record DeployRequest(
     return remote.contains(slot) || own.equals(Optional.of(slot));
   }
 
-  private static boolean tensorFlow(Arguments arguments, ClusterMembers roster) {
-    String name = arguments.text("transport").orElse("grpc");
-    if (name.equals("grpc")) {
+  private static boolean tensorFlow(OptionValues arguments, ClusterMembers roster) {
+    if (TRANSPORT.get(arguments).equals("grpc")) {
       return false;
     }
-    if (!name.equals("tensorflow")) {
-      throw UserException.expected("transport", "grpc or tensorflow", name);
-    }
     try {
-      OpenServers.check(roster.spec(), arguments.has("insecure"));
+      OpenServers.check(roster.spec(), INSECURE.isGiven(arguments));
     } catch (UserException e) {
-      throw e.inOption("transport");
+      throw e.inOption(TRANSPORT.name());
     }
     return true;
   }
 
-  static ClusterMembers roster(Arguments arguments, Map<String, String> environment) {
-    String text = arguments.required("cluster", "give the whole cluster, see --help");
+  static ClusterMembers roster(OptionValues arguments, Map<String, String> environment) {
+    String text = CLUSTER.required(arguments, "give the whole cluster, see --help");
     try {
-      return ClusterMembers.of(
-          ClusterSource.read(text, environment), arguments.text("ps-job-name").orElse("ps"));
+      return ClusterMembers.of(ClusterSource.read(text, environment), PS_JOB_NAME.get(arguments));
     } catch (UserException e) {
-      throw e.inOption("cluster");
+      throw e.inOption(CLUSTER.name());
     }
   }
 
-  private static void checkTogether(Arguments arguments, boolean deploys, Optional<TaskId> id) {
+  private static void checkTogether(OptionValues arguments, boolean deploys, Optional<TaskId> id) {
     if (!deploys && id.isEmpty()) {
       throw new UserException(
           "--deploy, --id: give --deploy to start the cluster, or --id JOB:INDEX to serve as one"
               + " node of it");
     }
-    for (String option : NEED_DEPLOY) {
-      if (arguments.has(option) && !deploys) {
-        throw UserException.option(option, "only together with --deploy");
-      }
+    if (!deploys) {
+      Option.refuseAny(
+          arguments,
+          "only together with --deploy",
+          OMIT,
+          RUNNER,
+          UDP,
+          MPI,
+          TRANSPORT,
+          LAUNCHER,
+          SSH,
+          JAVA,
+          INSTALL_DIR,
+          REQUIRE,
+          NO_RESTART,
+          ENV);
     }
-    if (arguments.has("omit") && id.isEmpty()) {
-      throw UserException.option("omit", "say which node is left out, like --id ps:0");
+    if (OMIT.isGiven(arguments) && id.isEmpty()) {
+      throw OMIT.refusal("say which node is left out, like --id ps:0");
     }
-    if (arguments.has("UDP") && !arguments.has("runner")) {
-      throw UserException.option(
-          "UDP",
-          "only together with --runner; otherwise give the runner --udp "
-              + arguments.text("UDP").orElse("N"));
+    if (UDP.isGiven(arguments) && !RUNNER.isGiven(arguments)) {
+      throw UDP.refusal(
+          "only together with --runner; otherwise give the runner --udp " + UDP.text(arguments));
     }
   }
 

@@ -1,7 +1,18 @@
 package dev.garrison.deploy;
 
+import static dev.garrison.deploy.DeployOptions.CLUSTER;
+import static dev.garrison.deploy.DeployOptions.DEPLOY;
+import static dev.garrison.deploy.DeployOptions.DOCTOR;
+import static dev.garrison.deploy.DeployOptions.EXPORT;
+import static dev.garrison.deploy.DeployOptions.GRAPH;
+import static dev.garrison.deploy.DeployOptions.ID;
+import static dev.garrison.deploy.DeployOptions.OMIT;
+import static dev.garrison.deploy.DeployOptions.PS_JOB_NAME;
+import static dev.garrison.deploy.DeployOptions.RUNNER;
+import static dev.garrison.deploy.DeployOptions.SYNTAX;
+import static dev.garrison.deploy.DeployOptions.TRANSPORT;
+
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Lists;
 import com.google.common.collect.Sets;
 import dev.garrison.core.ClusterSource;
 import dev.garrison.core.OptionValues;
@@ -9,6 +20,7 @@ import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.runner.cli.CommandLineOptions;
@@ -19,12 +31,11 @@ import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.shortform.TypedNames;
 import java.io.File;
 import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.commons.cli.Option;
 import org.apache.commons.cli.Options;
 
 /**
@@ -32,10 +43,6 @@ import org.apache.commons.cli.Options;
  * AggregaThor's options, which a command with {@code --cluster} gives itself.
  */
 final class DeployWords {
-  private static final String CLUSTER = "cluster";
-  private static final String RUNNER = "runner";
-  private static final String TRANSPORT = HostFlags.TRANSPORT.name();
-
   /** The nodes need these options of a run too, wherever the run has them from. */
   private static final ImmutableSet<String> SHARED =
       Flags.names(Flags.PLUGINS, HostFlags.PS_JOB_NAME, HostFlags.INSECURE, HostFlags.MPI);
@@ -47,56 +54,62 @@ final class DeployWords {
    *
    * @throws UserException for an unknown option, or a file that is not what its place asks for
    */
-  static Arguments parse(String... words) {
+  static OptionValues parse(String... words) {
     if (namesCluster(words)) {
-      return Arguments.parse(DeployOptions.all(), words);
+      return SYNTAX.parse(words);
     }
-    Options all = DeployOptions.all();
-    Set<String> own =
-        new HashSet<>(Lists.transform(List.copyOf(all.getOptions()), Option::getLongOpt));
-    own.remove(TRANSPORT);
+    // A run may have any transport, and the nodes follow it
+    Set<String> own = Sets.difference(SYNTAX.names(), Set.of(TRANSPORT.name()));
+    Options all = SYNTAX.options();
     CommandLineOptions.withLabel().getOptions().stream()
         .filter(option -> !own.contains(option.getLongOpt()))
         .forEach(all::addOption);
-    Arguments given = Arguments.parse(all, Collections.nCopies(words.length, "FILE"), words);
-    if (given.has("help") || given.operands().isEmpty()) {
+    Arguments given = Arguments.parse(all, List.of("FILE..."), words);
+    if (OptionSet.HELP.isGiven(given)) {
+      return given;
+    }
+    if (given.operands().isEmpty()) {
       return withoutCluster(given, own);
     }
     String first = given.operands().get(0);
     boolean resumes = ResumedRun.isFolder(first);
     List<String> files = given.operands().subList(resumes ? 0 : 1, given.operands().size());
+    String cluster = resumes ? storedCluster(first) : cluster(first);
+    OptionValues deployer = only(given, own).with(CLUSTER.name(), cluster);
     List<String> run = runWords(files, given, given.without(own));
-    OptionValues deployer =
-        given
-            .without(Sets.difference(given.given(), own))
-            .with(CLUSTER, resumes ? storedCluster(first) : cluster(first));
-    return arguments(withRoles(run.isEmpty() ? deployer : withRun(deployer, run)));
+    return withRoles(run.isEmpty() ? deployer : withRun(deployer, run));
+  }
+
+  private static OptionValues only(OptionValues options, Set<String> names) {
+    return options.without(Sets.difference(options.given(), names));
   }
 
   /** Lets an error name what was typed, and not the options that it was expanded into. */
   static UserException asTyped(UserException error, String... words) {
-    boolean expanded = error.option().filter(List.of(CLUSTER, RUNNER)::contains).isPresent();
-    if (namesCluster(words) || !expanded || !(error.getCause() instanceof UserException cause)) {
+    if (namesCluster(words)) {
       return error;
     }
-    return TypedNames.in(cause, words);
+    boolean expanded =
+        error.option().filter(List.of(CLUSTER.name(), RUNNER.name())::contains).isPresent();
+    UserException own = expanded && error.getCause() instanceof UserException cause ? cause : error;
+    boolean inFile = own.option().equals(Optional.of(ConfigFile.OPTION));
+    return inFile && !List.of(words).contains(HostFlags.CONFIG.toString())
+        ? own.renamed("RUN")
+        : TypedNames.in(own, words);
   }
 
   private static boolean namesCluster(String... words) {
     return Stream.of(words)
         .map(word -> word.replaceFirst("(?s)=.*", ""))
-        .anyMatch(word -> word.length() > 2 && ("--" + CLUSTER).startsWith(word));
+        .anyMatch(word -> word.length() > 2 && CLUSTER.toString().startsWith(word));
   }
 
-  private static Arguments withoutCluster(Arguments given, Set<String> own) {
-    if (given.has("help")) {
-      return arguments(OptionValues.none().with("help", List.of()));
-    }
-    if (!(given.has("doctor") || given.has("export")) || !own.containsAll(given.given())) {
+  private static OptionValues withoutCluster(Arguments given, Set<String> own) {
+    if (!(DOCTOR.isGiven(given) || EXPORT.isGiven(given)) || !own.containsAll(given.given())) {
       throw new UserException(
           "CLUSTER: missing; name its file first, as in garrison deploy cluster.json run.json");
     }
-    return arguments(given);
+    return given;
   }
 
   private static String storedCluster(String folder) {
@@ -117,6 +130,10 @@ final class DeployWords {
       return word;
     }
     String source = ClusterSource.withForm(word);
+    if (new File(word).isFile()) {
+      // If the two files are swapped, this mistake is the clearer one
+      ClusterSource.read(source, Map.of());
+    }
     if (source.startsWith("hostfile:")) {
       System.err.println(word + " is a host file with slots, so each slot gets a node");
     }
@@ -135,8 +152,7 @@ final class DeployWords {
           "\"%s\": expected an option or nothing after CLUSTER RUN; see --help"
               .formatted(files.get(1)));
     } else if (ResumedRun.isFolder(files.get(0))) {
-      OptionValues plugins =
-          given.without(Sets.difference(given.given(), Flags.names(Flags.PLUGINS)));
+      OptionValues plugins = only(given, Flags.names(Flags.PLUGINS));
       options = new ResumedRun(UserPath.parse(files.get(0))).options(training.with(plugins));
     } else {
       HostFlags.CONFIG.refuseIfGiven(
@@ -146,9 +162,9 @@ final class DeployWords {
     }
     words.addAll(options.words());
     try {
-      given.text(RUNNER).map(CommandWords::split).ifPresent(words::addAll);
+      RUNNER.find(given).map(CommandWords::split).ifPresent(words::addAll);
     } catch (UserException e) {
-      throw e.inOption(RUNNER);
+      throw e.inOption(RUNNER.name());
     }
     return words;
   }
@@ -161,40 +177,30 @@ final class DeployWords {
 
   private static OptionValues withRun(OptionValues deployer, List<String> words) {
     OptionValues run = RunnerArguments.options(words);
-    OptionValues shared = run.without(Sets.difference(run.given(), SHARED));
-    if (run.plugin(TRANSPORT).filter(spec -> spec.name().equals("tensorflow")).isPresent()) {
-      shared = shared.with(TRANSPORT, "tensorflow");
+    OptionValues shared = only(run, SHARED);
+    if (HostFlags.TRANSPORT
+        .find(run)
+        .filter(spec -> spec.name().equals("tensorflow"))
+        .isPresent()) {
+      shared = shared.with(TRANSPORT.name(), "tensorflow");
     }
-    boolean hasRun = words.size() > 2 || !words.get(0).equals("--" + TRANSPORT);
-    OptionValues all = deployer.has("export") ? deployer : shared.with(deployer);
-    return hasRun && !deployer.has("doctor") ? all.with(RUNNER, ShellWords.join(words)) : all;
+    boolean hasRun = words.size() > 2 || !words.get(0).equals(TRANSPORT.toString());
+    OptionValues all = EXPORT.isGiven(deployer) ? deployer : shared.with(deployer);
+    return hasRun && !DOCTOR.isGiven(deployer)
+        ? all.with(RUNNER.name(), ShellWords.join(words))
+        : all;
   }
 
   /** Unless the command says otherwise, all nodes start, and a run is the parameter server. */
   private static OptionValues withRoles(OptionValues deployer) {
-    if (deployer.has("doctor") || deployer.has("export") || deployer.has("id")) {
+    if (DOCTOR.isGiven(deployer) || EXPORT.isGiven(deployer) || ID.isGiven(deployer)) {
       return deployer;
     }
-    OptionValues deploying = deployer.with("deploy", List.of());
-    if (deployer.has("graph") || (deployer.has("deploy") && !deployer.has(RUNNER))) {
+    OptionValues deploying = deployer.with(DEPLOY.name(), List.of());
+    if (GRAPH.isGiven(deployer) || (DEPLOY.isGiven(deployer) && !RUNNER.isGiven(deployer))) {
       return deploying;
     }
-    String server = HostFlags.PS_JOB_NAME.get(deployer) + ":0";
-    return deploying.with("id", server).with("omit", List.of());
-  }
-
-  private static Arguments arguments(OptionValues options) {
-    List<String> words = new ArrayList<>();
-    for (String option : options.given()) {
-      List<String> values = options.all(option);
-      // The runner's words begin with dashes themselves
-      if (values.size() == 1) {
-        words.add("--" + option + "=" + values.get(0));
-      } else {
-        words.add("--" + option);
-        words.addAll(values);
-      }
-    }
-    return Arguments.parse(DeployOptions.all(), words.toArray(String[]::new));
+    String server = PS_JOB_NAME.get(deployer) + ":0";
+    return deploying.with(ID.name(), server).with(OMIT.name(), List.of());
   }
 }

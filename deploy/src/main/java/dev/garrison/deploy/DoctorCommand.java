@@ -1,14 +1,25 @@
 package dev.garrison.deploy;
 
+import static dev.garrison.deploy.DeployOptions.CLUSTER;
+import static dev.garrison.deploy.DeployOptions.DOCTOR;
+import static dev.garrison.deploy.DeployOptions.ENV;
+import static dev.garrison.deploy.DeployOptions.GRAPH;
+import static dev.garrison.deploy.DeployOptions.INSTALL_DIR;
+import static dev.garrison.deploy.DeployOptions.JAVA;
+import static dev.garrison.deploy.DeployOptions.LAUNCHER;
+import static dev.garrison.deploy.DeployOptions.PLUGINS;
+import static dev.garrison.deploy.DeployOptions.SSH;
+
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.io.Closer;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.ClusterSource;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.deploy.launchers.LocalLauncher;
 import dev.garrison.deploy.launchers.Programs;
@@ -25,6 +36,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Tells what this machine and a cluster's hosts have, and what to do about what they lack. Exit
@@ -41,8 +53,9 @@ record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Hosts hosts, boole
 
   /** A deployment's other options are accepted, so that its command can be checked as it is. */
   private static final ImmutableSet<String> USED =
-      ImmutableSet.of(
-          "doctor", "cluster", "launcher", "ssh", "plugins", "java", "install-dir", "env", "graph");
+      Stream.of(DOCTOR, CLUSTER, LAUNCHER, SSH, PLUGINS, JAVA, INSTALL_DIR, ENV, GRAPH)
+          .map(Option::name)
+          .collect(ImmutableSet.toImmutableSet());
 
   /** The commands that tell the engines' versions, and what brings each. */
   private static final ImmutableMap<String, String> ENGINES =
@@ -59,17 +72,17 @@ record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Hosts hosts, boole
           "Spark");
 
   static DoctorCommand read(
-      Arguments arguments, Map<String, String> environment, Closer resources) {
+      OptionValues arguments, Map<String, String> environment, Closer resources) {
 
     if (arguments.given().size() == 1) {
       return new DoctorCommand(ImmutableMap.of(), HERE, false);
     }
-    String cluster = arguments.required("cluster", "name the hosts that the launcher is to reach");
+    String cluster = CLUSTER.required(arguments, "name the hosts that the launcher is to reach");
     ImmutableMap<TaskId, HostAndPort> nodes;
     try {
       nodes = ClusterMembers.addresses(ClusterSource.read(cluster, environment));
     } catch (UserException e) {
-      throw e.inOption("cluster");
+      throw e.inOption(CLUSTER.name());
     }
     Hosts hosts =
         Hosts.read(arguments, LauncherChoice.read(arguments, nodes, resources).launcher());
@@ -81,7 +94,7 @@ record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Hosts hosts, boole
               + String.join(", --", ignored)
               + ": ignored: --doctor checks all hosts, and starts nothing");
     }
-    return new DoctorCommand(nodes, hosts, arguments.has("graph"));
+    return new DoctorCommand(nodes, hosts, GRAPH.isGiven(arguments));
   }
 
   @Override

@@ -1,17 +1,23 @@
 package dev.garrison.deploy;
 
+import static dev.garrison.deploy.DeployOptions.CLUSTER;
+import static dev.garrison.deploy.DeployOptions.ENV;
+import static dev.garrison.deploy.DeployOptions.EXPORT;
+import static dev.garrison.deploy.DeployOptions.IMAGE;
+import static dev.garrison.deploy.DeployOptions.PLUGINS;
+import static dev.garrison.deploy.DeployOptions.RUNNER;
+import static dev.garrison.deploy.DeployOptions.TO;
+
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.files.Durable;
 import dev.garrison.deploy.kubernetes.Manifests;
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.deploy.remote.Distribution;
 import dev.garrison.runner.cli.Request;
-import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.recommendation.task.ReplacedDefence;
 import dev.garrison.runner.shortform.TypedNames;
 import dev.garrison.runner.training.EarlyCheck;
@@ -33,34 +39,33 @@ import java.util.Optional;
  */
 record ExportCommand(Path to, Optional<Manifests> manifests, ImmutableList<Path> plugins)
     implements Command {
-  static ExportCommand read(Arguments arguments, Map<String, String> environment) {
-    String what = arguments.text("export").orElseThrow();
+  static ExportCommand read(OptionValues arguments, Map<String, String> environment) {
     Optional<Manifests> manifests = Optional.empty();
-    switch (what) {
-      case "archive" -> Command.refuseOthers(arguments, "export", "to", "plugins");
-      case "kubernetes" -> manifests = Optional.of(manifests(arguments, environment));
-      default -> throw UserException.expected("export", "kubernetes or archive", what);
+    if (EXPORT.get(arguments).equals("archive")) {
+      Command.refuseOthers(arguments, EXPORT, TO, PLUGINS);
+    } else {
+      manifests = Optional.of(manifests(arguments, environment));
     }
-    Path to = Arguments.path("to", arguments.required("to", "name the new file or folder"));
+    Path to = TO.required(arguments, "name the new file or folder");
     if (Files.exists(to, LinkOption.NOFOLLOW_LINKS)) {
-      throw UserException.option("to", to, "is there already; remove it, or name another");
+      throw TO.refusal(to, "is there already; remove it, or name another");
     }
-    OutputPlace.checkFile("to", to);
-    return new ExportCommand(to, manifests, RunConfig.plugins(arguments));
+    OutputPlace.checkFile(TO.name(), to);
+    return new ExportCommand(to, manifests, PLUGINS.get(arguments));
   }
 
-  private static Manifests manifests(Arguments arguments, Map<String, String> environment) {
-    Command.refuseOthers(arguments, "export", "to", "cluster", "runner", "image", "env");
+  private static Manifests manifests(OptionValues arguments, Map<String, String> environment) {
+    Command.refuseOthers(arguments, EXPORT, TO, CLUSTER, RUNNER, IMAGE, ENV);
     ClusterSpec cluster = DeployRequest.roster(arguments, environment).spec();
-    String image = arguments.required("image", "name the image that you built from the Dockerfile");
-    String runner = arguments.required("runner", "say what to train");
+    String image = IMAGE.required(arguments, "name the image that you built from the Dockerfile");
+    String runner = RUNNER.required(arguments, "say what to train");
     OptionValues run;
     try {
       run =
           ReplacedDefence.complete(
               Request.arguments(CommandWords.split(runner).toArray(String[]::new)));
       // The user's own plugins are in the image
-      if (!run.has("plugins")) {
+      if (!PLUGINS.isGiven(run)) {
         EarlyCheck.ofNames(run);
       }
     } catch (UserException e) {

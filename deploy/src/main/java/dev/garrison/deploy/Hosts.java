@@ -1,9 +1,13 @@
 package dev.garrison.deploy;
 
+import static dev.garrison.deploy.DeployOptions.ENV;
+import static dev.garrison.deploy.DeployOptions.INSTALL_DIR;
+import static dev.garrison.deploy.DeployOptions.JAVA;
+
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.Reason;
-import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.deploy.launchers.Launcher;
 import dev.garrison.deploy.remote.Bootstrap;
 import dev.garrison.deploy.remote.Distribution;
@@ -23,17 +27,16 @@ record Hosts(
     Launcher launcher, String java, String installDir, ImmutableMap<String, String> environment) {
   private static final Pattern VARIABLE = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)=(.*)");
 
-  static Hosts read(Arguments arguments, Launcher launcher) {
-    String folder = line("install-dir", arguments);
+  static Hosts read(OptionValues arguments, Launcher launcher) {
+    String folder = line(INSTALL_DIR, arguments);
     if (folder.indexOf(':') >= 0) {
-      throw UserException.option(
-          "install-dir",
+      throw INSTALL_DIR.refusal(
           "\""
               + folder
               + "\": Java finds nothing below a folder with a colon in its"
               + " name; choose another");
     }
-    return new Hosts(launcher, line("java", arguments), folder, variables(arguments));
+    return new Hosts(launcher, line(JAVA, arguments), folder, variables(arguments));
   }
 
   /**
@@ -53,24 +56,23 @@ record Hosts(
     return bootstrap;
   }
 
-  private static String line(String option, Arguments arguments) {
-    String text = arguments.text(option).orElse("");
+  private static String line(Option<String> option, OptionValues arguments) {
+    String text = option.find(arguments).orElse("");
     if (text.indexOf('\n') >= 0) {
-      throw UserException.option(option, "expected one line, got \"" + text + "\"");
+      throw option.refusal("expected one line, got \"" + text + "\"");
     }
     return text;
   }
 
-  static ImmutableMap<String, String> variables(Arguments arguments) {
+  static ImmutableMap<String, String> variables(OptionValues arguments) {
     ImmutableMap.Builder<String, String> variables = ImmutableMap.builder();
-    for (String text : arguments.all("env")) {
+    for (String text : ENV.get(arguments)) {
       Matcher matcher = VARIABLE.matcher(text);
       if (!matcher.matches()) {
-        throw UserException.option("env", "expected NAME=VALUE, got \"" + text + "\"");
+        throw ENV.refusal("expected NAME=VALUE, got \"" + text + "\"");
       }
       if (matcher.group(1).startsWith(Bootstrap.OWN)) {
-        throw UserException.option(
-            "env",
+        throw ENV.refusal(
             "\""
                 + matcher.group(1)
                 + "\": names that begin with "

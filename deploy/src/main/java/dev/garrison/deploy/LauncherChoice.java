@@ -1,15 +1,23 @@
 package dev.garrison.deploy;
 
+import static dev.garrison.deploy.DeployOptions.CLUSTER;
+import static dev.garrison.deploy.DeployOptions.DEPLOY;
+import static dev.garrison.deploy.DeployOptions.DOCTOR;
+import static dev.garrison.deploy.DeployOptions.LAUNCHER;
+import static dev.garrison.deploy.DeployOptions.MPI;
+import static dev.garrison.deploy.DeployOptions.PLUGINS;
+import static dev.garrison.deploy.DeployOptions.SSH;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.Closer;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.Bindings;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.Launcher;
 import dev.garrison.deploy.launchers.LocalLauncher;
 import dev.garrison.deploy.launchers.SshLauncher;
@@ -23,8 +31,7 @@ import java.util.Optional;
  * @param plugins the user's jars and class folders that nodes need
  */
 record LauncherChoice(Launcher launcher, ImmutableList<Path> plugins) {
-  private static final String LAUNCHER = "launcher";
-  private static final String SSH = "ssh";
+  private static final String CLIENT = "ssh";
 
   /**
    * Reads the options and lets the launcher check the cluster.
@@ -34,23 +41,20 @@ record LauncherChoice(Launcher launcher, ImmutableList<Path> plugins) {
    * @throws UserException if there is no such launcher, or it refuses its arguments or the cluster
    */
   static LauncherChoice read(
-      Arguments arguments, ImmutableMap<TaskId, HostAndPort> nodes, Closer resources) {
-    if (arguments.has(SSH) && arguments.has(LAUNCHER)) {
+      OptionValues arguments, ImmutableMap<TaskId, HostAndPort> nodes, Closer resources) {
+    if (SSH.isGiven(arguments) && LAUNCHER.isGiven(arguments)) {
       throw new UserException(
           "--ssh, --launcher: both say how to start nodes; leave one of the two out");
     }
-    ImmutableList<Path> places =
-        arguments.all("plugins").stream()
-            .map(place -> Arguments.path("plugins", place))
-            .collect(ImmutableList.toImmutableList());
-    if (!arguments.has("deploy") && !arguments.has("doctor")) {
+    ImmutableList<Path> places = PLUGINS.get(arguments);
+    if (!DEPLOY.isGiven(arguments) && !DOCTOR.isGiven(arguments)) {
       // This process serves one node itself; the machine may have no ssh
       return new LauncherChoice(new LocalLauncher(), places);
     }
     Optional<PluginSpec> spec = named(arguments);
-    String command = arguments.text(SSH).orElse(SSH);
-    if (spec.isEmpty() && !arguments.has(SSH)) {
-      return new LauncherChoice(DefaultLauncher.of(nodes.values(), () -> ssh(SSH)), places);
+    String command = SSH.find(arguments).orElse(CLIENT);
+    if (spec.isEmpty() && !SSH.isGiven(arguments)) {
+      return new LauncherChoice(DefaultLauncher.of(nodes.values(), () -> ssh(CLIENT)), places);
     }
     LauncherChoice choice =
         spec.isPresent()
@@ -60,33 +64,32 @@ record LauncherChoice(Launcher launcher, ImmutableList<Path> plugins) {
       choice.launcher().check(nodes);
     } catch (UserException e) {
       throw (spec.isPresent()
-              ? UserException.option(LAUNCHER, spec.get(), e.getMessage())
-              : UserException.option(SSH, command, e.getMessage()))
+              ? LAUNCHER.refusal(spec.get(), e.getMessage())
+              : SSH.refusal(command, e.getMessage()))
           .because(e);
     }
     return choice;
   }
 
   /** The launcher that the options name or imply; empty for that of {@code --ssh}. */
-  private static Optional<PluginSpec> named(Arguments arguments) {
-    String text = arguments.text(LAUNCHER).orElse("");
+  private static Optional<PluginSpec> named(OptionValues arguments) {
+    String text = LAUNCHER.find(arguments).orElse("");
     if (text.equals("spark")) {
-      throw UserException.option(
-          LAUNCHER,
+      throw LAUNCHER.refusal(
           text,
           "Spark places nodes itself; give the runner's options to spark-submit garrison-spark.jar, see docs/spark.md");
     }
     if (text.matches("[^,]*[/ ].*")) {
       return Optional.of(new PluginSpec("command", ImmutableMap.of("words", text)));
     }
-    if (arguments.has(LAUNCHER) || arguments.has(SSH)) {
-      return arguments.plugin(LAUNCHER);
+    if (LAUNCHER.isGiven(arguments) || SSH.isGiven(arguments)) {
+      return arguments.plugin(LAUNCHER.name());
     }
-    if (arguments.has("MPI")) {
+    if (MPI.isGiven(arguments)) {
       return Optional.of(PluginSpec.of("mpirun"));
     }
-    return arguments
-        .text("cluster")
+    return CLUSTER
+        .find(arguments)
         .filter(cluster -> cluster.startsWith("slurm"))
         .map(cluster -> PluginSpec.of("srun"));
   }
@@ -96,7 +99,7 @@ record LauncherChoice(Launcher launcher, ImmutableList<Path> plugins) {
     try {
       return command.equals("local") ? new LocalLauncher() : new SshLauncher(command);
     } catch (UserException e) {
-      throw e.inOption(SSH);
+      throw e.inOption(SSH.name());
     }
   }
 
@@ -108,7 +111,7 @@ record LauncherChoice(Launcher launcher, ImmutableList<Path> plugins) {
     try {
       return new LauncherChoice(registry.create(Launcher.KIND, spec, Bindings.none()), forNodes);
     } catch (UserException e) {
-      throw e.inOption(LAUNCHER);
+      throw e.inOption(LAUNCHER.name());
     }
   }
 }

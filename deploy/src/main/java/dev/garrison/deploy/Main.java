@@ -1,8 +1,11 @@
 package dev.garrison.deploy;
 
+import static dev.garrison.deploy.DeployOptions.SYNTAX;
+
 import com.google.common.io.Closer;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.Terminal;
@@ -39,14 +42,14 @@ public final class Main {
   static int run(Signals signals, String... words) throws InterruptedException {
     return Program.<InterruptedException>run(
         () -> {
-          Arguments arguments = DeployWords.parse(words);
-          if (arguments.has("help")) {
-            System.out.print(DeployHelp.text(Terminal.pageWidth()));
-            return 0;
-          }
-          Path home = Path.of(System.getProperty("garrison.home"));
           try (Closer resources = Closer.create()) {
-            return Command.read(arguments, System.getenv(), resources).run(signals, home);
+            OptionValues given = DeployWords.parse(words);
+            if (OptionSet.HELP.isGiven(given)) {
+              System.out.print(SYNTAX.help(Terminal.pageWidth()));
+              return 0;
+            }
+            Path home = Path.of(System.getProperty("garrison.home"));
+            return Command.read(given, System.getenv(), resources).run(signals, home);
           } catch (UserException e) {
             throw DeployWords.asTyped(e, words);
           }

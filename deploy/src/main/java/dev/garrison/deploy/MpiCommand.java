@@ -1,9 +1,22 @@
 package dev.garrison.deploy;
 
+import static dev.garrison.deploy.DeployOptions.CLUSTER;
+import static dev.garrison.deploy.DeployOptions.DEPLOY;
+import static dev.garrison.deploy.DeployOptions.ENV;
+import static dev.garrison.deploy.DeployOptions.ID;
+import static dev.garrison.deploy.DeployOptions.INSECURE;
+import static dev.garrison.deploy.DeployOptions.LAUNCHER;
+import static dev.garrison.deploy.DeployOptions.MPI;
+import static dev.garrison.deploy.DeployOptions.OMIT;
+import static dev.garrison.deploy.DeployOptions.PLUGINS;
+import static dev.garrison.deploy.DeployOptions.PS_JOB_NAME;
+import static dev.garrison.deploy.DeployOptions.RUNNER;
+import static dev.garrison.deploy.DeployOptions.UDP;
+
 import com.google.common.io.Closer;
 import com.google.common.primitives.Longs;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.MpirunLauncher;
 import dev.garrison.deploy.launchers.ShieldedProcess;
 import java.io.IOException;
@@ -32,31 +45,31 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
   /**
    * @throws UserException for options that do not go with one MPI job
    */
-  static MpiCommand read(Arguments arguments, Map<String, String> environment, Closer resources) {
-    if (!arguments.has("runner")) {
-      throw UserException.option(
-          "MPI", "all ranks start at once; say what they train with --runner");
+  static MpiCommand read(
+      OptionValues arguments, Map<String, String> environment, Closer resources) {
+    if (!RUNNER.isGiven(arguments)) {
+      throw MPI.refusal("all ranks start at once; say what they train with --runner");
     }
     Command.refuseOthers(
         arguments,
-        "MPI",
-        "cluster",
-        "deploy",
-        "id",
-        "omit",
-        "ps-job-name",
-        "runner",
-        "UDP",
-        "insecure",
-        "launcher",
-        "env",
-        "plugins");
+        MPI,
+        CLUSTER,
+        DEPLOY,
+        ID,
+        OMIT,
+        PS_JOB_NAME,
+        RUNNER,
+        UDP,
+        INSECURE,
+        LAUNCHER,
+        ENV,
+        PLUGINS);
     DeployRequest request = DeployRequest.read(arguments, environment, resources);
     if (request.hosts().launcher() instanceof MpirunLauncher mpirun) {
       return new MpiCommand(request, mpirun);
     }
-    throw UserException.option(
-        "launcher", "--MPI needs mpirun; under Slurm, run srun --mpi=pmi2 garrison task --MPI");
+    throw LAUNCHER.refusal(
+        "--MPI needs mpirun; under Slurm, run srun --mpi=pmi2 garrison task --MPI");
   }
 
   @Override

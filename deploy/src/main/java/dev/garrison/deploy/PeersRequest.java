@@ -1,5 +1,19 @@
 package dev.garrison.deploy;
 
+import static dev.garrison.deploy.DeployOptions.CLUSTER;
+import static dev.garrison.deploy.DeployOptions.DEPLOY;
+import static dev.garrison.deploy.DeployOptions.ENV;
+import static dev.garrison.deploy.DeployOptions.GRAPH;
+import static dev.garrison.deploy.DeployOptions.INSECURE;
+import static dev.garrison.deploy.DeployOptions.INSTALL_DIR;
+import static dev.garrison.deploy.DeployOptions.JAVA;
+import static dev.garrison.deploy.DeployOptions.LAUNCHER;
+import static dev.garrison.deploy.DeployOptions.NICE;
+import static dev.garrison.deploy.DeployOptions.NO_RESTART;
+import static dev.garrison.deploy.DeployOptions.PLUGINS;
+import static dev.garrison.deploy.DeployOptions.RUNNER;
+import static dev.garrison.deploy.DeployOptions.SSH;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
@@ -14,7 +28,6 @@ import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.ConfigFile;
@@ -65,41 +78,42 @@ record PeersRequest(
    * @param resources closed when no node is left
    * @throws UserException with a message that names the option, its value and what is expected
    */
-  static PeersRequest read(Arguments arguments, Map<String, String> environment, Closer resources) {
+  static PeersRequest read(
+      OptionValues arguments, Map<String, String> environment, Closer resources) {
     Command.refuseOthers(
         arguments,
-        "graph",
-        "cluster",
-        "deploy",
-        "nice",
-        "runner",
-        "insecure",
-        "launcher",
-        "ssh",
-        "java",
-        "install-dir",
-        "no-restart",
-        "env",
-        "plugins");
-    if (!arguments.has("deploy")) {
-      throw UserException.option("graph", "starts all nodes at once; give --deploy too");
+        GRAPH,
+        CLUSTER,
+        DEPLOY,
+        NICE,
+        RUNNER,
+        INSECURE,
+        LAUNCHER,
+        SSH,
+        JAVA,
+        INSTALL_DIR,
+        NO_RESTART,
+        ENV,
+        PLUGINS);
+    if (!DEPLOY.isGiven(arguments)) {
+      throw GRAPH.refusal("starts all nodes at once; give --deploy too");
     }
     ClusterSpec spec;
     try {
       spec =
           ClusterSource.read(
-                  arguments.required("cluster", "give the addresses of all nodes"), environment)
+                  CLUSTER.required(arguments, "give the addresses of all nodes"), environment)
               .withFixedPorts("nodes without a server");
     } catch (UserException e) {
-      throw e.inOption("cluster");
+      throw e.inOption(CLUSTER.name());
     }
     ImmutableMap<TaskId, HostAndPort> addresses = ClusterMembers.addresses(spec);
     ClusterMembers.checkApart(addresses, addresses.keySet());
-    if (arguments.has("insecure")) {
+    if (INSECURE.isGiven(arguments)) {
       addresses.values().forEach(LoopbackPolicy::check);
     }
-    ImmutableSet<String> nice = ImmutableSet.copyOf(arguments.all("nice"));
-    nice.forEach(job -> ClusterMembers.checkJob(spec, "nice", job));
+    ImmutableSet<String> nice = ImmutableSet.copyOf(NICE.get(arguments));
+    nice.forEach(job -> ClusterMembers.checkJob(spec, NICE.name(), job));
     LauncherChoice choice = LauncherChoice.read(arguments, addresses, resources);
     OptionValues run = run(arguments);
     PeersRequest request =
@@ -109,9 +123,9 @@ record PeersRequest(
             run.without(Flags.names(HostFlags.CHECKPOINT_DIR)),
             run.text(HostFlags.CHECKPOINT_DIR.name()).orElseGet(PeersRequest::newFolder),
             nice,
-            arguments.has("insecure"),
+            INSECURE.isGiven(arguments),
             Hosts.read(arguments, choice.launcher()),
-            !arguments.has("no-restart"),
+            !NO_RESTART.isGiven(arguments),
             choice.plugins());
     request.check(arguments);
     return request;
@@ -124,10 +138,9 @@ record PeersRequest(
   }
 
   /** The options of every node's run. */
-  private static OptionValues run(Arguments arguments) {
+  private static OptionValues run(OptionValues arguments) {
     String text =
-        arguments.required(
-            "runner", "say what the nodes train, like --runner '--experiment digits'");
+        RUNNER.required(arguments, "say what the nodes train, like --runner '--experiment digits'");
     try {
       OptionValues given =
           ReplacedDefence.complete(
@@ -140,7 +153,7 @@ record PeersRequest(
           HostFlags.NO_WAIT,
           HostFlags.END_WITH_STDIN);
       List<String> args = new ArrayList<>(given.all(TRAINER_ARGS));
-      args.add("graph:" + arguments.text("graph").orElseThrow());
+      args.add("graph:" + GRAPH.text(arguments));
       OptionValues run =
           given
               .with(Flags.TRAINER.name(), given.text(Flags.TRAINER.name()).orElse("peer-to-peer"))
@@ -157,12 +170,12 @@ record PeersRequest(
   }
 
   /** Looks at the graph and has the runner's parser look at the rest before anything is started. */
-  private void check(Arguments arguments) {
-    String text = arguments.text("runner").orElseThrow();
+  private void check(OptionValues arguments) {
+    String text = RUNNER.get(arguments);
     try (PluginRegistry registry =
         PluginRegistry.load(List.of(Topology.KIND, Experiment.KIND), plugins)) {
       registry
-          .create(Topology.KIND, arguments.plugin("graph").orElseThrow(), Bindings.none())
+          .create(Topology.KIND, GRAPH.get(arguments), Bindings.none())
           .connect(addresses.size(), RunConfig.seed(run).derive("graph"));
       try {
         registry.describe(Experiment.KIND, RunConfig.experiment(run).name());
@@ -170,9 +183,9 @@ record PeersRequest(
         throw TypedNames.inRunner(e.inOption(Flags.EXPERIMENT.name()), text);
       }
     } catch (UserException e) {
-      throw e.option().filter("runner"::equals).isPresent() ? e : e.inOption("graph");
+      throw e.option().filter(RUNNER.name()::equals).isPresent() ? e : e.inOption(GRAPH.name());
     } catch (IllegalArgumentException e) {
-      throw UserException.option("graph", e.getMessage()).because(e);
+      throw GRAPH.refusal(e.getMessage()).because(e);
     }
     try {
       dev.garrison.runner.cli.Request.parse(words(0, ImmutableList.of()).toArray(String[]::new));

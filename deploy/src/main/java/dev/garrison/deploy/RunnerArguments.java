@@ -1,5 +1,11 @@
 package dev.garrison.deploy;
 
+import static dev.garrison.deploy.DeployOptions.INSECURE;
+import static dev.garrison.deploy.DeployOptions.MPI;
+import static dev.garrison.deploy.DeployOptions.PS_JOB_NAME;
+import static dev.garrison.deploy.DeployOptions.TRANSPORT;
+import static dev.garrison.deploy.DeployOptions.UDP;
+
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
@@ -32,10 +38,10 @@ final class RunnerArguments {
    * @throws UserException if the runner would refuse it
    */
   static ImmutableList<String> read(
-      Arguments arguments, String text, ClusterMembers roster, List<Path> plugins) {
+      OptionValues arguments, String text, ClusterMembers roster, List<Path> plugins) {
     ImmutableList<String> udp =
-        arguments.has("UDP")
-            ? ImmutableList.of("--udp", Integer.toString(arguments.integer("UDP", 0, 1)))
+        UDP.isGiven(arguments)
+            ? ImmutableList.of("--udp", UDP.get(arguments).toString())
             : ImmutableList.of();
     try {
       ImmutableList<String> words =
@@ -83,7 +89,7 @@ final class RunnerArguments {
   }
 
   private static ImmutableList<String> complete(
-      Arguments arguments,
+      OptionValues arguments,
       ImmutableList<String> words,
       ClusterMembers roster,
       List<Path> plugins,
@@ -93,26 +99,26 @@ final class RunnerArguments {
     if (!HostFlags.SERVER.isGiven(given)) {
       all.add("--server", roster.spec().canonical());
     }
-    if (!HostFlags.PS_JOB_NAME.isGiven(given) && arguments.has("ps-job-name")) {
+    if (!HostFlags.PS_JOB_NAME.isGiven(given) && PS_JOB_NAME.isGiven(arguments)) {
       all.add("--ps-job-name", roster.server().job());
     }
-    if (!HostFlags.INSECURE.isGiven(given) && arguments.has("insecure")) {
+    if (!HostFlags.INSECURE.isGiven(given) && INSECURE.isGiven(arguments)) {
       all.add("--insecure");
     }
     if (!Flags.PLUGINS.isGiven(given) && !plugins.isEmpty()) {
       all.add("--plugins");
       plugins.forEach(place -> all.add(place.toString()));
     }
-    if (HostFlags.MPI.isGiven(given) && !arguments.has("MPI")) {
+    if (HostFlags.MPI.isGiven(given) && !MPI.isGiven(arguments)) {
       throw HostFlags.MPI.refusal("give it to garrison deploy, too");
     }
-    if (arguments.has("MPI") && !HostFlags.MPI.isGiven(given)) {
+    if (MPI.isGiven(arguments) && !HostFlags.MPI.isGiven(given)) {
       all.add("--MPI");
     }
     if (!HostFlags.TRANSPORT.isGiven(given)) {
-      arguments.text("transport").ifPresent(name -> all.add("--transport", name));
+      TRANSPORT.find(arguments).ifPresent(name -> all.add("--transport", name));
     } else if (given.plugin(HostFlags.TRANSPORT.name()).orElseThrow().name().equals("tensorflow")
-        != arguments.text("transport").orElse("").equals("tensorflow")) {
+        != TRANSPORT.find(arguments).orElse("").equals("tensorflow")) {
       throw HostFlags.TRANSPORT.refusal(
           "garrison deploy starts nodes for another one; give both the same");
     }

@@ -23,7 +23,7 @@ class DeployOptionsTest {
   void everyOptionActsOrIsRefused() {
     new EveryOption(LEAST, DeployOptionsTest::asked)
         .holds(
-            DeployOptions.all(),
+            DeployOptions.SYNTAX.options(),
             """
             --help
             --cluster {"ps":["127.0.0.1:3"]}
@@ -55,9 +55,9 @@ class DeployOptionsTest {
   }
 
   private static Object asked(String... words) {
-    Arguments arguments = Arguments.parse(DeployOptions.all(), words);
+    Arguments arguments = DeployOptions.SYNTAX.parse(words);
     return arguments.has("help")
-        ? DeployHelp.text(80)
+        ? DeployOptions.SYNTAX.help(80)
         : Command.read(arguments, Map.of(), Closer.create());
   }
 

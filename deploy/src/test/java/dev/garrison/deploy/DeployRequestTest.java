@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.Closer;
 import dev.garrison.cluster.tls.TaskId;
-import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.deploy.launchers.LocalLauncher;
 import java.util.ArrayList;
@@ -88,8 +87,7 @@ class DeployRequestTest {
   void aClusterOfOneProcessIsItsRunner() {
     DeployRequest request =
         DeployRequest.read(
-            Arguments.parse(
-                DeployOptions.all(),
+            DeployOptions.SYNTAX.parse(
                 "--cluster",
                 "{\"local\":[\"127.0.0.1:1\"]}",
                 "--ps-job-name",
@@ -130,8 +128,6 @@ class DeployRequestTest {
     List<String> all = new ArrayList<>(List.of("--cluster", CLUSTER));
     all.addAll(List.of(words));
     return DeployRequest.read(
-        Arguments.parse(DeployOptions.all(), all.toArray(String[]::new)),
-        Map.of(),
-        Closer.create());
+        DeployOptions.SYNTAX.parse(all.toArray(String[]::new)), Map.of(), Closer.create());
   }
 }

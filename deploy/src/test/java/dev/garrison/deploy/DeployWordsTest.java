@@ -141,6 +141,13 @@ class DeployWordsTest {
     assertFalse(Files.exists(contacted));
   }
 
+  @Test
+  void swappedFilesAreRefusedAtTheFirst() {
+    String message =
+        assertThrows(UserException.class, () -> read("~/run.json ~/cluster.json")).getMessage();
+    assertTrue(message.contains("run.json: dataset: expected [\"host:port\""), message);
+  }
+
   private Command read(String words) {
     return Command.read(DeployWords.parse(words(words)), Map.of(), Closer.create());
   }

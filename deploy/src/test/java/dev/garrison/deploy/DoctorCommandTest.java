@@ -8,7 +8,6 @@ import com.google.common.collect.ObjectArrays;
 import com.google.common.io.Closer;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.tls.TaskId;
-import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.CommandLauncher;
 import dev.garrison.deploy.launchers.Launcher;
 import dev.garrison.deploy.launchers.LocalLauncher;
@@ -121,7 +120,7 @@ class DoctorCommandTest {
             String.class);
     try (Closer resources = Closer.create()) {
       DoctorCommand doctor =
-          DoctorCommand.read(Arguments.parse(DeployOptions.all(), words), Map.of(), resources);
+          DoctorCommand.read(DeployOptions.SYNTAX.parse(words), Map.of(), resources);
       return HostCheck.of(doctor.hosts(), new TaskId("p", 0), "127.0.0.1", "", Optional.empty())
           .toString();
     }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.Closer;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
 import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -32,8 +31,7 @@ class ExportCommandTest {
   private String export(String id, String more) throws Exception {
     Path to = folder.resolve("out");
     Command.read(
-            Arguments.parse(
-                DeployOptions.all(),
+            DeployOptions.SYNTAX.parse(
                 "--export=kubernetes",
                 "--to=" + to,
                 "--image=mine:1",

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.Closer;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.scenarios.OwnAttack;
 import dev.garrison.testing.RunningProgram;
 import java.io.File;
@@ -104,7 +103,7 @@ class OwnLauncherTest {
 
   private static DeployRequest read(Closer resources, List<String> words, String... more) {
     String[] all = Stream.concat(words.stream(), Stream.of(more)).toArray(String[]::new);
-    return DeployRequest.read(Arguments.parse(DeployOptions.all(), all), Map.of(), resources);
+    return DeployRequest.read(DeployOptions.SYNTAX.parse(all), Map.of(), resources);
   }
 
   /** A deployment with the user's launcher. */

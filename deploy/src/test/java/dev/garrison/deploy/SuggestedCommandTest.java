@@ -20,8 +20,7 @@ class SuggestedCommandTest {
 
   /** Returns the suggested options, once the runner has accepted them. */
   private static Arguments suggested(String deploy) throws IOException {
-    Arguments given =
-        Arguments.parse(DeployOptions.all(), CommandWords.split(deploy).toArray(String[]::new));
+    Arguments given = DeployOptions.SYNTAX.parse(CommandWords.split(deploy).toArray(String[]::new));
     try (Closer resources = Closer.create()) {
       String command =
           SuggestedCommand.of(DeployRequest.read(given, Map.of(), resources), Optional.empty());

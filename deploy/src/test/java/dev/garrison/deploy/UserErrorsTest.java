@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.io.Closer;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Arguments;
 import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -99,9 +98,7 @@ class UserErrorsTest {
     UserException refused =
         assertThrows(
             UserException.class,
-            () ->
-                Command.read(
-                    Arguments.parse(DeployOptions.all(), words), Map.of(), Closer.create()));
+            () -> Command.read(DeployOptions.SYNTAX.parse(words), Map.of(), Closer.create()));
     assertTrue(refused.getMessage().startsWith(expected.trim()), refused.getMessage());
     assertFalse(refused.getMessage().contains("\n"), refused.getMessage());
     assertEquals(refused.getMessage().strip(), refused.getMessage());

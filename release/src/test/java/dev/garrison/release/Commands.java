@@ -39,6 +39,7 @@ final class Commands {
           .put("redteam", "compare.redteam.RedTeam")
           .put("sweep", "compare.sweep.Sweep")
           .put("replay", "tools.replay.Replay")
+          .put("deploy", "deploy.Main")
           .put("task", "deploy.task.TaskMain")
           .put("detox", "tools.detox.Detox")
           .put("signsgd", "tools.signsgd.SignSgd")
@@ -63,7 +64,6 @@ final class Commands {
     for (String verb : Desk.all("(?m)^  ([a-z]+) ", desk.run(0, "garrison").out())) {
       switch (verb) {
         case "train", "help", "version" -> {}
-        case "deploy" -> help.put(verb, text("deploy.DeployHelp"));
         case "site" -> {
           help.put(verb, printed(type(PROGRAMS.get(verb)), null));
           help.put("site rehearse", script(desk, "site rehearse"));

@@ -38,7 +38,7 @@ public final class EmbeddedRank implements Supplier<byte[]>, Closeable {
   private static TaskRequest request(List<String> args, Map<String, String> variables) {
     return TaskRequest.read(
         Arguments.parse(
-            Request.options().addOptions(TaskRequest.options().options()),
+            Request.options().addOptions(TaskRequest.OPTIONS.options()),
             args.toArray(String[]::new)),
         variables);
   }

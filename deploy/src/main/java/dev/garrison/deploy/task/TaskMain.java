@@ -5,8 +5,10 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
+import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.cli.Request;
+import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.runner.process.EndSignals;
@@ -47,18 +49,18 @@ public final class TaskMain {
 
   private static int run(String... words) throws IOException, InterruptedException {
     Arguments arguments =
-        Arguments.parse(Request.options().addOptions(TaskRequest.options().options()), words);
-    if (arguments.has("help")) {
+        Arguments.parse(Request.options().addOptions(TaskRequest.OPTIONS.options()), words);
+    if (OptionSet.HELP.isGiven(arguments)) {
       System.out.print(
           HelpText.of(
               Terminal.pageWidth(),
               "srun garrison task [options]",
               HEADER,
-              TaskRequest.options().options(),
+              TaskRequest.OPTIONS.options(),
               ""));
       return 0;
     }
-    if (arguments.has("version")) {
+    if (HostFlags.VERSION.isGiven(arguments)) {
       dev.garrison.runner.Main.main(new String[] {"--version"});
     }
     TaskRequest task = TaskRequest.read(arguments, System.getenv());
@@ -69,7 +71,7 @@ public final class TaskMain {
       return overMpi(task);
     }
     StopSignal stop = StopSignal.install();
-    if (arguments.has("end-with-stdin")) {
+    if (HostFlags.END_WITH_STDIN.isGiven(arguments)) {
       EndOfInput.watch(stop::ask);
     }
     if (task.isServer()) {

@@ -14,6 +14,7 @@ import dev.garrison.core.Rank;
 import dev.garrison.core.Reason;
 import dev.garrison.core.TfConfig;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
@@ -30,7 +31,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * What one process of a job is to do.
@@ -52,26 +52,24 @@ record TaskRequest(
   static final TaskId SERVER = new TaskId("ps", 0);
   static final String WORKERS = "workers";
 
-  private static final String RENDEZVOUS = "rendezvous";
-  private static final String LEASE = "lease";
+  /** The options beside the runner's. */
+  static final OptionSet OPTIONS = new OptionSet();
+
+  private static final Option<Path> RENDEZVOUS =
+      OPTIONS.path(
+          "rendezvous",
+          "DIR",
+          "shared folder in which the ranks find each other; default: the working folder");
+  private static final Option<Integer> LEASE =
+      OPTIONS.integer(
+          "lease",
+          "SECONDS",
+          3,
+          "a node ends when the server is silent for so long; default 45, in Kubernetes 600");
 
   /** Variables that tell one job from another with the same command. */
   private static final ImmutableList<String> JOB =
       ImmutableList.of("SLURM_JOB_ID", "PMIX_NAMESPACE", "PBS_JOBID", "LSB_JOBID");
-
-  /** The options beside the runner's. */
-  static OptionSet options() {
-    OptionSet set = new OptionSet();
-    set.one(
-        RENDEZVOUS,
-        "DIR",
-        "shared folder in which the ranks find each other; default: the working folder");
-    set.one(
-        LEASE,
-        "SECONDS",
-        "a node ends when the server is silent for so long; default 45, in Kubernetes 600");
-    return set;
-  }
 
   /**
    * Reads a command line and the engine's variables.
@@ -79,8 +77,7 @@ record TaskRequest(
    * @throws UserException if no engine started this, or options contradict it
    */
   static TaskRequest read(OptionValues given, Map<String, String> environment) {
-    OptionValues run =
-        RunOptions.check(ReplacedDefence.complete(given.without(Set.of(RENDEZVOUS, LEASE))));
+    OptionValues run = RunOptions.check(ReplacedDefence.complete(given.without(OPTIONS.names())));
     boolean mpi = isMpi(run);
     if (mpi) {
       refuse(given, "with --MPI", RENDEZVOUS, LEASE);
@@ -107,10 +104,10 @@ record TaskRequest(
           config.cluster(),
           run,
           Optional.empty(),
-          Duration.ofSeconds(given.integer(LEASE, 600, 3)),
+          Duration.ofSeconds(LEASE.find(given).orElse(600)),
           true);
     }
-    refuse(run, "where ranks make their own keys", HostFlags.CREDENTIALS.name());
+    refuse(run, "where ranks make their own keys", HostFlags.CREDENTIALS);
     Rank rank =
         Rank.of(environment)
             .filter(own -> own.size() > 1)
@@ -132,7 +129,7 @@ record TaskRequest(
         run,
         mpi ? Optional.empty() : Optional.of(meeting(given, environment)),
         Duration.ofSeconds(
-            given.integer(LEASE, environment.containsKey("JOB_COMPLETION_INDEX") ? 600 : 45, 3)),
+            LEASE.find(given).orElse(environment.containsKey("JOB_COMPLETION_INDEX") ? 600 : 45)),
         environment.containsKey("GARRISON_RANK"));
   }
 
@@ -146,15 +143,11 @@ record TaskRequest(
     String job =
         environment.getOrDefault(
             "GARRISON_JOB", Hashing.sha256().hashString(all, UTF_8).toString().substring(0, 16));
-    return given.path(RENDEZVOUS).orElse(Path.of("")).toAbsolutePath().resolve(".garrison-" + job);
+    return RENDEZVOUS.find(given).orElse(Path.of("")).toAbsolutePath().resolve(".garrison-" + job);
   }
 
-  private static void refuse(OptionValues given, String where, String... options) {
-    for (String option : options) {
-      if (given.has(option)) {
-        throw UserException.option(option, "has no meaning " + where + "; leave it out");
-      }
-    }
+  private static void refuse(OptionValues given, String where, Option<?>... options) {
+    Option.refuseAny(given, "has no meaning " + where + "; leave it out", options);
   }
 
   private static boolean isMpi(OptionValues run) {

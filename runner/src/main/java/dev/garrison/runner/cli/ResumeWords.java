@@ -7,6 +7,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
@@ -18,13 +19,13 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.commons.cli.Options;
 
 /** Expands {@code garrison resume RUN} into an ordinary command line of the runner. */
 public final class ResumeWords {
-  private static final String LOCAL = "local";
+  private static final OptionSet OWN = new OptionSet();
+  private static final Option<Boolean> LOCAL =
+      OWN.flag("local", "go on in this process, without the run's cluster");
   private static final String HEADER =
       "Goes on with the run in a folder, on its cluster if it had one. It makes the planned steps that are missing, or as many as you ask for. A learning rate that falls to zero at the planned end falls once more over the further steps.\n\nOptions:";
   private static final String FOOTER =
@@ -34,24 +35,16 @@ public final class ResumeWords {
 
   /** The text of {@code --help}. */
   public static String help(int width) {
-    OptionSet set = ownOptions();
+    OptionSet set = OptionSet.withHelp().with(OWN);
     set.one(Flags.MAX_STEP.name(), "STEPS", "make this many more steps");
     set.one(Flags.MAX_EPOCH.name(), "EPOCHS", "make this many more epochs");
     set.one(Flags.UNTIL_STEP.name(), "STEPS", "end at this step");
     return HelpText.of(width, "garrison resume RUN [options]", HEADER, set.options(), FOOTER);
   }
 
-  private static OptionSet ownOptions() {
-    OptionSet set = OptionSet.withHelp();
-    set.flag(LOCAL, "go on in this process, without the run's cluster");
-    return set;
-  }
-
   /** Reads the words after {@code garrison resume}. */
   public static Arguments parse(String... words) {
-    Options all = Request.options();
-    ownOptions().options().getOptions().forEach(all::addOption);
-    return Arguments.parse(all, List.of("RUN"), words);
+    return Arguments.parse(Request.options().addOptions(OWN.options()), List.of("RUN"), words);
   }
 
   /**
@@ -62,14 +55,14 @@ public final class ResumeWords {
   public static Optional<List<String>> expand(Arguments given) {
     Path dir = UserPath.parse(given.operand(0, "RUN", "name the folder of a run"));
     ResumedRun run = new ResumedRun(dir);
-    OptionValues own = given.without(Set.of(LOCAL));
+    OptionValues own = given.without(OWN.names());
     if (own.given().isEmpty() && run.isComplete()) {
       System.out.printf(
           "the run has made its %d steps; for more, add --max-step N%n", run.plannedStep());
       return Optional.empty();
     }
     OptionValues options = run.options(own).with(HostFlags.NO_WAIT.name(), List.of());
-    if (given.has(LOCAL)) {
+    if (LOCAL.isGiven(given)) {
       HostFlags.SERVER.refuseIfGiven(given, "does not go with --local; give one of the two");
       return Optional.of(options.with(HostFlags.SERVER.name(), ConfigFile.NO_SERVER).words());
     }

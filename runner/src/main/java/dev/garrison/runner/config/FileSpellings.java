@@ -78,7 +78,9 @@ public final class FileSpellings {
   }
 
   private static String wrapped(String text) {
-    return text.isEmpty() || text.contains(",") && !text.startsWith("(") ? "(" + text + ")" : text;
+    return text.isEmpty() || (text.contains(",") && !text.startsWith("("))
+        ? "(" + text + ")"
+        : text;
   }
 
   private static String text(String option, String key, JsonElement value) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import com.google.gson.JsonPrimitive;
 import dev.garrison.results.records.MetricsFile;
 import dev.garrison.results.records.StepMetrics;
 import dev.garrison.runner.state.CheckpointStore;
@@ -110,6 +111,13 @@ class ResumeCommandTest {
     assertEquals(2, down.status());
     assertTrue(down.err().contains("\"garrison deploy " + dir + "\""), down.err());
     assertTrue(down.err().contains("\"garrison resume " + dir + " --local\""), down.err());
+    Files.writeString(
+        dir.resolve(SavedRun.FILE),
+        run.toString().replace("\"@deleted.json\"", new JsonPrimitive(nodes).toString()));
+    Outcome waited =
+        Runs.run(RunFiles.words("--from " + dir + " --checkpoint-dir - --insecure --max-wait 1"));
+    assertTrue(
+        waited.err().contains("warn: the cluster in " + dir.resolve(SavedRun.FILE)), waited.err());
     assertTrue(result(run(dir + " --local")).startsWith("step=5 "));
   }
 }
