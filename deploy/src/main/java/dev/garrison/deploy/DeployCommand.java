@@ -10,6 +10,7 @@ import dev.garrison.cluster.tensorflow.OpenServers;
 import dev.garrison.cluster.tls.CredentialStore;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.core.files.ScratchFolder;
 import dev.garrison.deploy.node.NodeMain;
 import dev.garrison.deploy.node.NodeService;
 import dev.garrison.deploy.node.NodeSettings;
@@ -180,7 +181,7 @@ final class DeployCommand {
   private Deployment deployment(Distribution distribution, Closer resources)
       throws IOException, InterruptedException {
     if (request.roster().spec().hasFreePorts()) {
-      TemporaryFolder folder = TemporaryFolder.create();
+      ScratchFolder folder = ScratchFolder.create();
       resources.register(folder::close);
       book = Optional.of(folder.path());
     }

@@ -14,6 +14,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.ScratchFolder;
 import dev.garrison.deploy.kubernetes.Manifests;
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.deploy.remote.Distribution;
@@ -77,7 +78,7 @@ record ExportCommand(Path to, Optional<Manifests> manifests, ImmutableList<Path>
   @Override
   public int run(Signals signals, Path home) throws IOException {
     Path folder = Durable.createFolders(to.toAbsolutePath().getParent());
-    try (TemporaryFolder aside = new TemporaryFolder(Files.createTempDirectory(folder, ".new-"))) {
+    try (ScratchFolder aside = ScratchFolder.in(folder, ".new-")) {
       Path made = aside.path().resolve("export");
       if (manifests.isPresent()) {
         manifests.get().write(made);

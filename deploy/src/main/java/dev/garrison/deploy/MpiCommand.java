@@ -17,6 +17,7 @@ import com.google.common.io.Closer;
 import com.google.common.primitives.Longs;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.ScratchFolder;
 import dev.garrison.deploy.launchers.MpirunLauncher;
 import dev.garrison.deploy.launchers.ShieldedProcess;
 import java.io.IOException;
@@ -78,7 +79,7 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
     List<String> hosts = new ArrayList<>(List.of("localhost"));
     String workers = request.runnerOption("wk-job-name").orElse("workers");
     request.roster().spec().job(workers).forEach(node -> hosts.add(node.getHost()));
-    try (TemporaryFolder folder = TemporaryFolder.create()) {
+    try (ScratchFolder folder = ScratchFolder.create()) {
       Path status = folder.path().resolve("status");
       List<String> words = new ArrayList<>(mpirun.job(hosts));
       words.addAll(List.of("/bin/sh", "-c", RANK, status.toString(), "env"));

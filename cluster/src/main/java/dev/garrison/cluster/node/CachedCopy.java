@@ -3,7 +3,6 @@ package dev.garrison.cluster.node;
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
 import dev.garrison.cluster.wire.FileLists;
 import dev.garrison.cluster.wire.proto.FileList;
@@ -178,7 +177,7 @@ final class CachedCopy implements AutoCloseable {
 
   private static void remove(Path path) {
     try {
-      MoreFiles.deleteRecursively(path, RecursiveDeleteOption.ALLOW_INSECURE);
+      Durable.discard(path);
     } catch (IOException e) {
       if (Files.exists(path)) {
         LOG.warn("{} cannot be removed: {}", path, Reason.of(e));

@@ -8,6 +8,7 @@ import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.files.UncheckedIo;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
@@ -248,12 +249,9 @@ public final class CredentialStore {
   /** Formats 1 and 2 lack only the mark, and so does a folder into which one file was copied. */
   private static void checkFormat(Path folder) {
     Path file = folder.resolve(StoredFormat.KEY);
-    try {
-      if (Files.exists(file)) {
-        StoredFormat.CREDENTIALS.check(file, Files.readString(file).strip());
-      }
-    } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+    if (Files.exists(file)) {
+      StoredFormat.CREDENTIALS.check(
+          file, UncheckedIo.read(file, () -> Files.readString(file)).strip());
     }
   }
 
@@ -275,11 +273,7 @@ public final class CredentialStore {
   }
 
   private FileTime lastIssued() {
-    try {
-      return Files.getLastModifiedTime(folder.path());
-    } catch (IOException e) {
-      throw new UserException(folder.path() + ": cannot be read: " + Reason.of(e), e);
-    }
+    return UncheckedIo.read(folder.path(), () -> Files.getLastModifiedTime(folder.path()));
   }
 
   private static Optional<CredentialStore> readable(Path folder) {

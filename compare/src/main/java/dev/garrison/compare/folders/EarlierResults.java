@@ -3,7 +3,6 @@ package dev.garrison.compare.folders;
 import static java.util.stream.Collectors.joining;
 
 import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.files.Durable;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.stored.SavedRun;
@@ -48,9 +47,7 @@ public final class EarlierResults {
    */
   public static void copy(List<Path> sources, Path target) throws IOException {
     Path temporary = Durable.temporary(target);
-    if (Files.exists(temporary, LinkOption.NOFOLLOW_LINKS)) {
-      MoreFiles.deleteRecursively(temporary, RecursiveDeleteOption.ALLOW_INSECURE);
-    }
+    Durable.discard(temporary);
     copyInto(sources, temporary);
     Durable.publish(temporary, target);
   }

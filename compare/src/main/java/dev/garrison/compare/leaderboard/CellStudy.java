@@ -3,12 +3,11 @@ package dev.garrison.compare.leaderboard;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.leaderboard.Batches.Job;
 import dev.garrison.compare.sweep.store.Manifest;
 import dev.garrison.compare.sweep.store.StoredRun;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -59,7 +58,7 @@ final class CellStudy {
   /** A store counts a command as done whatever its status, so a failure would stay for ever. */
   private static void discardIfFailed(Path folder) throws IOException {
     if (new StoredRun(folder).isDone() && !Files.exists(folder.resolve(Results.FILE))) {
-      MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
+      Durable.discard(folder);
     }
   }
 }

@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.base.Ascii;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.compare.sweep.store.SweepFile;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredJson;
 import java.io.IOException;
@@ -60,9 +60,7 @@ public final class KeptRuns {
     Label label = new Label(rule, key.attack(), key.seed());
     LABELS.write(run.folder().resolve(LABEL_FILE), label);
     Path target = Files.createDirectories(report.resolve(FOLDER)).resolve(label.folderName());
-    if (Files.exists(target)) {
-      delete(target);
-    }
+    Durable.discard(target);
     List<Path> files = MoreFiles.listFiles(run.folder());
     EarlierResults.copy(files.stream().filter(Files::isRegularFile).toList(), target);
   }
@@ -79,13 +77,9 @@ public final class KeptRuns {
     }
     for (Path folder : folders(report)) {
       if (!wanted.contains(folder.getFileName().toString())) {
-        delete(folder);
+        Durable.discard(folder);
       }
     }
-  }
-
-  private static void delete(Path folder) throws IOException {
-    MoreFiles.deleteRecursively(folder, RecursiveDeleteOption.ALLOW_INSECURE);
   }
 
   /** Returns whether a folder is that of a red team, or of Python's {@code compare}. */

@@ -3,8 +3,6 @@ package dev.garrison.compare.redteam;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.batch.Batch;
 import dev.garrison.compare.batch.BatchProgress;
@@ -20,12 +18,12 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.files.Durable;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -369,7 +367,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
 
   private void makeRuns(int processes, int done, int later) throws IOException {
     Path store = plan.request().reportDir().resolve(STORE);
-    delete(store);
+    Durable.discard(store);
     end = new StopSignal();
     stop.whenAsked(end::ask);
     progress = new BatchProgress(done + open.size() + later, done, plan.request().progress());
@@ -380,7 +378,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
       batch.makeOn(engine, TrialProcess.class, processes, !engine.isLocal(), end);
     }
     if (end.isAsked() || batch.isOver()) {
-      delete(store);
+      Durable.discard(store);
     } else {
       failure =
           Optional.of(
@@ -389,12 +387,6 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     if (failure.isPresent()) {
       reportWhatThereIs(failure.get());
       throw failure.get();
-    }
-  }
-
-  private static void delete(Path store) throws IOException {
-    if (Files.exists(store)) {
-      MoreFiles.deleteRecursively(store, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 

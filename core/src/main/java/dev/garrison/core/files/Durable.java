@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.Reason;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -13,6 +14,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -115,6 +117,16 @@ public final class Durable {
   public static void delete(Path file) throws IOException {
     if (Files.deleteIfExists(file)) {
       syncFolder(parent(file));
+    }
+  }
+
+  /**
+   * Deletes a file, or a folder with all in it, if it exists. Links are not followed. This alone
+   * syncs nothing, so a power cut may bring back what was there.
+   */
+  public static void discard(Path path) throws IOException {
+    if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+      MoreFiles.deleteRecursively(path, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 

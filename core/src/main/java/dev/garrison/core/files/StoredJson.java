@@ -17,6 +17,8 @@ import java.util.Optional;
  * Reads and writes a kind of file that holds one record, as {@link Json} maps it, behind the
  * version of its format. A file that is unreadable, damaged or of a later format is refused with a
  * {@link UserException} that names it. Immutable.
+ *
+ * @param <T> the record
  */
 public final class StoredJson<T extends Record> {
   /** The version alone, which is checked first, since a later format may have other keys. */

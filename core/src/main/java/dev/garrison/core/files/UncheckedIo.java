@@ -1,7 +1,10 @@
 package dev.garrison.core.files;
 
+import dev.garrison.core.Reason;
+import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Path;
 
 /** Reads or writes where an {@link IOException} cannot be declared, as in a callback. */
 public final class UncheckedIo {
@@ -38,6 +41,15 @@ public final class UncheckedIo {
       return source.get();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Returns what a source reads from a user's file or folder, or refuses that as unreadable. */
+  public static <T> T read(Path place, Source<T> source) {
+    try {
+      return source.get();
+    } catch (IOException e) {
+      throw new UserException(place + ": cannot be read: " + Reason.of(e), e);
     }
   }
 }

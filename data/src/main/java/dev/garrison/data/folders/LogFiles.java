@@ -1,6 +1,7 @@
 package dev.garrison.data.folders;
 
 import com.google.common.base.Splitter;
+import com.google.common.io.MoreFiles;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonStreamParser;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Finds and parses the files of a log. */
 final class LogFiles {
@@ -26,9 +26,10 @@ final class LogFiles {
       return List.of();
     }
     Predicate<String> matches = Pattern.compile(pattern).asMatchPredicate();
-    try (Stream<Path> all = Files.list(folder)) {
-      return all.filter(file -> matches.test(name(file))).sorted().toList();
-    }
+    return MoreFiles.listFiles(folder).stream()
+        .filter(file -> matches.test(name(file)))
+        .sorted()
+        .toList();
   }
 
   static String name(Path file) {

@@ -8,7 +8,6 @@ import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import java.io.IOException;
@@ -158,7 +157,7 @@ public final class Distribution implements AutoCloseable {
       Files.writeString(aside.resolve(SUMS), sums);
       Durable.publish(aside, place);
     } catch (IOException e) {
-      MoreFiles.deleteRecursively(aside, RecursiveDeleteOption.ALLOW_INSECURE);
+      Durable.discard(aside);
       // Another job may have been faster
       if (!Files.exists(place)) {
         throw e;

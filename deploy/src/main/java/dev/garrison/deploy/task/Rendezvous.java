@@ -1,13 +1,12 @@
 package dev.garrison.deploy.task;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.PrivateFolder;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.runner.process.FolderLock;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -139,7 +138,7 @@ final class Rendezvous implements AutoCloseable {
         return;
       }
       Files.deleteIfExists(folder.path().resolve(LEASE));
-      MoreFiles.deleteRecursively(folder.path(), RecursiveDeleteOption.ALLOW_INSECURE);
+      Durable.discard(folder.path());
     } catch (IOException e) {
       // The run's status is not about this
       LOG.warn("{} is left behind: {}", folder.path(), Reason.of(e));

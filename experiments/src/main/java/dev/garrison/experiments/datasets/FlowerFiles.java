@@ -2,8 +2,6 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.annotations.VisibleForTesting;
 import com.google.common.collect.ImmutableList;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.Reason;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
@@ -132,7 +130,7 @@ public final class FlowerFiles {
           throw e;
         }
       } finally {
-        MoreFiles.deleteRecursively(part, RecursiveDeleteOption.ALLOW_INSECURE);
+        Durable.discard(part);
       }
       return photos;
     } catch (IOException e) {

@@ -7,16 +7,16 @@ import com.google.common.collect.Lists;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import dev.garrison.core.Reason;
+import com.google.common.io.MoreFiles;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.experiments.formats.TestShare;
 import dev.garrison.experiments.images.ImageListing;
 import dev.garrison.experiments.images.ImageTags;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -260,16 +260,12 @@ final class FolderImages implements EncodedImages {
   }
 
   private static ImmutableList<String> names(Path folder, Predicate<Path> wanted) {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .filter(file -> !ImageListing.isHidden(file))
-          .filter(wanted)
-          .map(file -> file.getFileName().toString())
-          .sorted()
-          .collect(ImmutableList.toImmutableList());
-    } catch (IOException e) {
-      throw new UserException(folder + ": cannot be read: " + Reason.of(e), e);
-    }
+    return UncheckedIo.read(folder, () -> MoreFiles.listFiles(folder)).stream()
+        .filter(file -> !ImageListing.isHidden(file))
+        .filter(wanted)
+        .map(file -> file.getFileName().toString())
+        .sorted()
+        .collect(ImmutableList.toImmutableList());
   }
 
   @Override

@@ -2,10 +2,9 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.annotations.VisibleForTesting;
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Dataset;
-import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -110,10 +109,6 @@ public final class MnistFiles {
   }
 
   private static String sha256(Path file) {
-    try {
-      return Checksum.sha256(file, file.toString().endsWith(".gz"));
-    } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
-    }
+    return UncheckedIo.read(file, () -> Checksum.sha256(file, file.toString().endsWith(".gz")));
   }
 }

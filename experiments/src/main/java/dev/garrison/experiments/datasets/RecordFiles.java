@@ -1,13 +1,12 @@
 package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.Reason;
+import com.google.common.io.MoreFiles;
 import dev.garrison.core.UserException;
-import java.io.IOException;
+import dev.garrison.core.files.UncheckedIo;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Finds the TFRecord files of a part of a data set by their names. */
 final class RecordFiles {
@@ -35,15 +34,11 @@ final class RecordFiles {
    * @throws UserException if the folder cannot be read
    */
   static ImmutableList<Path> in(Path folder, Pattern name) {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .filter(file -> name.matcher(file.getFileName().toString()).matches())
-          .filter(Files::isRegularFile)
-          .filter(file -> !CompressedRecords.hasPlainTwin(file))
-          .sorted()
-          .collect(ImmutableList.toImmutableList());
-    } catch (IOException e) {
-      throw new UserException(folder + ": cannot be read: " + Reason.of(e), e);
-    }
+    return UncheckedIo.read(folder, () -> MoreFiles.listFiles(folder)).stream()
+        .filter(file -> name.matcher(file.getFileName().toString()).matches())
+        .filter(Files::isRegularFile)
+        .filter(file -> !CompressedRecords.hasPlainTwin(file))
+        .sorted()
+        .collect(ImmutableList.toImmutableList());
   }
 }

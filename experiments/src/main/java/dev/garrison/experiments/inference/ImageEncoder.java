@@ -1,14 +1,13 @@
 package dev.garrison.experiments.inference;
 
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.graphs.PixelOps;
 import dev.garrison.experiments.images.DisplayOps;
 import dev.garrison.experiments.images.ImageTags;
 import dev.garrison.experiments.schema.ImageInputs;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -155,14 +154,10 @@ final class ImageEncoder implements AutoCloseable {
   }
 
   private static byte[] read(Path file) {
-    try {
-      if (Files.size(file) > MAX_BYTES) {
-        throw new UserException(file + ": larger than 64 MiB; scale the image down");
-      }
-      return Files.readAllBytes(file);
-    } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+    if (UncheckedIo.read(file, () -> Files.size(file)) > MAX_BYTES) {
+      throw new UserException(file + ": larger than 64 MiB; scale the image down");
     }
+    return UncheckedIo.read(file, () -> Files.readAllBytes(file));
   }
 
   @Override

@@ -33,11 +33,8 @@ public final class MetricsFile implements AutoCloseable {
       FaultTotals.keep(file, startStep);
       LineFiles.cutAfterLast(file, line -> isHeader(line) || isUpTo(startStep, line));
     }
-    writer = LineFiles.append(file);
-    if (Files.size(file) == 0) {
-      writer.write(StepMetrics.HEADER + "\n");
-      writer.flush();
-    }
+    writer = LineFiles.append(file, StepMetrics.HEADER);
+    writer.flush();
   }
 
   /** Appends a row. */

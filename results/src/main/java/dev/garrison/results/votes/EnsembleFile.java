@@ -58,7 +58,9 @@ public record EnsembleFile(
     Stored stored = JSON.read(file);
     return new EnsembleFile(
         stored.f,
-        stored.schemas.stream().map(one -> Schema.parse(one.toString(), file.toString())).toList(),
+        stored.schemas.stream()
+            .map(schema -> Schema.parse(schema.toString(), file.toString()))
+            .toList(),
         stored.condition.map(Escape::oneLine),
         stored.source);
   }
@@ -66,7 +68,7 @@ public record EnsembleFile(
   /** Replaces a folder's file. */
   public void write(Path dir) {
     List<JsonObject> all =
-        schemas.stream().map(one -> Json.parse(one.toJson(), JsonObject.class)).toList();
+        schemas.stream().map(schema -> Json.parse(schema.toJson(), JsonObject.class)).toList();
     UncheckedIo.run(
         () -> JSON.write(dir.resolve(NAME), new Stored(condition, sourceColumn, f, all)));
   }

@@ -7,8 +7,8 @@ import com.google.gson.JsonObject;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.notes.Degradation;
@@ -23,7 +23,6 @@ import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.training.Kinds;
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -130,10 +129,7 @@ public final class ResumedRun {
   }
 
   private long latestStep() {
-    try {
-      return new CheckpointStore(dir, 1, 1).steps().stream().max(Long::compare).orElse(0L);
-    } catch (IOException e) {
-      throw new UserException(dir + ": cannot be read: " + Reason.of(e), e);
-    }
+    return UncheckedIo.read(
+        dir, () -> new CheckpointStore(dir, 1, 1).steps().stream().max(Long::compare).orElse(0L));
   }
 }

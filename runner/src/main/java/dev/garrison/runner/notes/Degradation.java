@@ -43,7 +43,9 @@ public record Degradation(Kind kind, String why) {
   /** What a run recorded when it ended; empty if it did its work, or has not ended. */
   public static Optional<Degradation> of(SavedRun run) {
     return run.get(
-        json -> Optional.ofNullable(json.get(KEY)).map(one -> Json.parse(one, Degradation.class)));
+        json ->
+            Optional.ofNullable(json.get(KEY))
+                .map(stored -> Json.parse(stored, Degradation.class)));
   }
 
   /**

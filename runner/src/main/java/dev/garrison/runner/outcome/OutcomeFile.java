@@ -165,7 +165,8 @@ record OutcomeFile(
     stored.notes.forEach(facts::note);
     Optional.ofNullable(stored.sources).ifPresent(facts::sources);
     facts.holdings(stored.holdings);
-    Map<String, Double> scores = Maps.transformValues(stored.scores, one -> one.orElse(Double.NaN));
+    Map<String, Double> scores =
+        Maps.transformValues(stored.scores, score -> score.orElse(Double.NaN));
     stored.scoredStep.ifPresent(step -> facts.scores(step, ImmutableMap.copyOf(scores)));
   }
 }

@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.StreamSupport;
 
 /**
  * Describes the differences between the identities of two runs, in terms of command-line options.
@@ -197,7 +196,7 @@ public final class Changes {
     if (value instanceof JsonArray array) {
       return array.isEmpty()
           ? NONE
-          : StreamSupport.stream(array.spliterator(), false)
+          : array.asList().stream()
               .map(Changes::text)
               .collect(Collectors.joining(isPlugin(array.get(0)) ? " " : ","));
     }

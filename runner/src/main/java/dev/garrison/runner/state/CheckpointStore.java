@@ -4,10 +4,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.ScratchFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -180,11 +179,8 @@ public final class CheckpointStore {
   }
 
   private void write(CheckpointName name, Checkpoint checkpoint) throws IOException {
-    Path aside = Files.createDirectory(folder.resolve(ASIDE));
-    try {
-      write(aside, name, checkpoint);
-    } finally {
-      MoreFiles.deleteRecursively(aside, RecursiveDeleteOption.ALLOW_INSECURE);
+    try (ScratchFolder aside = new ScratchFolder(Files.createDirectory(folder.resolve(ASIDE)))) {
+      write(aside.path(), name, checkpoint);
     }
   }
 
@@ -211,30 +207,23 @@ public final class CheckpointStore {
   }
 
   private void removeLeftovers(List<CheckpointName> whole) throws IOException {
-    Path aside = folder.resolve(ASIDE);
-    if (Files.exists(aside)) {
-      MoreFiles.deleteRecursively(aside, RecursiveDeleteOption.ALLOW_INSECURE);
-    }
+    Durable.discard(folder.resolve(ASIDE));
     List<Path> data = whole.stream().map(name -> name.data(folder)).toList();
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.toList()) {
-        if (file.getFileName().toString().matches("model\\.ckpt-[0-9-]+\\.data-.*")
-            && Files.isRegularFile(file)
-            && !data.contains(file)) {
-          Files.delete(file);
-        }
+    for (Path file : MoreFiles.listFiles(folder)) {
+      if (file.getFileName().toString().matches("model\\.ckpt-[0-9-]+\\.data-.*")
+          && Files.isRegularFile(file)
+          && !data.contains(file)) {
+        Files.delete(file);
       }
     }
   }
 
   /** The checkpoints that have an index file, the latest last. */
   private List<CheckpointName> list() throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .flatMap(file -> CheckpointName.ofIndex(file.getFileName().toString()).stream())
-          .sorted()
-          .toList();
-    }
+    return MoreFiles.listFiles(folder).stream()
+        .flatMap(file -> CheckpointName.ofIndex(file.getFileName().toString()).stream())
+        .sorted()
+        .toList();
   }
 
   private static String stateText(List<CheckpointName> kept) {

@@ -7,13 +7,11 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.garrison.aggregators.algorithms.ClampingLoss;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.Reason;
 import dev.garrison.core.Retired;
-import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.stored.PluginTree;
 import dev.garrison.runner.stored.SavedRun;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -106,12 +104,8 @@ public final class RetiredStage {
 
   /** A run without a checkpoint has not decided, and clamping is the safe choice. */
   private static boolean clamps(Path dir, int place) {
-    Optional<Checkpoint> latest;
-    try {
-      latest = new CheckpointStore(dir, Integer.MAX_VALUE, 1).latest();
-    } catch (IOException e) {
-      throw new UserException(dir + ": cannot be read: " + Reason.of(e), e);
-    }
+    Optional<Checkpoint> latest =
+        UncheckedIo.read(dir, () -> new CheckpointStore(dir, Integer.MAX_VALUE, 1).latest());
     if (latest.isEmpty()) {
       return true;
     }

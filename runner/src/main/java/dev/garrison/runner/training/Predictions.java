@@ -65,12 +65,8 @@ final class Predictions {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
-      delete(temporary);
+      UncheckedIo.run(() -> Files.deleteIfExists(temporary));
     }
-  }
-
-  private static void delete(Path temporary) {
-    UncheckedIo.run(() -> Files.deleteIfExists(temporary));
   }
 
   private void add(Batch batch, float[] outputs) {

@@ -3,13 +3,12 @@ package dev.garrison.runner.training;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
+import dev.garrison.core.files.Durable;
 import dev.garrison.runner.config.RunFileNames;
 import dev.garrison.runner.stored.FallbackFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -27,8 +26,8 @@ final class RunFiles {
     if (!Files.isDirectory(dir)) {
       return false;
     }
-    try (Stream<Path> files = Files.list(dir)) {
-      if (files.anyMatch(file -> file.getFileName().toString().startsWith("model.ckpt-"))) {
+    for (Path file : MoreFiles.listFiles(dir)) {
+      if (file.getFileName().toString().startsWith("model.ckpt-")) {
         return true;
       }
     }
@@ -50,14 +49,11 @@ final class RunFiles {
     if (Files.deleteIfExists(dir.resolve(FallbackFile.PATH))) {
       delete(dir.resolve(FallbackFile.FOLDER));
     }
-    List<Path> files;
-    try (Stream<Path> all = Files.list(dir)) {
-      files = all.filter(RunFileNames::include).toList();
-    }
+
     Path description = dir.resolve(RunFolder.DESCRIPTION);
-    for (Path file : files) {
-      if (!file.equals(description)) {
-        MoreFiles.deleteRecursively(file, RecursiveDeleteOption.ALLOW_INSECURE);
+    for (Path file : MoreFiles.listFiles(dir)) {
+      if (RunFileNames.include(file) && !file.equals(description)) {
+        Durable.discard(file);
       }
     }
     Files.deleteIfExists(description);

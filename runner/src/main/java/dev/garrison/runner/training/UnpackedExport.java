@@ -3,17 +3,16 @@ package dev.garrison.runner.training;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.ProbabilityNote;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.sites.SiteData;
 import dev.garrison.runner.stored.FallbackFile;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -96,12 +95,6 @@ final class UnpackedExport implements AutoCloseable {
 
   @Override
   public void close() {
-    try {
-      if (Files.exists(dir)) {
-        MoreFiles.deleteRecursively(dir, RecursiveDeleteOption.ALLOW_INSECURE);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Durable.discard(dir));
   }
 }

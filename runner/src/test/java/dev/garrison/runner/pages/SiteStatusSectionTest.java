@@ -25,8 +25,8 @@ class SiteStatusSectionTest {
                 .build());
     List<SiteStatus> sites =
         List.of(
-            new SiteStatus("judge", "1", true, "", scores),
-            new SiteStatus("gone", "2", false, "it has left: <img src=x>", Optional.empty()));
+            new SiteStatus("judge", "1", true, "", scores, ""),
+            new SiteStatus("gone", "2", false, "it has left: <img src=x>", Optional.empty(), ""));
     String text = SitesFile.JSON.text(new SitesFile(List.of(), List.of(), sites));
     List<SiteStatus> stored = SitesFile.JSON.parse(Path.of(SitesFile.NAME), text).statuses();
     assertEquals(sites, stored);

@@ -20,15 +20,9 @@ public record SiteStatus(
     Optional<SiteScores> scores,
     @Json.Default(value = "''", written = false) String privacyUnit) {
 
-  /** A status without a privacy unit. */
-  public SiteStatus(
-      String name, String member, boolean evaluatesOnly, String note, Optional<SiteScores> scores) {
-    this(name, member, evaluatesOnly, note, scores, "");
-  }
-
   /** The status of a site of which nothing is known yet. */
   public static SiteStatus of(Member site) {
-    return new SiteStatus(site.name(), site.tokenHash(), false, "", Optional.empty());
+    return new SiteStatus(site.name(), site.tokenHash(), false, "", Optional.empty(), "");
   }
 
   /** The same after the site has said whether it only evaluates. */

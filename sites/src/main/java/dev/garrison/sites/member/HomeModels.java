@@ -1,11 +1,10 @@
 package dev.garrison.sites.member;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import com.google.protobuf.ByteString;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.ScratchFolder;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ModelFile;
@@ -166,8 +165,7 @@ public final class HomeModels {
       Optional<ProbabilityNote> note,
       Optional<ModelValues> unfitted)
       throws IOException {
-    Path draft = Files.createTempDirectory(home, "new-");
-    try {
+    try (ScratchFolder draft = ScratchFolder.in(home, "new-")) {
       export(draft.resolve(JOINT), experiment, model, note);
       if (unfitted.isPresent()) {
         export(
@@ -178,13 +176,11 @@ public final class HomeModels {
         HomeFormat.WITH_SERVERS_MODEL.raise(home);
       }
       task.write(Files.createDirectory(draft.resolve(TASK)));
-      Durable.sync(draft);
+      Durable.sync(draft.path());
       // In this order, a crash never leaves a model beside the task of another
       archive(FINE_TUNED, ALONE, JOINT, TASK);
       Durable.move(draft.resolve(TASK), home.resolve(TASK));
       return Durable.move(draft.resolve(JOINT), home.resolve(JOINT));
-    } finally {
-      MoreFiles.deleteRecursively(draft, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 
@@ -205,14 +201,11 @@ public final class HomeModels {
   }
 
   private Path saveOwn(String name, Experiment experiment, ModelValues model) throws IOException {
-    Path draft = Files.createTempDirectory(home, "new-");
-    try {
+    try (ScratchFolder draft = ScratchFolder.in(home, "new-")) {
       export(draft.resolve(name), experiment, model, Optional.empty());
-      Durable.sync(draft);
+      Durable.sync(draft.path());
       archive(FINE_TUNED, ALONE);
       return Durable.move(draft.resolve(name), home.resolve(name));
-    } finally {
-      MoreFiles.deleteRecursively(draft, RecursiveDeleteOption.ALLOW_INSECURE);
     }
   }
 

@@ -1,7 +1,5 @@
 package dev.garrison.sites.member;
 
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.math.LongMath;
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
@@ -11,6 +9,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.ScratchFolder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -146,14 +145,11 @@ public final class ModelComparison implements AutoCloseable {
 
   /** Reads with a copy of the home's memory of the split, which other data would change. */
   private static Split read(SiteData data, Path schema, Path home) throws IOException {
-    Path copy = Files.createTempDirectory(home, "new-");
-    try {
+    try (ScratchFolder copy = ScratchFolder.in(home, "new-")) {
       if (Files.exists(home.resolve(SPLIT))) {
         Files.copy(home.resolve(SPLIT), copy.resolve(SPLIT));
       }
-      return data.readAtSite(schema, copy, farOff -> {});
-    } finally {
-      MoreFiles.deleteRecursively(copy, RecursiveDeleteOption.ALLOW_INSECURE);
+      return data.readAtSite(schema, copy.path(), farOff -> {});
     }
   }
 

@@ -2,12 +2,12 @@ package dev.garrison.tools.plot;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.io.MoreFiles;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.tools.signsgd.Method;
 import dev.garrison.tools.signsgd.Study;
 import dev.garrison.tools.signsgd.StudyFile;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -17,7 +17,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Indexes the runs of {@code bin/signsgd} in a folder, and finds those of a figure. */
 final class StudyIndex {
@@ -35,12 +34,8 @@ final class StudyIndex {
       throw UserException.option(
           "results", "%s is not a folder; bin/signsgd makes it".formatted(request.results()));
     }
-    try (Stream<Path> folders = Files.list(request.results())) {
-      for (Path folder : (Iterable<Path>) folders.filter(Files::isDirectory)::iterator) {
-        StudyFile.read(folder).ifPresent(run -> runs.put(folder, run));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    for (Path folder : UncheckedIo.get(() -> MoreFiles.listFiles(request.results()))) {
+      StudyFile.read(folder).ifPresent(run -> runs.put(folder, run));
     }
   }
 

@@ -2,9 +2,8 @@ package dev.garrison.tools.predict;
 
 import com.google.common.collect.Lists;
 import com.google.common.io.Closer;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.data.output.KeptColumn;
 import dev.garrison.data.output.TableWriter;
@@ -156,8 +155,7 @@ final class VotedPrediction implements Closeable {
   }
 
   private void deleteScratch() {
-    UncheckedIo.run(
-        () -> MoreFiles.deleteRecursively(scratch, RecursiveDeleteOption.ALLOW_INSECURE));
+    UncheckedIo.run(() -> Durable.discard(scratch));
   }
 
   @Override

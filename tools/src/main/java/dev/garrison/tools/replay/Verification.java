@@ -2,12 +2,12 @@ package dev.garrison.tools.replay;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.garrison.compare.folders.ScratchFolder;
 import dev.garrison.core.Failure;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.files.ScratchFolder;
 import dev.garrison.core.text.Escape;
 import dev.garrison.results.records.ChecksumChain;
 import dev.garrison.results.records.MetricsFile;

@@ -1,21 +1,19 @@
 package dev.garrison.tools.signsgd;
 
+import com.google.common.collect.Ordering;
 import com.google.common.io.Closer;
+import com.google.common.io.MoreFiles;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The CSV files of a run: {@code loss.csv} and {@code acc.csv} with the means over the workers, and
@@ -63,15 +61,11 @@ final class MetricTables implements AutoCloseable {
 
   /** Refuses other tables in the folder: the run would not continue them. */
   private static void refuseOthers(Path dir, Set<Path> files) throws IOException {
-    try (Stream<Path> all = Files.list(dir)) {
-      Optional<Path> other =
-          all.filter(file -> NAMES.matcher(file.getFileName().toString()).matches())
-              .filter(file -> !files.contains(file))
-              .min(Comparator.naturalOrder());
-      if (other.isPresent()) {
+    for (Path file : Ordering.natural().sortedCopy(MoreFiles.listFiles(dir))) {
+      if (NAMES.matcher(file.getFileName().toString()).matches() && !files.contains(file)) {
         throw new UserException(
             "%s: is of the run that would resume, and not asked for now; give --loss, --acc and --verbose as when it began, or start again with --overwrite"
-                .formatted(other.get()));
+                .formatted(file));
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.garrison.tools.signsgd;
 
+import com.google.common.io.MoreFiles;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.PluginRegistry;
@@ -22,10 +23,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -243,15 +242,10 @@ final class StudyRun {
 
   /** Deletes an earlier run's files, except for the lock file that keeps other processes out. */
   private static void clear(Path folder) {
-    Path lock = folder.resolve(FolderLock.FILE);
-    try (Stream<Path> all = Files.walk(folder)) {
-      for (Path path : all.sorted(Comparator.reverseOrder()).toList()) {
-        if (!path.equals(lock) && !path.equals(folder)) {
-          Files.delete(path);
-        }
+    for (Path entry : UncheckedIo.get(() -> MoreFiles.listFiles(folder))) {
+      if (!entry.endsWith(FolderLock.FILE)) {
+        UncheckedIo.run(() -> Durable.discard(entry));
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

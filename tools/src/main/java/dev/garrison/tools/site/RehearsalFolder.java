@@ -3,7 +3,6 @@ package dev.garrison.tools.site;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.hash.Hashing;
 import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.OutputPlace;
@@ -125,7 +124,7 @@ final class RehearsalFolder implements Closeable {
       inputs().checkFolder("dir", dir, RehearsalFolder::isResult);
       for (Path old : MoreFiles.listFiles(dir)) {
         if (isResult(old)) {
-          MoreFiles.deleteRecursively(old, RecursiveDeleteOption.ALLOW_INSECURE);
+          Durable.discard(old);
         }
       }
     } else {

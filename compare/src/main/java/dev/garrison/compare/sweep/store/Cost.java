@@ -2,9 +2,9 @@ package dev.garrison.compare.sweep.store;
 
 import com.google.common.collect.Sets;
 import com.google.gson.JsonObject;
-import dev.garrison.compare.folders.ScratchFolder;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginBlame;
+import dev.garrison.core.files.ScratchFolder;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
