@@ -45,7 +45,7 @@ def test_labels_that_are_noise_get_no_good_score():
 
 
 @pytest.mark.long
-def test_a_partition_function_divides_the_examples_as_they_were_given():
+def test_a_partition_function_divides_the_examples_as_they_were_given(capsys):
     labels = torch.arange(60) // 20
     data = TensorDataset(torch.arange(60.0)[:, None], labels)
     trained, tested = [], set()
@@ -61,5 +61,6 @@ def test_a_partition_function_divides_the_examples_as_they_were_given():
     options = {"partition": by_class, "nb_workers": 3, "aggregator": "average", "max_step": 1}
     options |= {"client": lambda _, own: trained.append(own.tensors), "evaluate": evaluate}
     assert simulate(nn.Linear(1, 3), data, cross_entropy, **options).result["count"] == 12
+    assert "they repeat within a batch" not in capsys.readouterr().err
     assert sorted(y.tolist() for _, y in trained) == [[k] * 16 for k in range(3)]
     assert tested.isdisjoint(torch.cat([x for x, _ in trained]).flatten().tolist())

@@ -101,10 +101,11 @@ final class ServerWarnings {
       DatagramLoss.warning(registry, config).ifPresent(warnings::add);
     }
     parts.memoryWarning.ifPresent(warnings::add);
-    if (!(parts.pool instanceof SeatedPool)) {
-      parts.plan.repeatsWarning().ifPresent(warnings::add);
-    }
+    // A user's own client chooses its batches and its steps
     if (!ComputedInPython.hasClient(parts.experiment.model())) {
+      if (!(parts.pool instanceof SeatedPool)) {
+        parts.plan.repeatsWarning().ifPresent(warnings::add);
+      }
       warnings.addAll(lengths(config));
     }
     return warnings
