@@ -181,4 +181,22 @@ class PaperOutputTest {
     String unfinished = query(options).out();
     assertTrue(unfinished.contains("| a | none |") && unfinished.contains("1 missing"), unfinished);
   }
+
+  @Test
+  void aFiguresNumbersDoNotReplaceTheTableThatTheSweepTrainedOn() throws IOException {
+    Path table = Files.writeString(root.resolve("risk.csv"), "x,y\n1,0\n");
+    Setting cell = Setting.EMPTY.with("experiment", "csv,file:" + table);
+    List<SweepFile.Entry> onTable = new ArrayList<>();
+    for (SweepFile.Entry entry : entries) {
+      onTable.add(
+          new SweepFile.Entry(
+              entry.cell().with(cell), Setting.EMPTY, entry.seed(), false, entry.key(), ""));
+    }
+    new SweepFile("", List.of(), "", "", List.of("aggregator", "attack"), onTable)
+        .write(root.resolve("grid"), new GridOrigin(null, null));
+    Outcome outcome = query("--figure map --out " + root.resolve("risk"));
+    assertEquals(2, outcome.status(), outcome.err());
+    assertTrue(outcome.err().contains("this command reads that file"), outcome.err());
+    assertEquals("x,y\n1,0\n", Files.readString(table));
+  }
 }

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -101,11 +102,15 @@ public final class CommandInputs {
     return this;
   }
 
-  /** Adds the tables and JSON files in a folder of results, but not its figures. */
+  /** Adds the records of the runs or reports in a folder and below it, but not their figures. */
   public CommandInputs addRecords(Path dir) {
-    entries(dir).stream()
-        .filter(entry -> name(entry).matches(".*\\.(csv|json)"))
-        .forEach(this::add);
+    for (Path entry : entries(dir)) {
+      if (RunFileNames.include(entry) || name(entry).matches(".*\\.(csv|json)")) {
+        add(entry);
+      } else if (Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS)) {
+        addRecords(entry);
+      }
+    }
     return this;
   }
 

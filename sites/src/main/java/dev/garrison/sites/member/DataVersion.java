@@ -18,7 +18,7 @@ import java.util.Optional;
  * @param contents hash of the examples as that schema encodes them
  */
 record DataVersion(int train, int test, String schema, String contents) {
-  private static final String FILE = "data.json";
+  static final String FILE = "data.json";
   private static final StoredJson<DataVersion> JSON =
       new StoredJson<>(
           DataVersion.class, StoredFormat.HOME_RECORDS, Json.INDENTED, "restore it, or delete it");

@@ -14,12 +14,21 @@ import java.util.Set;
 import org.apache.logging.log4j.LogManager;
 
 /** What the readers and writers of a home's records share. */
-final class HomeFiles {
+public final class HomeFiles {
   private HomeFiles() {}
 
   /** Whether a Java or Python site has used the folder. */
   static boolean isHome(Path dir) {
     return Files.exists(dir.resolve(SiteHome.FILE)) || Files.exists(dir.resolve(SiteLog.FILE));
+  }
+
+  /**
+   * Whether a site replaces or appends to this entry of its home. Models are moved aside instead.
+   */
+  public static boolean isRecord(Path entry) {
+    return entry.endsWith(SiteHome.FILE)
+        || entry.endsWith(SiteLog.FILE)
+        || entry.endsWith(DataVersion.FILE);
   }
 
   static PrivateFolder existing(Path dir) {

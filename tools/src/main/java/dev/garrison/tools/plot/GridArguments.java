@@ -76,7 +76,7 @@ final class GridArguments {
         PlotOptions.UNFINISHED.isGiven(arguments),
         StudyArguments.RESULTS.get(arguments),
         View.read(arguments),
-        PlotRequest.out(arguments, List.of()));
+        PlotRequest.out(arguments, List.of(StudyArguments.RESULTS.get(arguments))));
   }
 
   private static String operand(Arguments arguments, int index) {

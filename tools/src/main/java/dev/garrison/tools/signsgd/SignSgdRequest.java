@@ -5,6 +5,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Option;
 import dev.garrison.runner.cli.CommandSyntax;
+import dev.garrison.runner.config.CommandInputs;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -161,6 +162,15 @@ record SignSgdRequest(
   /** The run's folder. */
   Path folder() {
     return results.resolve(study.folder());
+  }
+
+  /** Refuses to overwrite a run whose folder holds the data. */
+  void checkDataStay() {
+    if (overwrite && dataDir.isPresent()) {
+      new CommandInputs()
+          .add(dataDir.get())
+          .checkFolder(StudyArguments.RESULTS.name(), results, folder()::equals);
+    }
   }
 
   /**

@@ -22,9 +22,11 @@ import dev.garrison.experiments.sites.SiteData;
 import dev.garrison.results.scores.Metric;
 import dev.garrison.results.scores.Scores;
 import dev.garrison.results.scores.Scoring;
+import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.sites.federation.Invitation;
+import dev.garrison.sites.member.HomeFiles;
 import dev.garrison.sites.member.MemberOptions;
 import dev.garrison.sites.member.ModelComparison;
 import dev.garrison.sites.member.SiteClient;
@@ -56,6 +58,10 @@ final class JoinAction {
     Invitation invitation = Invitation.read(UserPath.parse(given.operands().get(1)));
     Path home = SiteOptions.HOME.required(given, "name a private folder for this site's key");
     OutputPlace.checkFolder("home", home);
+    new CommandInputs()
+        .addPaths(given.operands().subList(1, 2))
+        .addSpec(SiteOptions.DATA.find(given).orElse(""))
+        .checkFolder(SiteOptions.HOME.name(), home, HomeFiles::isRecord);
     Optional<Duration> longestWait = SiteOptions.MAX_WAIT.find(given);
     Optional<HttpProxy> proxy =
         SiteOptions.PROXY.isGiven(given)

@@ -115,7 +115,7 @@ class PeerRequestTest {
         // K = 4, E = 1: 4/(8 - 1)
         "AdmmISVR | --use_gcoef --lr 7 | initial-rate:4.0",
         "AdmmISVR | --swap_timeout 7 | --swap-timeout 7",
-        "AdmmISVR | --swap-t 7 --model logistics --data fashion | --swap-timeout 7"
+        "AdmmISVR | --swap-t 7 --model_n logistics --dataset fashion | --swap-timeout 7"
       })
   void optionsActUnderTheirMethod(String method, String more, String expected) {
     PeerRequest request = request(method, more);

@@ -213,4 +213,20 @@ class RunsPlotTest {
             .formatted(run.resolve("run.json")),
         outcome.err());
   }
+
+  @Test
+  void aFigureReplacesAnEarlierOneButNoRecordThatItDraws() throws IOException {
+    String evaluations = "1.000\t0\ttop1-X-acc:0.1\n2.000\t10\ttop1-X-acc:0.5\n";
+    Path run = Files.createDirectory(folder.resolve("run"));
+    Path kept = Files.writeString(folder.resolve("kept.svg"), evaluations);
+    Files.createSymbolicLink(run.resolve("eval"), kept);
+    Outcome refused = plot(run + " --out " + folder.resolve("kept"));
+    assertEquals(2, refused.status());
+    assertTrue(refused.err().contains("this command reads that file"), refused.err());
+    assertEquals(evaluations, Files.readString(kept));
+
+    Path earlier = Files.writeString(run.resolve("figure.svg"), "earlier");
+    assertEquals(0, plot(run + " --out " + earlier).status());
+    assertTrue(Files.readString(earlier).contains("<svg"));
+  }
 }

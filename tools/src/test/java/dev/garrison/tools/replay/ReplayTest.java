@@ -142,4 +142,16 @@ class ReplayTest {
     String said = replay(2, "--aggregator average").err();
     assertTrue(said.contains("--pre-aggregators kardam: needs the model"), said);
   }
+
+  @Test
+  void neitherTheTableNorAFigureReplacesAnInput(@TempDir Path other) throws IOException {
+    train("--until-step 2 --record-proposals 1");
+    String metrics = Files.readString(folder.resolve("metrics.csv"));
+    replay(2, "--out " + folder.resolve("metrics"));
+    Path linked = Files.move(folder.resolve("metrics.csv"), other.resolve("kept.svg"));
+    Files.createSymbolicLink(folder.resolve("metrics.csv"), linked);
+    Outcome refused = replay(2, "--out " + other.resolve("kept"));
+    assertTrue(refused.err().contains("this command reads that file"), refused.err());
+    assertEquals(metrics, Files.readString(linked));
+  }
 }

@@ -47,6 +47,19 @@ class SignSgdTest {
     return Outcome.of(() -> SignSgd.run(stop, all.toArray(String[]::new)));
   }
 
+  @Test
+  void overwritingKeepsDataThatLieInTheRunsFolder() throws IOException {
+    Path run =
+        SignSgdRequest.of(SignSgdRequest.SYNTAX.parse("4", "mnist", "--results", folder.toString()))
+            .folder();
+    Path images =
+        Files.writeString(Files.createDirectories(run).resolve("train-images-idx3-ubyte"), "mine");
+    Outcome outcome = run("4 mnist --overwrite --data-dir " + run);
+    assertEquals(2, outcome.status());
+    assertTrue(outcome.err().contains("this command reads " + run), outcome.err());
+    assertEquals("mine", Files.readString(images));
+  }
+
   private Path only() throws IOException {
     List<Path> all = visible();
     assertEquals(1, all.size(), all.toString());

@@ -163,4 +163,23 @@ class OperatorTest extends SiteCommands {
     assertComplete(List.of(join("a", TABLE), server));
     assertEquals(4, metrics("real").size());
   }
+
+  @Test
+  void aSiteDoesNotAppendItsLogToItsTable() throws Exception {
+    String table = Files.readString(dir.resolve("a.csv"));
+    Path home = Files.createDirectory(dir.resolve("a-home"));
+    Files.createLink(home.resolve("log.jsonl"), dir.resolve("a.csv"));
+    assertSite(2, "and would replace it", joining("a", TABLE) + " --max-wait 1");
+    assertEquals(table, Files.readString(dir.resolve("a.csv")));
+  }
+
+  @Test
+  void aMergeDoesNotReplaceASchemaThatItReadsAsASummary() throws Exception {
+    String schema = Files.readString(dir.resolve("schema.json"));
+    assertSite(
+        2,
+        "this command reads that file",
+        "merge @schema.json @b.json @c.json --f 1 --out @schema.json");
+    assertEquals(schema, Files.readString(dir.resolve("schema.json")));
+  }
 }
