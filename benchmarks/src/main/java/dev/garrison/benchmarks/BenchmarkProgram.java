@@ -3,7 +3,6 @@ package dev.garrison.benchmarks;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.cli.CommandSyntax;
-import dev.garrison.runner.process.Terminal;
 import java.io.IOException;
 
 /**
@@ -25,7 +24,7 @@ record BenchmarkProgram(CommandSyntax syntax, Work work) {
 
   /** The whole program but for the end of the process; returns the exit status. */
   int run(String... words) {
-    Terminal.writeToItDirectly();
+
     return syntax.run(
         words,
         given -> {

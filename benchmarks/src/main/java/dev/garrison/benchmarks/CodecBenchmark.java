@@ -31,7 +31,7 @@ import dev.garrison.core.cli.Option;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.runner.cli.CommandSyntax;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -45,11 +45,7 @@ import java.util.Optional;
  * codec, between this process and one per worker, under TLS. Exit status 2 for a mistake of the
  * user's.
  */
-public final class CodecBenchmark {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class CodecBenchmark extends ConsoleProgram {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final int WARM_UP = 3;
   private static final float MOVE = 1e-6f;
@@ -84,7 +80,7 @@ public final class CodecBenchmark {
    * @param words the command line
    */
   public static void main(String[] words) {
-    System.exit(program().run(words));
+    exit(() -> program().run(words));
   }
 
   static BenchmarkProgram program() {

@@ -14,7 +14,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Option;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.cli.CommandSyntax;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -29,11 +29,7 @@ import java.util.Optional;
  * turns. A step that is asked again computes nothing: parameters go out and the last proposals come
  * in.
  */
-public final class MpiBenchmark {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class MpiBenchmark extends ConsoleProgram {
   private static final int WARM_UP = 5;
 
   private static final CommandSyntax SYNTAX =
@@ -54,7 +50,7 @@ public final class MpiBenchmark {
    * @param words the command line
    */
   public static void main(String[] words) {
-    System.exit(program().run(words));
+    exit(() -> program().run(words));
   }
 
   static BenchmarkProgram program() {

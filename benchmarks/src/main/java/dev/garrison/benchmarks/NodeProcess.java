@@ -16,7 +16,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.objectives.Objective;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -32,11 +32,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A worker node in a process of its own, on this machine. */
-final class NodeProcess implements AutoCloseable {
-  static {
-    ConsoleLog.select();
-  }
-
+final class NodeProcess extends ConsoleProgram implements AutoCloseable {
   static final TaskId SERVER = new TaskId("ps", 0);
   private static final int END_SECONDS = 20;
 

@@ -13,7 +13,7 @@ import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.cli.Option;
 import dev.garrison.runner.cli.CommandSyntax;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,11 +24,7 @@ import java.util.Optional;
  * {@code bin/benchmark --peers}: how fast two neighbours without a server swap their models, over
  * TLS on this machine. Exit status 2 for a mistake of the user's.
  */
-public final class PeerBenchmark {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class PeerBenchmark extends ConsoleProgram {
   private static final int WARM_UP = 5;
   private static final Duration PATIENCE = Duration.ofSeconds(120);
 
@@ -52,7 +48,7 @@ public final class PeerBenchmark {
    * @param words the command line
    */
   public static void main(String[] words) {
-    System.exit(program().run(words));
+    exit(() -> program().run(words));
   }
 
   static BenchmarkProgram program() {

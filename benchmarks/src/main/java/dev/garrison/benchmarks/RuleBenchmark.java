@@ -16,7 +16,7 @@ import dev.garrison.core.cli.Parsers;
 import dev.garrison.core.files.Durable;
 import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.pages.Html;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -30,11 +30,7 @@ import java.util.stream.IntStream;
  * {@code bin/benchmark}: how long every rule and pre-aggregator takes at given n, f and d, beside
  * the time this machine needs to read the rows once. Exit status 2 for a mistake of the user's.
  */
-public final class RuleBenchmark {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class RuleBenchmark extends ConsoleProgram {
   private static final List<PluginKind<?>> KINDS = List.of(Aggregator.KIND, PreAggregator.KIND);
   private static final int[] WORKERS = {10, 20, 50, 100, 200, 500, 1000};
 
@@ -111,7 +107,7 @@ public final class RuleBenchmark {
    * @param words the command line
    */
   public static void main(String[] words) {
-    System.exit(program().run(words));
+    exit(() -> program().run(words));
   }
 
   static BenchmarkProgram program() {

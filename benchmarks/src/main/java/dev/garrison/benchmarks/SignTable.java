@@ -3,18 +3,14 @@ package dev.garrison.benchmarks;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.cli.Option;
 import dev.garrison.runner.cli.CommandSyntax;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import java.io.PrintStream;
 
 /**
  * {@code bin/benchmark --signs}: how long packing, unpacking, applying and voting on packed signs
  * take in one thread, as a Markdown table. Exit status 2 for a mistake of the user's.
  */
-public final class SignTable {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class SignTable extends ConsoleProgram {
   private static final int[] WORKERS = {1, 2, 4, 8, 16, 32};
 
   private static final CommandSyntax SYNTAX =
@@ -38,7 +34,7 @@ public final class SignTable {
    * @param words the command line
    */
   public static void main(String[] words) {
-    System.exit(program().run(words));
+    exit(() -> program().run(words));
   }
 
   static BenchmarkProgram program() {

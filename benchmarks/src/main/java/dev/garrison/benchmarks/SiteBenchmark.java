@@ -26,7 +26,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.runner.cli.CommandSyntax;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.Machine;
 import dev.garrison.sites.federation.Federation;
 import dev.garrison.sites.server.SitePool;
@@ -57,11 +57,7 @@ import java.util.stream.IntStream;
  * server's memory for many sites. A step has no rule and no optimizer, which would hide
  * differences.
  */
-final class SiteBenchmark {
-  static {
-    ConsoleLog.select();
-  }
-
+final class SiteBenchmark extends ConsoleProgram {
   private static final Duration PATIENCE = Duration.ofMinutes(10);
   private static final int FEATURES = 97;
 
@@ -114,7 +110,7 @@ final class SiteBenchmark {
   /** Runs the program and ends the process with its status. */
   public static void main(String[] words) {
     System.setProperty("garrison.log", "warn");
-    System.exit(program().run(words));
+    exit(() -> program().run(words));
   }
 
   static BenchmarkProgram program() {

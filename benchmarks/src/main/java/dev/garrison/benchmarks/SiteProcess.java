@@ -3,7 +3,7 @@ package dev.garrison.benchmarks;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.sites.SiteData;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.sites.federation.Invitation;
 import dev.garrison.sites.member.SiteClient;
@@ -14,11 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Sites in a process of their own, each with its own key, model and connection. */
-final class SiteProcess {
-  static {
-    ConsoleLog.select();
-  }
-
+final class SiteProcess extends ConsoleProgram {
   private SiteProcess() {}
 
   /**

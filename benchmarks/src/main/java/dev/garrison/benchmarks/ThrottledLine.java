@@ -1,7 +1,7 @@
 package dev.garrison.benchmarks;
 
 import com.google.common.net.HostAndPort;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -19,11 +19,7 @@ import java.util.concurrent.locks.LockSupport;
  * HOST:PORT=HOST:PORT} for each place to listen at and the one behind it. Prints {@code ready} and
  * runs until it is ended.
  */
-public final class ThrottledLine {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class ThrottledLine extends ConsoleProgram {
   private static final int PIECE = 16 << 10;
 
   private final double bytesPerNano;

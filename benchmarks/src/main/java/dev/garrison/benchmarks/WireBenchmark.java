@@ -29,7 +29,7 @@ import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.objectives.Objective;
 import dev.garrison.runner.cli.CommandSyntax;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
@@ -43,11 +43,7 @@ import java.util.Optional;
  * {@code bin/benchmark --wire}: how fast parameters travel to nodes and proposals back, between
  * processes on this machine. Exit status 2 for a mistake of the user's.
  */
-public final class WireBenchmark {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class WireBenchmark extends ConsoleProgram {
   private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final int MLP_DIMENSION = 79_510;
   private static final int WARM_UP = 5;
@@ -81,7 +77,7 @@ public final class WireBenchmark {
    * @param words the command line
    */
   public static void main(String[] words) {
-    System.exit(program().run(words));
+    exit(() -> program().run(words));
   }
 
   static BenchmarkProgram program() {

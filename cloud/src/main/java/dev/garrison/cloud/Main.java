@@ -3,7 +3,7 @@ package dev.garrison.cloud;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.Terminal;
 import java.time.Duration;
 import java.util.Arrays;
@@ -13,11 +13,7 @@ import java.util.List;
  * {@code bin/cloud}. Exit status 0, 1 if Amazon, a machine or a command on it failed or the user
  * said no, 2 for a user error.
  */
-public final class Main {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Main extends ConsoleProgram {
   /** Amazon's checks of a new machine take minutes. */
   private static final Watch WATCH = new Watch(Duration.ofSeconds(5), Duration.ofMinutes(15));
 
@@ -29,8 +25,7 @@ public final class Main {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    Terminal.writeToItDirectly();
-    System.exit(run(question -> TerminalConsent.ofThisProcess().given(question), WATCH, words));
+    exit(() -> run(question -> TerminalConsent.ofThisProcess().given(question), WATCH, words));
   }
 
   /**

@@ -1,7 +1,7 @@
 package dev.garrison.runner;
 
 import com.google.common.base.Splitter;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.TrainedModel;
@@ -13,11 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Does the usual short tasks once, so that bin/share-classes can archive the classes they load. */
-final class ArchiveRuns {
-  static {
-    ConsoleLog.select();
-  }
-
+final class ArchiveRuns extends ConsoleProgram {
   private ArchiveRuns() {}
 
   /** Takes a folder for the runs. */

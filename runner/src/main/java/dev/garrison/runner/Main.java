@@ -18,7 +18,7 @@ import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.cli.ResumeWords;
 import dev.garrison.runner.client.RemoteRun;
 import dev.garrison.runner.outcome.RunOutcome;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.Libraries;
 import dev.garrison.runner.process.LogTimes;
 import dev.garrison.runner.process.Terminal;
@@ -48,11 +48,7 @@ import java.util.stream.Stream;
  * number of a signal that cut it short, 130 if the client disconnected from a remote run, which
  * continues.
  */
-public final class Main {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Main extends ConsoleProgram {
   private static final int USER_ERROR = 2;
   private static final int DIVERGED = 3;
 
@@ -65,9 +61,7 @@ public final class Main {
    */
   public static void main(String[] words) throws InterruptedException {
     LogTimes.choose(Stream.of(words).anyMatch(word -> word.matches("--sites(=.*)?")));
-    Terminal.writeToItDirectly();
-    // Only the entry point may end the process; everything below returns or throws.
-    System.exit(run(StopSignal.install(), words));
+    exit(() -> run(StopSignal.install(), words));
   }
 
   /**

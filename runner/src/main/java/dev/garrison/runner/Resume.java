@@ -2,7 +2,7 @@ package dev.garrison.runner;
 
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.cli.ResumeWords;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.shortform.TypedNames;
 import dev.garrison.runner.trainers.StopSignal;
@@ -10,17 +10,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** {@code garrison resume}: goes on with the run in a folder. Its exit status is the runner's. */
-public final class Resume {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Resume extends ConsoleProgram {
   private Resume() {}
 
   /** Runs the program and ends the process with its status. */
   public static void main(String[] words) throws InterruptedException {
-    Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), words));
+    exit(() -> run(StopSignal.install(), words));
   }
 
   /** Runs the program without ending the process; returns the exit status. */

@@ -4,8 +4,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.process.ConsoleLog;
-import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.shortform.TypedNames;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
@@ -17,21 +16,17 @@ import java.util.function.DoubleSupplier;
 /**
  * {@code garrison advise}: ranks defences on the user's data, and prints a command for the best.
  */
-public final class Advise {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Advise extends ConsoleProgram {
   private Advise() {}
 
   /** Runs the program and ends the process with its status. */
   public static void main(String[] words) {
-    Terminal.writeToItDirectly();
-    System.exit(
-        runBy(
-            StopSignal.install(),
-            () -> ManagementFactory.getRuntimeMXBean().getUptime() / 1e3,
-            words));
+    exit(
+        () ->
+            runBy(
+                StopSignal.install(),
+                () -> ManagementFactory.getRuntimeMXBean().getUptime() / 1e3,
+                words));
   }
 
   /** Runs the program with a budget that starts now, and returns its status. */

@@ -7,7 +7,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.files.Json;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
@@ -16,11 +16,7 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 
 /** The program of the leaderboard's worker processes. Each command of theirs is a whole cell. */
-public final class CellProcess {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class CellProcess extends ConsoleProgram {
   private CellProcess() {}
 
   /**

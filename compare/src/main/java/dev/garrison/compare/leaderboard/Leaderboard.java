@@ -6,8 +6,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.cli.Program;
 import dev.garrison.experiments.datasets.MnistFiles;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.process.ConsoleLog;
-import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.shortform.TypedNames;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
@@ -16,17 +15,12 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /** {@code garrison reproduce leaderboard}: ranks defences, or tries an attack on the best. */
-public final class Leaderboard {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Leaderboard extends ConsoleProgram {
   private Leaderboard() {}
 
   /** Runs the program and ends the process with its status. */
   public static void main(String[] args) {
-    Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), args));
+    exit(() -> run(StopSignal.install(), args));
   }
 
   static int run(StopSignal stop, String... words) {

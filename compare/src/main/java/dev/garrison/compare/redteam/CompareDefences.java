@@ -11,7 +11,7 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.files.Durable;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.shortform.TypedNames;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,11 +23,7 @@ import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Writes the tables of Python's {@code garrison.compare}, once its red teams are done. */
-public final class CompareDefences {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class CompareDefences extends ConsoleProgram {
   /** The file with a defence's name on each line. */
   static final String NAMES = "defences.txt";
 

@@ -5,7 +5,7 @@ import dev.garrison.compare.sweep.store.Engine;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.cli.Arguments;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.shortform.TypedNames;
 import dev.garrison.runner.trainers.StopSignal;
@@ -19,11 +19,7 @@ import java.util.OptionalDouble;
  * misses {@code --require}, an attack exceeds {@code --max-attack-success}, or the machine failed;
  * 2 for a user error; 130 if a signal arrived before all runs were done.
  */
-public final class RedTeam {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class RedTeam extends ConsoleProgram {
   private RedTeam() {}
 
   /**
@@ -32,8 +28,7 @@ public final class RedTeam {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) {
-    Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), words));
+    exit(() -> run(StopSignal.install(), words));
   }
 
   /** Runs the whole program without ending the process; returns the exit status. */

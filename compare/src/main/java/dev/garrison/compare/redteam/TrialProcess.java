@@ -3,7 +3,7 @@ package dev.garrison.compare.redteam;
 import dev.garrison.compare.sweep.store.SweepWorker;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.runner.process.EndSignals;
 import dev.garrison.runner.trainers.StopSignal;
@@ -11,11 +11,7 @@ import java.nio.file.Path;
 import java.util.function.Function;
 
 /** The program of a red team's processes on its own machine. They have nothing to save. */
-public final class TrialProcess {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class TrialProcess extends ConsoleProgram {
   private TrialProcess() {}
 
   /**

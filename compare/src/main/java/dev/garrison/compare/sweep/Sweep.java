@@ -19,9 +19,8 @@ import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.text.Escape;
 import dev.garrison.runner.config.CommandInputs;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.EndOfInput;
-import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -31,11 +30,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** The program {@code bin/sweep}. */
-public final class Sweep {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Sweep extends ConsoleProgram {
   private Sweep() {}
 
   /**
@@ -44,8 +39,7 @@ public final class Sweep {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), words));
+    exit(() -> run(StopSignal.install(), words));
   }
 
   static int run(StopSignal stop, String... words) throws InterruptedException {

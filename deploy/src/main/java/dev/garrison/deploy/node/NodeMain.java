@@ -7,7 +7,7 @@ import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.core.Failure;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.EndSignals;
 import dev.garrison.runner.process.PartitionLimit;
 import java.io.FileDescriptor;
@@ -22,11 +22,7 @@ import java.util.Optional;
  * when it is up, and runs as long as it hears from its deployer. Exit status 0 if the deployer
  * ended, 1 if the node could not start.
  */
-public final class NodeMain {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class NodeMain extends ConsoleProgram {
   private static final Duration WORKERS_LAST_WORDS = Duration.ofSeconds(8);
   private static final Duration SERVERS_LAST_WORDS = RunServer.LONGEST_CLOSE.plusSeconds(5);
   private static final int FAILED = 1;

@@ -8,7 +8,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.cli.Request;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.EndSignals;
 import dev.garrison.runner.process.PartitionLimit;
 import dev.garrison.runner.trainers.DivergedException;
@@ -30,11 +30,7 @@ import java.util.stream.Collectors;
  * The program of a deployed node that trains without a server. It trains as soon as it is up, and
  * ends when its run does, or when it no longer hears from its deployer, which it tells how it went.
  */
-public final class PeerMain {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class PeerMain extends ConsoleProgram {
   /** The longest time that a node continues after its deployer has ended. */
   public static final Duration LAST_WORDS = Duration.ofSeconds(25);
 

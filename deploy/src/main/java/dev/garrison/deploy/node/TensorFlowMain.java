@@ -5,16 +5,12 @@ import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.NodeAddresses;
 import dev.garrison.core.cli.Program;
 import dev.garrison.experiments.TensorFlowServer;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.EndSignals;
 import dev.garrison.runner.process.PartitionLimit;
 
 /** The program of a deployed TensorFlow server. It runs as long as it hears from its deployer. */
-public final class TensorFlowMain {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class TensorFlowMain extends ConsoleProgram {
   private TensorFlowMain() {}
 
   /**

@@ -2,7 +2,7 @@ package dev.garrison.deploy.spark;
 
 import dev.garrison.core.cli.Program;
 import dev.garrison.experiments.ProbabilityNote;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.weights.StoredModel;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -13,11 +13,7 @@ import org.apache.logging.log4j.LogManager;
  * Copies a model's weights out of its checkpoint. That takes TensorFlow's native library, which
  * stays out of Spark's processes, since these may have another version of it.
  */
-public final class WeightsMain {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class WeightsMain extends ConsoleProgram {
   private WeightsMain() {}
 
   /**

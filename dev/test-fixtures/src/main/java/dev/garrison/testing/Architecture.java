@@ -7,6 +7,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMethodCall;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.lang.ArchCondition;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.Set;
 
 /** What holds in every module, for those that test their architecture. They need ArchUnit. */
 public final class Architecture {
+  private static final String BASE_OF_PROGRAMS = "dev.garrison.runner.process.ConsoleProgram";
+
   private Architecture() {}
 
   /** All classes of the product that are on the class path; none of its tests. */
@@ -89,9 +92,17 @@ public final class Architecture {
     noClasses()
         .that(
             DescribedPredicate.describe(
-                "no program", (JavaClass c) -> !names.contains(c.getName())))
+                "no program",
+                (JavaClass c) ->
+                    !names.contains(c.getName()) && !c.getName().equals(BASE_OF_PROGRAMS)))
         .should()
-        .callMethod(System.class, "exit", int.class)
+        .callMethodWhere(DescribedPredicate.describe("the process ends", Architecture::exits))
         .check(classes);
+  }
+
+  private static boolean exits(JavaMethodCall call) {
+    JavaClass owner = call.getTargetOwner();
+    return call.getName().equals("exit")
+        && (owner.isEquivalentTo(System.class) || owner.isAssignableTo(BASE_OF_PROGRAMS));
   }
 }

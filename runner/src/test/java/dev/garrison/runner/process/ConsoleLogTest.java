@@ -14,9 +14,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConsoleLogTest {
   /** Rules for Python have no Log4j, and Spark's programs use Spark's configuration. */
   @ParameterizedTest
-  @ValueSource(strings = {"runner", "tools", "deploy", "cloud", "benchmarks"})
+  @ValueSource(strings = {"runner", "compare", "tools", "deploy", "cloud", "benchmarks"})
   void programsSelectTheLogFirstAndNoJarImposesIt(String module) throws IOException {
-    Pattern first = Pattern.compile("class [^{]*\\{\\s*static \\{\\s*ConsoleLog.select\\(\\);");
+    Pattern first = Pattern.compile("class \\w+ extends ConsoleProgram");
     try (Stream<Path> files = Files.walk(Path.of("..", module, "src", "main"))) {
       for (Path file : files.toList()) {
         assertFalse(file.getFileName().toString().startsWith("log4j2"), file.toString());

@@ -1,8 +1,7 @@
 package dev.garrison.tools.detox;
 
 import dev.garrison.core.ShellWords;
-import dev.garrison.runner.process.ConsoleLog;
-import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.translated.RunHere;
 import java.nio.file.Path;
@@ -13,11 +12,7 @@ import org.apache.logging.log4j.Logger;
  * {@code garrison detox}. Exit status 0 if the run completed, 128 plus the number of a signal that
  * cut it short, 1 if the machine failed, 2 for a user error, 3 if the model diverged.
  */
-public final class Detox {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Detox extends ConsoleProgram {
   private static final Logger LOG = LogManager.getLogger();
 
   private Detox() {}
@@ -28,8 +23,7 @@ public final class Detox {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), Path.of(System.getProperty("garrison.home")), words));
+    exit(() -> run(StopSignal.install(), Path.of(System.getProperty("garrison.home")), words));
   }
 
   /**

@@ -3,8 +3,7 @@ package dev.garrison.tools.evaluate;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.MoreFiles;
-import dev.garrison.runner.process.ConsoleLog;
-import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -17,11 +16,7 @@ import java.util.Optional;
  * {@code bin/evaluate}. Exit status 0 if all is evaluated or it was asked to stop, 1 if the machine
  * failed, 2 for a user error.
  */
-public final class Evaluate {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Evaluate extends ConsoleProgram {
   private Evaluate() {}
 
   /**
@@ -30,8 +25,7 @@ public final class Evaluate {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), words));
+    exit(() -> run(StopSignal.install(), words));
   }
 
   /** Runs the whole program without ending the process; returns the exit status. */

@@ -3,17 +3,12 @@ package dev.garrison.tools.export;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Option;
 import dev.garrison.runner.cli.CommandSyntax;
-import dev.garrison.runner.process.ConsoleLog;
-import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.training.RunExport;
 import java.nio.file.Path;
 
 /** {@code garrison export}. Exit status 0, 1 if the machine failed, 2 for a user error. */
-public final class Export {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Export extends ConsoleProgram {
   private static final String HEADER =
       "Writes the model in a run's folder as a SavedModel to the new folder DIR, as garrison train --export-dir does. It needs neither the training data nor plugins.\n\nOptions:";
 
@@ -26,8 +21,7 @@ public final class Export {
 
   /** Runs the program and ends the process with its status. */
   public static void main(String[] words) {
-    Terminal.writeToItDirectly();
-    System.exit(run(words));
+    exit(() -> run(words));
   }
 
   /** Runs the program without ending the process; returns the exit status. */

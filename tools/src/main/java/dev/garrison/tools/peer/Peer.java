@@ -1,8 +1,7 @@
 package dev.garrison.tools.peer;
 
 import dev.garrison.core.ShellWords;
-import dev.garrison.runner.process.ConsoleLog;
-import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.translated.RunHere;
 import org.apache.logging.log4j.LogManager;
@@ -12,11 +11,7 @@ import org.apache.logging.log4j.Logger;
  * {@code bin/peer}. Exit status 0 if the run completed, 128 plus the number of a signal that cut it
  * short, 1 if the machine failed, 2 for a user error, 3 if the model diverged.
  */
-public final class Peer {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Peer extends ConsoleProgram {
   private static final Logger LOG = LogManager.getLogger();
 
   private Peer() {}
@@ -27,8 +22,7 @@ public final class Peer {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), words));
+    exit(() -> run(StopSignal.install(), words));
   }
 
   /**

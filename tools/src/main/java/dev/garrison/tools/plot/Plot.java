@@ -3,8 +3,7 @@ package dev.garrison.tools.plot;
 import dev.garrison.compare.redteam.Comparison;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.figures.Figure;
-import dev.garrison.runner.process.ConsoleLog;
-import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.tools.signsgd.Method;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,11 +14,7 @@ import java.util.stream.Collectors;
  * {@code bin/plot}. Exit status 0, 1 if the machine failed, 2 for a user error, including a missing
  * run.
  */
-public final class Plot {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Plot extends ConsoleProgram {
   private Plot() {}
 
   /**
@@ -28,8 +23,7 @@ public final class Plot {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) {
-    Terminal.writeToItDirectly();
-    System.exit(run(words));
+    exit(() -> run(words));
   }
 
   /** Runs the whole program without ending the process; returns the exit status. */

@@ -16,9 +16,8 @@ import dev.garrison.data.output.TableWriter;
 import dev.garrison.experiments.ProbabilityNote;
 import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.config.CommandInputs;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.Libraries;
-import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.training.TrainedModel;
 import dev.garrison.sites.member.HomeModels;
 import dev.garrison.sites.member.ModelOrigin;
@@ -36,11 +35,7 @@ import java.util.UUID;
 import org.apache.logging.log4j.LogManager;
 
 /** {@code garrison predict}. Exit status 0, 1 if the machine failed, 2 for a user error. */
-public final class Predict {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Predict extends ConsoleProgram {
   private static final String MODEL = "RUN_OR_EXPORT";
   private static final String HEADER =
       "Applies a trained model to new examples: a run's latest checkpoint, an export, or the model in a site's home. It needs neither labels nor the training data. Several models, or those of an ensemble, vote.\n\nOptions:";
@@ -85,8 +80,7 @@ public final class Predict {
 
   /** Runs the program and ends the process with its status. */
   public static void main(String[] words) {
-    Terminal.writeToItDirectly();
-    System.exit(run(words));
+    exit(() -> run(words));
   }
 
   /** Runs the program without ending the process; returns the exit status. */

@@ -3,7 +3,7 @@ package dev.garrison.tools.predict;
 import dev.garrison.core.Failure;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.files.Json;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.runner.training.TrainedModel;
 import dev.garrison.sites.member.HomeModels;
@@ -12,11 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The process in which one untrusted model is read and votes. {@link VoterProcess} starts it. */
-public final class Voter {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Voter extends ConsoleProgram {
   static final String VOTES = "votes";
   static final String CLAIMS = "claims.json";
 

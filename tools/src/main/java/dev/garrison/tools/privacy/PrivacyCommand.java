@@ -13,8 +13,7 @@ import dev.garrison.experiments.privacy.PrivacyBudget;
 import dev.garrison.experiments.privacy.PrivacyLedger;
 import dev.garrison.experiments.privacy.SampledGaussian;
 import dev.garrison.runner.cli.CommandSyntax;
-import dev.garrison.runner.process.ConsoleLog;
-import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.sites.member.LoggedCharges;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,11 +24,7 @@ import java.util.function.DoubleUnaryOperator;
 import java.util.stream.Stream;
 
 /** The command {@code garrison privacy}. Its exit status is 0, or 2 for a user error. */
-public final class PrivacyCommand {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class PrivacyCommand extends ConsoleProgram {
   private static final String HEADER =
       "Plans differentially private training, or shows what a site has spent. To plan, give --rate and two of --noise, --steps and --epsilon; the third is printed first.\n\nOptions:";
   private static final String FOOTER =
@@ -76,8 +71,7 @@ public final class PrivacyCommand {
 
   /** Runs the program and ends the process with its status. */
   public static void main(String[] words) {
-    Terminal.writeToItDirectly();
-    System.exit(run(words));
+    exit(() -> run(words));
   }
 
   /** Runs the program without ending the process; returns the exit status. */

@@ -14,8 +14,7 @@ import dev.garrison.runner.config.SchemaArgument;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.Scope;
-import dev.garrison.runner.process.ConsoleLog;
-import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.StopSignal;
@@ -26,11 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Looks at a run again. Exit status 1 if it does not verify. */
-public final class Replay {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Replay extends ConsoleProgram {
   private static final CommandSyntax SYNTAX =
       new CommandSyntax(
           "garrison replay DIR [--aggregator NAME... | --verify FROM..TO]",
@@ -74,8 +69,7 @@ public final class Replay {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), words));
+    exit(() -> run(StopSignal.install(), words));
   }
 
   static int run(StopSignal stop, String... words) throws InterruptedException {

@@ -1,26 +1,20 @@
 package dev.garrison.tools.site;
 
 import dev.garrison.core.cli.Program;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.LogTimes;
-import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 
 /** {@code garrison site}. Its help lists the exit statuses. */
-public final class Site {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Site extends ConsoleProgram {
   private Site() {}
 
   /** Runs the program and ends the process with its status. */
   public static void main(String[] words) throws InterruptedException {
     LogTimes.choose(List.of(words).contains("join"));
-    Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), words));
+    exit(() -> run(StopSignal.install(), words));
   }
 
   /** Runs the whole program without ending the process; returns the exit status. */

@@ -6,8 +6,7 @@ import dev.garrison.core.cli.Option;
 import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.pages.PageServer;
 import dev.garrison.runner.pages.RunPage;
-import dev.garrison.runner.process.ConsoleLog;
-import dev.garrison.runner.process.Terminal;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
@@ -18,11 +17,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** Serves the page of a run until a signal comes. */
-public final class Watch {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Watch extends ConsoleProgram {
   private static final CommandSyntax SYNTAX =
       new CommandSyntax(
           "garrison watch DIR",
@@ -51,8 +46,7 @@ public final class Watch {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    Terminal.writeToItDirectly();
-    System.exit(run(StopSignal.install(), words));
+    exit(() -> run(StopSignal.install(), words));
   }
 
   static int run(StopSignal stop, String... words) throws InterruptedException {
