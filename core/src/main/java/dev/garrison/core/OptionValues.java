@@ -5,7 +5,6 @@ import static com.google.common.collect.ImmutableMap.toImmutableMap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import com.google.gson.JsonArray;
@@ -107,15 +106,6 @@ public class OptionValues {
     return text(option).map(value -> checkInteger(option, value, least)).orElse(fallback);
   }
 
-  /** The same for an integer that is also at most {@code most}. */
-  public int integer(String option, int fallback, int least, int most) {
-    int number = integer(option, fallback, least);
-    if (number > most) {
-      throw UserException.expected(option, "at most " + most, number);
-    }
-    return number;
-  }
-
   /** A word among an option's values as an integer that is at least {@code least}. */
   public int checkInteger(String option, String value, int least) {
     Integer number = Ints.tryParse(WholeNumbers.plain(value));
@@ -133,17 +123,6 @@ public class OptionValues {
             value ->
                 Optional.ofNullable(Longs.tryParse(WholeNumbers.plain(value)))
                     .orElseThrow(() -> UserException.expected(option, "an integer", value)))
-        .orElse(fallback);
-  }
-
-  /** An option's value as a finite number. */
-  public double real(String option, double fallback) {
-    return text(option)
-        .map(
-            value ->
-                Optional.ofNullable(Doubles.tryParse(value))
-                    .filter(Doubles::isFinite)
-                    .orElseThrow(() -> UserException.expected(option, "a number", value)))
         .orElse(fallback);
   }
 

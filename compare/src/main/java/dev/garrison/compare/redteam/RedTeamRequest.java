@@ -167,7 +167,7 @@ public record RedTeamRequest(
 
   private static OptionValues attacked(
       Arguments arguments, Optional<ImmutableList<String>> attacks) {
-    int declared = arguments.integer("nb-decl-byz-workers", 0, 0);
+    int declared = Flags.NB_DECL_BYZ_WORKERS.get(arguments);
     boolean clean = attacks.isPresent() && attacks.get().stream().allMatch(NONE::equals);
     if (declared == 0 && !RedTeamOptions.NB_REAL_BYZ_WORKERS.isGiven(arguments) && !clean) {
       throw Flags.NB_DECL_BYZ_WORKERS.refusal(

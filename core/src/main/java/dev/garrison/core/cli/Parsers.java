@@ -1,6 +1,7 @@
 package dev.garrison.core.cli;
 
 import com.google.common.base.Ascii;
+import com.google.common.primitives.Doubles;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
@@ -38,7 +39,13 @@ public final class Parsers {
 
   /** An integer from {@code least} to {@code most}. */
   public static Parser<Integer> integer(int least, int most) {
-    return (options, name) -> options.integer(name, 0, least, most);
+    return (options, name) -> {
+      int number = options.checkInteger(name, text(options, name), least);
+      if (number > most) {
+        throw UserException.expected(name, "at most " + most, number);
+      }
+      return number;
+    };
   }
 
   /** An integer of 64 bits. */
@@ -48,7 +55,11 @@ public final class Parsers {
 
   /** A finite number. */
   public static double number(OptionValues options, String name) {
-    return options.real(name, 0);
+    Double number = Doubles.tryParse(text(options, name));
+    if (number == null || !Double.isFinite(number)) {
+      throw UserException.expected(name, "a number", text(options, name));
+    }
+    return number;
   }
 
   /** A finite number that passes a test, which {@code expected} puts in words. */

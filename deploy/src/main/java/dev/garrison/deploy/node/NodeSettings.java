@@ -5,10 +5,10 @@ import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.NodeAddresses;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
+import dev.garrison.core.cli.OptionSet;
 import java.nio.file.Path;
 import java.util.List;
-import org.apache.commons.cli.Option;
-import org.apache.commons.cli.Options;
 
 /**
  * The settings on a node's command line; none is secret.
@@ -28,6 +28,15 @@ public record NodeSettings(
     boolean insecure,
     ImmutableList<Path> plugins) {
 
+  private static final OptionSet OPTIONS = new OptionSet();
+  private static final Option<TaskId> SLOT = OPTIONS.parsed("slot", "VALUE", TaskId::parse, "");
+  private static final Option<TaskId> SERVER = OPTIONS.parsed("server", "VALUE", TaskId::parse, "");
+  private static final Option<String> CLUSTER = OPTIONS.one("cluster", "VALUE", "");
+  private static final Option<HostAndPort> ADDRESS =
+      OPTIONS.parsed("address", "VALUE", NodeAddresses::parseOrFree, "");
+  private static final Option<Boolean> INSECURE = OPTIONS.flag("insecure", "");
+  private static final Option<List<String>> PLUGINS = OPTIONS.many("plugins", "PATH", "");
+
   /**
    * Builds a node's command line.
    *
@@ -41,41 +50,31 @@ public record NodeSettings(
       boolean insecure,
       List<String> plugins) {
     ImmutableList.Builder<String> words = ImmutableList.builder();
-    words.add("--slot", slot.toString());
-    words.add("--server", server.toString());
-    words.add("--cluster", cluster);
-    words.add("--address", address.toString());
+    words.add(SLOT.toString(), slot.toString());
+    words.add(SERVER.toString(), server.toString());
+    words.add(CLUSTER.toString(), cluster);
+    words.add(ADDRESS.toString(), address.toString());
     if (insecure) {
-      words.add("--insecure");
+      words.add(INSECURE.toString());
     }
     if (!plugins.isEmpty()) {
-      words.add("--plugins").addAll(plugins);
+      words.add(PLUGINS.toString()).addAll(plugins);
     }
     return words.build();
   }
 
   static NodeSettings parse(String... words) {
-    Arguments arguments = Arguments.parse(options(), words);
+    Arguments arguments = Arguments.parse(OPTIONS.options(), words);
     String remedy = "this program is started by bin/deploy";
     Path home = Path.of(System.getProperty("garrison.home", ""));
     return new NodeSettings(
-        TaskId.parse(arguments.required("slot", remedy)),
-        TaskId.parse(arguments.required("server", remedy)),
-        arguments.required("cluster", remedy),
-        NodeAddresses.parseOrFree(arguments.required("address", remedy)),
-        arguments.has("insecure"),
-        arguments.all("plugins").stream()
-            .map(place -> home.resolve(Arguments.path("plugins", place)))
+        SLOT.required(arguments, remedy),
+        SERVER.required(arguments, remedy),
+        CLUSTER.required(arguments, remedy),
+        ADDRESS.required(arguments, remedy),
+        INSECURE.isGiven(arguments),
+        PLUGINS.get(arguments).stream()
+            .map(place -> home.resolve(Arguments.path(PLUGINS.name(), place)))
             .collect(ImmutableList.toImmutableList()));
-  }
-
-  private static Options options() {
-    Options options = new Options();
-    for (String name : List.of("slot", "server", "cluster", "address")) {
-      options.addOption(Option.builder().longOpt(name).hasArg().argName("VALUE").get());
-    }
-    options.addOption(Option.builder().longOpt("insecure").get());
-    options.addOption(Option.builder().longOpt("plugins").hasArgs().argName("PATH").get());
-    return options;
   }
 }

@@ -32,7 +32,8 @@ public final class CommandSyntax extends OptionSet {
    * @param usage the program with what it takes at least
    * @param header what it does
    * @param footer what else to know, exit statuses for example
-   * @param operands as for {@link Arguments#parse(Options, List, String...)}
+   * @param operands the names of the words that stand for themselves; a last one that ends in "..."
+   *     stands for any number
    */
   public CommandSyntax(String usage, String header, String footer, String... operands) {
     this.usage = usage;

@@ -175,7 +175,7 @@ final class JoinAction {
       return percent;
     }
     boolean time = limit == SiteLimits.Limit.ANSWER_TIME;
-    double value = time ? 1000 * given.real(option, 0) : given.integer(option, 0, 0);
+    double value = time ? 1000 * SiteOptions.ANSWER_TIME.get(given) : given.integer(option, 0, 0);
     if (value == 0 || (value >= 1 && value <= limit.most())) {
       return (int) Math.round(value);
     }

@@ -129,8 +129,8 @@ final class SiteOptions {
   static final Option<String> BUDGET_PER_RUN =
       SYNTAX.one(
           "budget-per-run", "PERCENT", "the most that one run may spend of the privacy budget");
-  static final Option<String> ANSWER_TIME =
-      SYNTAX.one(
+  static final Option<Double> ANSWER_TIME =
+      SYNTAX.real(
           "answer-time", "SECONDS", "under a privacy budget, let each gradient take so long");
 
   static final Option<Double> LR =

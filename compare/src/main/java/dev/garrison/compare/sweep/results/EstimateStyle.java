@@ -48,11 +48,11 @@ public record EstimateStyle(Spread spread, boolean percent, boolean isChosen) {
     String name = SPREAD.get(options);
     Spread spread =
         switch (name) {
-          case "ci" -> options.has("bootstrap") ? Spread.BOOTSTRAP : Spread.STUDENT;
+          case "ci" -> Query.BOOTSTRAP.isGiven(options) ? Spread.BOOTSTRAP : Spread.STUDENT;
           case "sd" -> Spread.DEVIATION;
           default -> throw SPREAD.expected("ci or sd", name);
         };
-    if (spread == Spread.DEVIATION && options.has("bootstrap")) {
+    if (spread == Spread.DEVIATION && Query.BOOTSTRAP.isGiven(options)) {
       throw SPREAD.refusal(name, "--bootstrap gives intervals; leave one of the two out");
     }
     return new EstimateStyle(
