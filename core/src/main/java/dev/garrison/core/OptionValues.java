@@ -86,16 +86,6 @@ public class OptionValues {
     return all(option).stream().findFirst();
   }
 
-  /**
-   * An option's value.
-   *
-   * @param remedy what to do where it was not given
-   */
-  public String required(String option, String remedy) {
-    return text(option)
-        .orElseThrow(() -> UserException.option(option, "missing").withRemedy(remedy));
-  }
-
   /** All values of an option that takes several; empty if it was not given. */
   public ImmutableList<String> all(String option) {
     return values.getOrDefault(option, ImmutableList.of());

@@ -7,7 +7,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.Terminal;
 import java.nio.file.Path;
 
@@ -16,11 +16,7 @@ import java.nio.file.Path;
  * status 0 if it was asked to end, 1 if too few nodes came up, none is left or the machine failed,
  * and 2 for a user error; with {@code --runner}, the runner's status.
  */
-public final class Main {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class Main extends ConsoleProgram {
   private Main() {}
 
   /**
@@ -29,9 +25,7 @@ public final class Main {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    Terminal.writeToItDirectly();
-    // Only the entry point may end the process; everything below returns or throws.
-    System.exit(run(Signals.install(), words));
+    exit(() -> run(Signals.install(), words));
   }
 
   /**

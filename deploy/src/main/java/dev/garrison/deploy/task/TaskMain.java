@@ -6,10 +6,9 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.HelpText;
 import dev.garrison.core.cli.OptionSet;
-import dev.garrison.core.cli.Program;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.process.ConsoleLog;
+import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.runner.process.EndSignals;
 import dev.garrison.runner.process.Terminal;
@@ -24,11 +23,7 @@ import java.util.Map;
  * The program that every rank of a job runs. Rank 0 ends with the runner's status, or with 143 if
  * it was stopped.
  */
-public final class TaskMain {
-  static {
-    ConsoleLog.select();
-  }
-
+public final class TaskMain extends ConsoleProgram {
   private static final String HEADER =
       "Runs as one process of srun, mpirun or Kubernetes. Rank 0 is the parameter server,"
           + " every other rank a node. Takes the options of garrison train except --server."
@@ -43,8 +38,7 @@ public final class TaskMain {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    Terminal.writeToItDirectly();
-    System.exit(Program.<InterruptedException>run(() -> run(words)));
+    exit(() -> run(words));
   }
 
   private static int run(String... words) throws IOException, InterruptedException {

@@ -198,9 +198,8 @@ record TaskRequest(
     Path file =
         OptionValues.path(
                 "credentials",
-                run.required(
-                    HostFlags.CREDENTIALS.name(),
-                    "name the folder with " + name + ", see docs/schedulers.md"))
+                HostFlags.CREDENTIALS.required(
+                    run, "name the folder with " + name + ", see docs/schedulers.md"))
             .resolve(name);
     try (InputStream in = Files.newInputStream(file)) {
       return Optional.of(Credentials.read(in));

@@ -189,7 +189,7 @@ class RemoteRunTest {
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         credentials,
         options ->
-            new ProcessBuilder("sh", "-c", OptionValues.parse(options).required("script", ""))
+            new ProcessBuilder("sh", "-c", OptionValues.parse(options).text("script").orElseThrow())
                 .start());
   }
 
