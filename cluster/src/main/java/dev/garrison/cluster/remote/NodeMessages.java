@@ -2,12 +2,12 @@ package dev.garrison.cluster.remote;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.IncomingPiece;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.PieceHeader;
-import dev.garrison.cluster.wire.WithheldLoss;
 import dev.garrison.cluster.wire.proto.Answered;
 import dev.garrison.cluster.wire.proto.Averages;
 import dev.garrison.cluster.wire.proto.Evaluated;

@@ -2,7 +2,7 @@ package dev.garrison.results.records;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableMap;
-import dev.garrison.cluster.wire.WithheldLoss;
+import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.experiments.Evaluation;
 import java.util.List;
 import java.util.Map;

@@ -3,7 +3,7 @@ package dev.garrison.results.records;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.cluster.wire.WithheldLoss;
+import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.sites.federation.SitesFile;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package dev.garrison.sites.federation;
 
 import com.google.common.collect.ImmutableSortedMap;
-import dev.garrison.cluster.wire.WithheldLoss;
+import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.cluster.wire.proto.Evaluated;
 import dev.garrison.core.files.Json;
 import dev.garrison.experiments.Evaluation;

@@ -1,6 +1,6 @@
 package dev.garrison.sites.server;
 
-import dev.garrison.cluster.wire.WithheldLoss;
+import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.sites.federation.SiteLoss;
 import dev.garrison.sites.federation.SiteScores;

@@ -1,8 +1,8 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableSet;
+import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.cluster.WorkerResult;
-import dev.garrison.cluster.wire.WithheldLoss;
 import dev.garrison.runner.config.Placement;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;

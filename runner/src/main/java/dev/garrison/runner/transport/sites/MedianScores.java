@@ -3,7 +3,7 @@ package dev.garrison.runner.transport.sites;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.math.Quantiles;
-import dev.garrison.cluster.wire.WithheldLoss;
+import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.results.scores.ScoreLines;
 import dev.garrison.runner.transport.Evaluator;

@@ -3,9 +3,9 @@ package dev.garrison.runner.trainers.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.primitives.Floats;
+import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.codec.Payload;
-import dev.garrison.cluster.wire.WithheldLoss;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.garrison.cluster.wire.WithheldLoss;
+import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.cluster.wire.proto.Evaluated;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.results.scores.ScoreLines;

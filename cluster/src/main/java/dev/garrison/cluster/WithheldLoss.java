@@ -1,4 +1,4 @@
-package dev.garrison.cluster.wire;
+package dev.garrison.cluster;
 
 /** Stands for a loss that a site keeps to itself: a NaN that no divergence produces. */
 public final class WithheldLoss {
