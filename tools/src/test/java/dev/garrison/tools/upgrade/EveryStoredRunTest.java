@@ -20,6 +20,7 @@ import dev.garrison.runner.cli.ResumedRun;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.stored.SavedRun;
+import dev.garrison.runner.training.EarlyCheck;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.testing.Release;
 import dev.garrison.tools.evaluate.Evaluate;
@@ -85,6 +86,10 @@ class EveryStoredRunTest {
         String options = config.options().toJson().toString();
         assertFalse(options.matches(".*(solver|generator|fair|retarget):.*"), options);
         assertEquals(List.of(), RunOutcome.read(dir).problems(), dir::toString);
+        if (!config.options().has("plugins")) {
+          // The deployer's check refuses nothing that has run
+          EarlyCheck.of(config);
+        }
         ResumedRun resumed = new ResumedRun(dir);
         assertEquals(config.cluster().isPresent(), resumed.cluster().isPresent(), dir::toString);
         assertTrue(resumed.options(OptionValues.none()).has("until-step"), dir::toString);
