@@ -120,7 +120,7 @@ class LyingStateTest {
     }
     // The count follows the end of the transfer
     while (!isTaken && pool.counts().get(1).malformed() == 0) {
-      Thread.yield();
+      Uninterruptibles.sleepUninterruptibly(Duration.ofMillis(1));
     }
     assertEquals(isTaken, pool.counts().get(1).malformed() == 0);
     assertEquals(0, pool.counts().get(0).malformed());

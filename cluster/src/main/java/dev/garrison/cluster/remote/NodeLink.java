@@ -402,6 +402,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
 
   private synchronized void clear(Connection.End end) {
     connection = Optional.empty();
+    inbox.ifPresent(NodeMessages::forgetState);
     inbox = Optional.empty();
     if (isReady()) {
       backoff.lasted(Duration.ofNanos(System.nanoTime() - readySince));

@@ -105,6 +105,11 @@ final class NodeMessages {
     memory = Optional.of(intake);
   }
 
+  /** Lets go of any state, since timers keep an ended connection reachable for a while. */
+  void forgetState() {
+    memory = Optional.empty();
+  }
+
   /** Allows one answer to the evaluation that the node is about to be asked for. */
   void expectEvaluation() {
     owedEvaluations.incrementAndGet();

@@ -3,6 +3,7 @@ package dev.garrison.cluster.remote;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableMap;
@@ -19,6 +20,7 @@ import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.Version;
 import dev.garrison.experiments.Parameters;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -130,6 +132,19 @@ class NodeLinkTest {
       }
       assertTrue(link.isReady());
     }
+  }
+
+  @Test
+  void anEndedConnectionKeepsNoStateOnTheHeap() throws Exception {
+    Socket node = nodeWithBacklog();
+    WeakReference<StateReceiver> state =
+        new WeakReference<>(link.askMemory(1, ImmutableMap.of()).orElseThrow());
+    node.close();
+    changes.acquire();
+    // The timer's tasks still refer to the connection
+    assertFalse(tasks.isEmpty());
+    System.gc();
+    assertNull(state.get());
   }
 
   @Test

@@ -5,8 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.UserException;
+import dev.garrison.runner.scenarios.Runs;
+import dev.garrison.testing.Outcome;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MemoryNeedTest {
   private static final long GIB = 1L << 30;
@@ -53,5 +58,17 @@ class MemoryNeedTest {
     String warning = need.check(GIB / 32, GIB / 2, 64 * GIB).orElseThrow();
     long advised = Long.parseLong(warning.replaceAll(".*-Xmx(\\d+)m.*", "$1")) << 20;
     assertEquals(Optional.empty(), need.check(GIB / 32, advised / 9 * 8, 64 * GIB));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false", "2000000000, true"})
+  void whatALocalAttackKeepsIsCounted(int lag, boolean warns) {
+    String command =
+        "--dataset blobs --model jvm-logistic --nb-workers 3 --f 1 --aggregator median --lr 0.1"
+            + " --max-step 1 --checkpoint-dir - --nb-local-byz-workers 1 --local-attack stale,lag:";
+    Outcome outcome = Runs.run(List.of((command + lag).split(" ")));
+    assertEquals(0, outcome.status(), outcome.err());
+    String said = outcome.out() + outcome.err();
+    assertEquals(warns, said.contains("may not fit into memory"), said);
   }
 }
