@@ -11,7 +11,6 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -94,13 +93,7 @@ public final class InParts implements Aggregator, Stateful {
 
   @Override
   public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
-    for (int part = 0; part < rules.size(); part++) {
-      if (rules.get(part) instanceof Stateful stateful) {
-        all.putAll(StateNames.prefix("part" + part, stateful.state()));
-      }
-    }
-    return all;
+    return StateNames.statesOf("part", rules);
   }
 
   @Override
@@ -113,11 +106,7 @@ public final class InParts implements Aggregator, Stateful {
 
   @Override
   public void restore(Map<String, float[]> state) {
-    for (int part = 0; part < rules.size(); part++) {
-      if (rules.get(part) instanceof Stateful stateful) {
-        stateful.restore(StateNames.unprefix("part" + part, state));
-      }
-    }
+    StateNames.restoreAll("part", rules, state);
   }
 
   @Override

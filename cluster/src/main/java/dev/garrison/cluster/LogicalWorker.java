@@ -8,7 +8,6 @@ import dev.garrison.cluster.update.GradientRequest;
 import dev.garrison.cluster.update.GradientSource;
 import dev.garrison.cluster.update.LocalMomentum;
 import dev.garrison.cluster.update.Transforms;
-import dev.garrison.cluster.wire.StateKeys;
 import dev.garrison.core.Seed;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
@@ -275,8 +274,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
     if (attacks.stream().noneMatch(LocalAttack::corruptsParameters)) {
       return parameters.retain();
     }
-    float[] values = new float[parameters.dimension()];
-    parameters.copyTo(values);
+    float[] values = parameters.toArray();
     attacks.forEach(attack -> attack.corrupt(number, values));
     return Parameters.copyOf(values).withStateOf(parameters);
   }
@@ -291,11 +289,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
   public Map<String, float[]> state() {
     Map<String, float[]> all = new HashMap<>(sparse.state());
     all.putAll(transforms.state());
-    for (int i = 0; i < attacks.size(); i++) {
-      if (attacks.get(i) instanceof Stateful attack) {
-        all.putAll(StateNames.prefix(StateKeys.ATTACK + i, attack.state()));
-      }
-    }
+    all.putAll(StateNames.statesOf("attack", attacks));
     return all;
   }
 
@@ -303,11 +297,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
   public void restore(Map<String, float[]> state) {
     sparse.restore(state);
     transforms.restore(state);
-    for (int i = 0; i < attacks.size(); i++) {
-      if (attacks.get(i) instanceof Stateful attack) {
-        attack.restore(StateNames.unprefix(StateKeys.ATTACK + i, state));
-      }
-    }
+    StateNames.restoreAll("attack", attacks, state);
   }
 
   SparseSender sparse() {

@@ -102,7 +102,9 @@ public record PluginSpec(String name, ImmutableMap<String, String> args) {
     }
   }
 
-  private static List<String> splitOutsideParentheses(String text) {
+  /** Splits a text at the commas that are in no parentheses. */
+  @Internal
+  public static List<String> splitOutsideParentheses(String text) {
     List<String> parts = new ArrayList<>();
     int depth = 0;
     int start = 0;

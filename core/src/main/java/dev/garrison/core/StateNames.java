@@ -1,6 +1,7 @@
 package dev.garrison.core;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Composes the states of parts into the state of a whole: {@code part/name}. */
@@ -25,5 +26,25 @@ public final class StateNames {
           }
         });
     return own;
+  }
+
+  /** Returns the states of those parts that have one, each under a name and its position. */
+  public static Map<String, float[]> statesOf(String name, List<?> parts) {
+    Map<String, float[]> all = new HashMap<>();
+    for (int k = 0; k < parts.size(); k++) {
+      if (parts.get(k) instanceof Stateful part) {
+        all.putAll(prefix(name + k, part.state()));
+      }
+    }
+    return all;
+  }
+
+  /** Gives each part its share of what {@link #statesOf} returned. */
+  public static void restoreAll(String name, List<?> parts, Map<String, float[]> state) {
+    for (int k = 0; k < parts.size(); k++) {
+      if (parts.get(k) instanceof Stateful part) {
+        part.restore(unprefix(name + k, state));
+      }
+    }
   }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.core;
 
+import dev.garrison.core.marks.Internal;
 import java.util.Optional;
 
 /**
@@ -68,6 +69,12 @@ public final class UserException extends RuntimeException {
   /** {@code --option: expected that, got "value"}. */
   public static UserException expected(String option, String expected, Object value) {
     return option(option, "expected " + expected + ", got \"" + value + "\"");
+  }
+
+  /** Returns the error for a file or folder that cannot be read. */
+  @Internal
+  public static UserException unreadable(Object place, Exception cause) {
+    return new UserException(place + ": cannot be read: " + Reason.of(cause), cause);
   }
 
   /** The same with what to do about it, in the place of what it said before. */

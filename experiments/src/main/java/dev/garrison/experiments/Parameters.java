@@ -114,6 +114,14 @@ public final class Parameters implements AutoCloseable {
     tensor.asRawTensor().data().asFloats().read(out);
   }
 
+  /** Returns a copy of the values, without the state. */
+  @Internal
+  public float[] toArray() {
+    float[] values = new float[dimension()];
+    copyTo(values);
+    return values;
+  }
+
   /**
    * Copies some values out.
    *

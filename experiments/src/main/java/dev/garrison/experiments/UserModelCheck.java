@@ -10,6 +10,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.Reason;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.text.Words;
 import dev.garrison.experiments.gradients.Edges;
 import dev.garrison.experiments.gradients.FiniteDifferences;
 import dev.garrison.experiments.tuning.GraphSession;
@@ -23,7 +24,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
@@ -239,11 +239,7 @@ final class UserModelCheck {
   }
 
   private String names(List<Integer> indices) {
-    return indices.stream()
-            .limit(MAX_NAMED)
-            .map(k -> '"' + weights.get(k).name() + '"')
-            .collect(Collectors.joining(", "))
-        + (indices.size() > MAX_NAMED ? " and %d more".formatted(indices.size() - MAX_NAMED) : "");
+    return Words.firstFew(indices, MAX_NAMED, k -> '"' + weights.get(k).name() + '"');
   }
 
   private void warn(String text) {

@@ -1,12 +1,8 @@
 package dev.garrison.attacks.python;
 
 import dev.garrison.aggregators.python.PythonConnection;
-import dev.garrison.core.StateNames;
-import dev.garrison.core.Stateful;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -55,23 +51,5 @@ abstract class Served {
     python.readRows(state.values().toArray(float[][]::new));
     restore(state);
     python.writeText(PythonConnection.OK);
-  }
-
-  static Map<String, float[]> stateOf(List<?> parts) {
-    Map<String, float[]> all = new HashMap<>();
-    for (int k = 0; k < parts.size(); k++) {
-      if (parts.get(k) instanceof Stateful part) {
-        all.putAll(StateNames.prefix("part" + k, part.state()));
-      }
-    }
-    return all;
-  }
-
-  static void restoreAll(List<?> parts, Map<String, float[]> state) {
-    for (int k = 0; k < parts.size(); k++) {
-      if (parts.get(k) instanceof Stateful part) {
-        part.restore(StateNames.unprefix("part" + k, state));
-      }
-    }
   }
 }

@@ -102,7 +102,7 @@ final class ServedColluders extends Served {
   @Override
   Map<String, float[]> state() {
     watch();
-    Map<String, float[]> state = stateOf(List.of(attack));
+    Map<String, float[]> state = StateNames.statesOf("part", List.of(attack));
     state.putAll(StateNames.prefix(LEARNT, learnt));
     if (watched > 0) {
       state.put(WATCHED, new float[] {watched});
@@ -114,6 +114,6 @@ final class ServedColluders extends Served {
   void restore(Map<String, float[]> state) {
     watched = (long) state.getOrDefault(WATCHED, new float[1])[0];
     learnt = StateNames.unprefix(LEARNT, state);
-    restoreAll(List.of(attack), state);
+    StateNames.restoreAll("part", List.of(attack), state);
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.base.Preconditions;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.python.PythonConnection;
 import dev.garrison.attacks.LocalAttack;
+import dev.garrison.core.StateNames;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -51,7 +52,7 @@ final class ServedLocalAttack extends Served {
 
   @Override
   Map<String, float[]> state() {
-    Map<String, float[]> all = stateOf(attackers);
+    Map<String, float[]> all = StateNames.statesOf("part", attackers);
     for (int k = 0; k < steps.length; k++) {
       long high = steps[k] / RADIX;
       all.put(STEPS + k, new float[] {(float) high, (float) (steps[k] % RADIX)});
@@ -61,7 +62,7 @@ final class ServedLocalAttack extends Served {
 
   @Override
   void restore(Map<String, float[]> state) {
-    restoreAll(attackers, state);
+    StateNames.restoreAll("part", attackers, state);
     for (int k = 0; k < steps.length; k++) {
       float[] saved = state.get(STEPS + k);
       Preconditions.checkArgument(

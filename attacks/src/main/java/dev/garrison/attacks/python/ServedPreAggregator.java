@@ -6,6 +6,7 @@ import dev.garrison.aggregators.RowsNeeded;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.python.PythonConnection;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.StateNames;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -40,11 +41,11 @@ final class ServedPreAggregator extends Served {
 
   @Override
   Map<String, float[]> state() {
-    return stateOf(chain);
+    return StateNames.statesOf("part", chain);
   }
 
   @Override
   void restore(Map<String, float[]> state) {
-    restoreAll(chain, state);
+    StateNames.restoreAll("part", chain, state);
   }
 }

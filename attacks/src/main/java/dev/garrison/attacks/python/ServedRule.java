@@ -11,6 +11,7 @@ import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.StateNames;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.util.Map;
@@ -78,11 +79,11 @@ final class ServedRule extends Served {
 
   @Override
   Map<String, float[]> state() {
-    return stateOf(Pipeline.statefulParts(rule));
+    return StateNames.statesOf("part", Pipeline.statefulParts(rule));
   }
 
   @Override
   void restore(Map<String, float[]> state) {
-    restoreAll(Pipeline.statefulParts(rule), state);
+    StateNames.restoreAll("part", Pipeline.statefulParts(rule), state);
   }
 }

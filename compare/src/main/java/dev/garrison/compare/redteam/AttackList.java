@@ -2,6 +2,7 @@ package dev.garrison.compare.redteam;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,8 @@ final class AttackList {
    */
   static ImmutableList<String> parse(String text) {
     List<String> all = new ArrayList<>();
-    for (String part : split(text)) {
+    for (String piece : PluginSpec.splitOutsideParentheses(text)) {
+      String part = piece.trim();
       if (part.indexOf(':') >= 0 && !all.isEmpty()) {
         all.set(all.size() - 1, all.get(all.size() - 1) + "," + part);
       } else {
@@ -35,21 +37,5 @@ final class AttackList {
       }
     }
     return ImmutableList.copyOf(all);
-  }
-
-  private static List<String> split(String text) {
-    List<String> parts = new ArrayList<>();
-    int depth = 0;
-    int start = 0;
-    for (int i = 0; i < text.length(); i++) {
-      char c = text.charAt(i);
-      depth += c == '(' ? 1 : c == ')' ? -1 : 0;
-      if (c == ',' && depth == 0) {
-        parts.add(text.substring(start, i).trim());
-        start = i + 1;
-      }
-    }
-    parts.add(text.substring(start).trim());
-    return parts;
   }
 }

@@ -15,7 +15,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.process.Quietly;
-import dev.garrison.runner.trainers.parts.RunRules;
+import dev.garrison.runner.recommendation.Recommendation;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -112,11 +112,7 @@ record Plan(
 
   /** Reads a run's data without the remarks on them, which the preflight prints. */
   Experiment readQuietly(RunConfig config) {
-    return RunRules.inOption(
-        Flags.EXPERIMENT.name(),
-        () ->
-            Quietly.get(
-                () -> Experiment.create(registry, config.experiment(), config.numerics().seed())));
+    return Quietly.get(() -> Recommendation.read(registry, config));
   }
 
   /** A run's options. */

@@ -7,7 +7,6 @@ import com.google.common.collect.Sets;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -227,7 +226,7 @@ public final class UserCode {
           uses(name, pool),
           Arrays.stream(Habit.values()).filter(habit -> habit.showsIn(pool)).toList());
     } catch (IOException e) {
-      throw new UserException(url + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(url, e);
     }
   }
 

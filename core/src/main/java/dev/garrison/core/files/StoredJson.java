@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +66,7 @@ public final class StoredJson<T extends Record> {
       if (Files.isRegularFile(file.toAbsolutePath().getParent())) {
         return Optional.empty();
       }
-      throw new UserException(shown + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(shown, e);
     }
   }
 

@@ -1,6 +1,5 @@
 package dev.garrison.core.text;
 
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -51,14 +50,10 @@ public final class UserBytes {
         }
       }
     } catch (IOException e) {
-      throw unreadable(file, e);
+      throw UserException.unreadable(file, e);
     }
     throw new UserException(
         "%s: is larger than the limit of %d MiB; check that it is the right file"
             .formatted(file, limit >> 20));
-  }
-
-  static UserException unreadable(Path file, IOException cause) {
-    return new UserException(file + ": cannot be read: " + Reason.of(cause), cause);
   }
 }

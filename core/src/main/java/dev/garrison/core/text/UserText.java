@@ -66,7 +66,7 @@ public final class UserText extends Reader {
     try {
       return new UserText(file, UserBytes.open(file)).start(encoding);
     } catch (IOException e) {
-      throw UserBytes.unreadable(file, e);
+      throw UserException.unreadable(file, e);
     }
   }
 
@@ -129,7 +129,7 @@ public final class UserText extends Reader {
     try {
       in.close();
     } catch (IOException e) {
-      throw UserBytes.unreadable(file, e);
+      throw UserException.unreadable(file, e);
     }
   }
 
@@ -192,7 +192,7 @@ public final class UserText extends Reader {
       ended = count < bytes.remaining();
       bytes.position(bytes.position() + count).flip();
     } catch (IOException e) {
-      throw UserBytes.unreadable(file, e);
+      throw UserException.unreadable(file, e);
     }
   }
 

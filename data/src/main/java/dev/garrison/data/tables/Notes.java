@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
+import dev.garrison.core.text.Words;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.NoteGroup;
 import dev.garrison.data.notes.ReaderArgument;
@@ -188,11 +189,8 @@ final class Notes {
 
   /** Names the first few of some sources, in sorted order. */
   static String sources(Collection<String> names) {
-    String listed =
-        names.stream().sorted().limit(LISTED).map(Notes::quoted).collect(Collectors.joining(", "));
     return (names.size() == 1 ? "source " : "sources ")
-        + listed
-        + (names.size() > LISTED ? " and " + (names.size() - LISTED) + " more" : "");
+        + Words.firstFew(names.stream().sorted().toList(), LISTED, Notes::quoted);
   }
 
   static String number(double value) {

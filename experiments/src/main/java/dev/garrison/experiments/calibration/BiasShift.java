@@ -23,8 +23,7 @@ public record BiasShift(Map<Integer, List<Float>> byStart) {
     if (isEmpty()) {
       return model.retain();
     }
-    float[] values = new float[model.dimension()];
-    model.copyTo(values);
+    float[] values = model.toArray();
     return Parameters.copyOf(add(1, values)).withStateOf(model);
   }
 

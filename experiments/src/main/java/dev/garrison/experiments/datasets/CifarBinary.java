@@ -38,7 +38,7 @@ final class CifarBinary {
     try (InputStream in = Files.newInputStream(file)) {
       return readRecords(file.toString(), in, Files.size(file), kind);
     } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(file, e);
     }
   }
 

@@ -61,7 +61,7 @@ final class CompressedRecords {
       }
       return copy;
     } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(file, e);
     }
   }
 
@@ -82,7 +82,7 @@ final class CompressedRecords {
       }
       return copy;
     } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(file, e);
     }
   }
 

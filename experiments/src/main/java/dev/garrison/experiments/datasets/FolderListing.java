@@ -1,6 +1,7 @@
 package dev.garrison.experiments.datasets;
 
 import dev.garrison.core.Reason;
+import dev.garrison.core.text.Words;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,12 +21,7 @@ final class FolderListing {
     }
     try (Stream<Path> files = Files.list(folder)) {
       List<String> names = files.map(file -> file.getFileName().toString()).sorted().toList();
-      if (names.isEmpty()) {
-        return "is empty";
-      }
-      String first = String.join(", ", names.subList(0, Math.min(NAMED, names.size())));
-      int more = names.size() - NAMED;
-      return "has " + first + (more > 0 ? " and " + more + " more" : "");
+      return names.isEmpty() ? "is empty" : "has " + Words.firstFew(names, NAMED, name -> name);
     } catch (IOException e) {
       return "cannot be read: " + Reason.of(e);
     }

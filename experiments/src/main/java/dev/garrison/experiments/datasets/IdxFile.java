@@ -49,7 +49,7 @@ final class IdxFile {
     } catch (ZipException e) {
       throw new UserException(file + ": corrupt: not a sound gzip file: " + Reason.of(e), e);
     } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(file, e);
     }
   }
 

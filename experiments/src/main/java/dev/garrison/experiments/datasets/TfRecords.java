@@ -2,7 +2,6 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.io.ByteStreams;
 import dev.garrison.core.ArrayLength;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import java.io.EOFException;
 import java.io.FileInputStream;
@@ -71,7 +70,7 @@ final class TfRecords {
     } catch (EOFException e) {
       throw new UserException(file + ": truncated", e);
     } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(file, e);
     }
   }
 

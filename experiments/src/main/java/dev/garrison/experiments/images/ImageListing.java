@@ -1,6 +1,5 @@
 package dev.garrison.experiments.images;
 
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.data.folders.ImageNames;
 import java.io.IOException;
@@ -66,7 +65,7 @@ public record ImageListing(List<String> images, List<String> skipped) {
       }
       return found;
     } catch (IOException e) {
-      throw new UserException(folder + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(folder, e);
     }
   }
 }

@@ -31,7 +31,7 @@ public final class FirstResults {
     float[] first = replica.initialParameters(SEED);
     requireFinite("initial parameters", first);
     try (Parameters parameters = replica.initialModel(first)) {
-      parameters.state().ifPresent(state -> requireFinite("initial state", values(state)));
+      parameters.state().ifPresent(state -> requireFinite("initial state", state.toArray()));
       checkGradient(replica, parameters, experiment.train(), experiment.batchSize());
       int count = Math.min(experiment.test().size(), experiment.evalBatchSize());
       Dataset some = experiment.test().subset(IntStream.range(0, count).toArray());
@@ -64,12 +64,6 @@ public final class FirstResults {
     float[] statistics = new float[lane.stateSize()];
     float loss = lane.gradient(parameters, batch, SEED, gradient, statistics);
     return Floats.concat(gradient, statistics, new float[] {loss});
-  }
-
-  private static float[] values(Parameters vector) {
-    float[] values = new float[vector.dimension()];
-    vector.copyTo(values);
-    return values;
   }
 
   private static void requireFinite(String what, float... values) {

@@ -3,7 +3,6 @@ package dev.garrison.experiments.imported;
 import com.google.common.hash.Hashing;
 import com.google.common.io.ByteSource;
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.KerasFiles;
 import dev.garrison.experiments.ModelFile;
@@ -41,7 +40,7 @@ record SavedModelFile(MetaGraphDef graph, ByteSource bytes, String hash) {
       if (KerasFiles.matches(dir.toString())) {
         throw new UserException("a Keras file is no SavedModel", e).withRemedy(KerasFiles.REMEDY);
       }
-      throw new UserException(NAME + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(NAME, e);
     }
   }
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.google.common.base.Ascii;
 import com.google.common.io.Closer;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
 import java.io.IOException;
@@ -47,7 +46,7 @@ public final class NpzFile implements AutoCloseable {
       throw new UserException(
           file + ": is no .npz file, or is incomplete; save it with numpy.savez", e);
     } catch (IOException e) {
-      throw unreadable(file, e);
+      throw UserException.unreadable(file, e);
     }
   }
 
@@ -90,7 +89,7 @@ public final class NpzFile implements AutoCloseable {
     try {
       resources.close();
     } catch (IOException e) {
-      throw unreadable(file, e);
+      throw UserException.unreadable(file, e);
     }
   }
 
@@ -122,7 +121,7 @@ public final class NpzFile implements AutoCloseable {
           OptionalLong.of(entry.getCrc()),
           resources);
     } catch (IOException e) {
-      throw unreadable(file, e);
+      throw UserException.unreadable(file, e);
     }
   }
 
@@ -131,9 +130,5 @@ public final class NpzFile implements AutoCloseable {
             "%s: has no array %s, only %s"
                 .formatted(file, name, Escape.excerpt(names().toString())))
         .withRemedy("name it, as in numpy.savez(file, %s=...)".formatted(name));
-  }
-
-  private static UserException unreadable(Path file, IOException cause) {
-    return new UserException(file + ": cannot be read: " + Reason.of(cause), cause);
   }
 }

@@ -1,11 +1,11 @@
 package dev.garrison.results.scores;
 
 import com.google.common.base.CharMatcher;
+import dev.garrison.core.text.Words;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Decides whether a model is useless, since it beats no constant answer or never predicts a class,
@@ -137,14 +137,10 @@ final class Verdict {
       return Optional.empty();
     }
     return Optional.of(
-        "the %s %s%s (%s of %s examples)"
+        "the %s %s (%s of %s examples)"
             .formatted(
                 some.size() == 1 ? "class" : "classes",
-                some.stream()
-                    .limit(NAMES_SHOWN)
-                    .map(one -> quoted(one.name()))
-                    .collect(Collectors.joining(", ")),
-                some.size() > NAMES_SHOWN ? " and " + (some.size() - NAMES_SHOWN) + " more" : "",
+                Words.firstFew(some, NAMES_SHOWN, one -> quoted(one.name())),
                 some.stream().mapToLong(ClassScores.Score::examples).sum(),
                 scores.examples()));
   }

@@ -1,10 +1,10 @@
 package dev.garrison.results.suspects;
 
 import com.google.common.base.CaseFormat;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.gson.JsonObject;
+import dev.garrison.core.text.Words;
 import dev.garrison.results.records.ProposalStats;
 import dev.garrison.results.records.ProposalStatsFile;
 import dev.garrison.results.scores.Scorecard;
@@ -327,7 +327,6 @@ public final class Suspects {
   }
 
   static String listed(List<String> names) {
-    return String.join(", ", Iterables.limit(names, MOST_NAMES))
-        + (names.size() > MOST_NAMES ? " and " + (names.size() - MOST_NAMES) + " more" : "");
+    return Words.firstFew(names, MOST_NAMES, name -> name);
   }
 }

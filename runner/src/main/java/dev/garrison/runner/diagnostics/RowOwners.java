@@ -4,6 +4,7 @@ import com.google.gson.JsonObject;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.text.Escape;
+import dev.garrison.core.text.Words;
 import dev.garrison.data.sources.PackedSources;
 import dev.garrison.data.sources.SourceFinding;
 import dev.garrison.data.tables.TableFindings;
@@ -27,9 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Says whose rows the workers have, or that they are nobody's in particular. */
@@ -82,16 +81,13 @@ public final class RowOwners {
   }
 
   private static String largest(List<String> names, long[] sizes) {
-    long count = LongStream.of(sizes).filter(size -> size > 0).count();
-    return IntStream.range(0, sizes.length)
-        .filter(source -> sizes[source] > 0)
-        .boxed()
-        .sorted(Comparator.comparingLong(source -> -sizes[source]))
-        .limit(MAX_NAMES)
-        .map(source -> Escape.excerpt(names.get(source)))
-        .collect(
-            Collectors.joining(
-                ", ", "", count > MAX_NAMES ? " and " + (count - MAX_NAMES) + " more" : ""));
+    List<Integer> bySize =
+        IntStream.range(0, sizes.length)
+            .filter(source -> sizes[source] > 0)
+            .boxed()
+            .sorted(Comparator.comparingLong(source -> -sizes[source]))
+            .toList();
+    return Words.firstFew(bySize, MAX_NAMES, source -> Escape.excerpt(names.get(source)));
   }
 
   /**

@@ -85,13 +85,7 @@ public record Checkpoint(long step, String run, ImmutableSortedMap<String, Param
   /** Copies of the vectors of {@link #under}. */
   public ImmutableSortedMap<String, float[]> arraysUnder(String prefix) {
     ImmutableSortedMap.Builder<String, float[]> copies = ImmutableSortedMap.naturalOrder();
-    under(prefix)
-        .forEach(
-            (name, vector) -> {
-              float[] values = new float[vector.dimension()];
-              vector.copyTo(values);
-              copies.put(name, values);
-            });
+    under(prefix).forEach((name, vector) -> copies.put(name, vector.toArray()));
     return copies.build();
   }
 

@@ -11,7 +11,6 @@ import com.google.gson.JsonPrimitive;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.Reason;
 import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.StoredFormat;
@@ -104,7 +103,7 @@ public final class SavedRun {
       // Another run is replacing this one
       return Optional.empty();
     } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(file, e);
     }
   }
 

@@ -127,7 +127,7 @@ final class NodeLog implements AutoCloseable {
       long[] counted = skipped;
       skipped = new long[counted.length];
       PeerModels peers = trainer.peers().orElseThrow();
-      float[] mean = values(trainer.parameters());
+      float[] mean = trainer.parameters().toArray();
       background.submit(() -> evaluate(report.step(), peers, mean, counted));
       trigger.done(report.step());
     }
@@ -141,7 +141,7 @@ final class NodeLog implements AutoCloseable {
           .models()
           .forEach(
               (node, model) -> {
-                float[] values = values(model);
+                float[] values = model.toArray();
                 Function<Dataset, Evaluation> on =
                     data -> {
                       try (Parameters shifted = shift.applyTo(model)) {
@@ -189,12 +189,6 @@ final class NodeLog implements AutoCloseable {
   /** Whether the progress line shows the nodes, in place of the run's model. */
   boolean showsProgress() {
     return config.peers().isEmpty() && parts.experiment().test().shape().isClassification();
-  }
-
-  private static float[] values(Parameters model) {
-    float[] values = new float[model.dimension()];
-    model.copyTo(values);
-    return values;
   }
 
   /** Waits for the last rows. */

@@ -28,8 +28,8 @@ public final class BestModel {
   /** Copies a model with its running averages. The copy is not {@link #isKept kept}. */
   public static BestModel copyOf(long step, Parameters model) {
     Map<String, float[]> arrays = new HashMap<>();
-    arrays.put(PARAMETERS, values(model));
-    model.state().ifPresent(averages -> arrays.put(AVERAGES, values(averages)));
+    arrays.put(PARAMETERS, model.toArray());
+    model.state().ifPresent(averages -> arrays.put(AVERAGES, averages.toArray()));
     arrays.put(STEP, StoredCounts.of(new long[] {step}));
     arrays.put(KEPT, new float[] {0});
     return new BestModel(arrays);
@@ -50,12 +50,6 @@ public final class BestModel {
                 Maps.filterKeys(
                     state, Set.of(PARAMETERS, AVERAGES, STEP, KEPT, UNDECIDED)::contains)))
         : Optional.empty();
-  }
-
-  private static float[] values(Parameters vector) {
-    float[] values = new float[vector.dimension()];
-    vector.copyTo(values);
-    return values;
   }
 
   /** What a checkpoint stores; not to be modified. */

@@ -3,7 +3,6 @@ package dev.garrison.runner.weights;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Floats;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Parameters;
@@ -81,7 +80,7 @@ public final class StoredModel {
       }
       return ofRun(dir, threads);
     } catch (IOException e) {
-      throw new UserException(dir + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(dir, e);
     } catch (UserException e) {
       throw e.getMessage().startsWith(dir + ":") || e.getMessage().startsWith(dir + "/")
           ? e
@@ -157,8 +156,7 @@ public final class StoredModel {
 
   /** A copy of a model's parameters, followed by its running averages. */
   public static float[] flatten(Parameters model) {
-    float[] parameters = new float[model.dimension()];
-    model.copyTo(parameters);
+    float[] parameters = model.toArray();
     return model.state().map(state -> Floats.concat(parameters, flatten(state))).orElse(parameters);
   }
 

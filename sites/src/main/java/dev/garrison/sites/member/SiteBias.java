@@ -2,6 +2,7 @@ package dev.garrison.sites.member;
 
 import com.google.common.base.Suppliers;
 import dev.garrison.cluster.wire.PeerText;
+import dev.garrison.core.text.Words;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ProbabilityNote;
@@ -13,7 +14,6 @@ import dev.garrison.experiments.schema.Label;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Undoes a task's class balancing at a site, by fitting each model's output bias. Not thread-safe.
@@ -72,15 +72,10 @@ final class SiteBias {
       return Optional.empty();
     }
     String names =
-        spared.stream()
-            .limit(MAX_NAMES)
-            .map(k -> '"' + PeerText.clean(classes.names().get(k)) + '"')
-            .collect(Collectors.joining(", "));
-    String others =
-        spared.size() > MAX_NAMES ? " and " + (spared.size() - MAX_NAMES) + " more" : "";
+        Words.firstFew(spared, MAX_NAMES, k -> '"' + PeerText.clean(classes.names().get(k)) + '"');
     return Optional.of(
-        "this site has few or no training examples of %s%s; so that the model still finds such a class, its probability stays above its share here; garrison site report --personal chooses a model for this site's own mix"
-            .formatted(names, others));
+        "this site has few or no training examples of %s; so that the model still finds such a class, its probability stays above its share here; garrison site report --personal chooses a model for this site's own mix"
+            .formatted(names));
   }
 
   /** Returns a line for the member on the class that the fit costs most, if it costs any. */

@@ -8,7 +8,6 @@ import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.bytecode.UserCode;
 import java.io.IOException;
@@ -124,7 +123,7 @@ final class CodeHash {
               ClassReader.SKIP_DEBUG | ClassReader.SKIP_FRAMES);
       return new ClassFile(Hashing.sha256().hashBytes(plain.toByteArray()), uses);
     } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(file, e);
     }
   }
 }

@@ -1,9 +1,9 @@
 package dev.garrison.runner.trainers.ensemble;
 
-import com.google.common.collect.Iterables;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.core.text.Escape;
+import dev.garrison.core.text.Words;
 import dev.garrison.data.tables.SharedChoice;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
@@ -131,14 +131,7 @@ final class EnsembleConditions {
     return few.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "too few workers know these classes to protect them: %s%s; with f = %d, a class needs at least %d workers that have %d of its examples"
-                .formatted(
-                    String.join(", ", Iterables.limit(few, NAMED_CLASSES)),
-                    few.size() > NAMED_CLASSES
-                        ? " and " + (few.size() - NAMED_CLASSES) + " more"
-                        : "",
-                    f,
-                    2 * f + 1,
-                    KNOWN));
+            "too few workers know these classes to protect them: %s; with f = %d, a class needs at least %d workers that have %d of its examples"
+                .formatted(Words.firstFew(few, NAMED_CLASSES, name -> name), f, 2 * f + 1, KNOWN));
   }
 }

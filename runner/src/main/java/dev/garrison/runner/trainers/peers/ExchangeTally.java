@@ -2,6 +2,7 @@ package dev.garrison.runner.trainers.peers;
 
 import static java.util.stream.Collectors.joining;
 
+import dev.garrison.core.text.Words;
 import dev.garrison.runner.notes.Degradation;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,7 +38,7 @@ final class ExchangeTally {
   String line() {
     List<String> parts = new ArrayList<>();
     if (endedAlone()) {
-      parts.add("ended alone, after " + rounds(alone) + " without a neighbour");
+      parts.add("ended alone, after " + Words.count(alone, "round") + " without a neighbour");
     }
     if (!missed.isEmpty()) {
       parts.add(
@@ -48,7 +49,7 @@ final class ExchangeTally {
               .collect(joining(", ", "missed ", missed.size() > NAMED ? ", and more" : "")));
     }
     if (skipped > 0) {
-      parts.add("skipped " + rounds(skipped) + " to rejoin");
+      parts.add("skipped " + Words.count(skipped, "round") + " to rejoin");
     }
     return parts.isEmpty() ? "" : "exchanges: " + String.join("; ", parts) + "\n";
   }
@@ -75,11 +76,7 @@ final class ExchangeTally {
             new Degradation(
                 Degradation.Kind.ALONE,
                 "this peer ended alone, after %s on its own data only; use another peer's model"
-                    .formatted(rounds(alone))))
+                    .formatted(Words.count(alone, "round"))))
         : Optional.empty();
-  }
-
-  private static String rounds(long count) {
-    return count + (count == 1 ? " round" : " rounds");
   }
 }

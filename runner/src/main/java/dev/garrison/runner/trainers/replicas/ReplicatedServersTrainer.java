@@ -351,13 +351,7 @@ public final class ReplicatedServersTrainer implements Trainer {
     for (int server = 0; server < parts.graphs.size(); server++) {
       String slots = "slots" + server + "/";
       try (Snapshot now = parts.graphs.get(server).snapshot()) {
-        now.slots()
-            .forEach(
-                (name, slot) -> {
-                  float[] values = new float[slot.dimension()];
-                  slot.copyTo(values);
-                  servers.put(slots + name, values);
-                });
+        now.slots().forEach((name, slot) -> servers.put(slots + name, slot.toArray()));
       }
     }
     parts.stateful.forEach((name, part) -> servers.putAll(StateNames.prefix(name, part.state())));

@@ -65,9 +65,7 @@ final class ServerState {
   void restore(Checkpoint checkpoint, boolean withChanges) {
     Parameters parameters = checkpoint.parameters();
     if (withChanges) {
-      float[] values = new float[parameters.dimension()];
-      parameters.copyTo(values);
-      parts.graph.initialize(values);
+      parts.graph.initialize(parameters.toArray());
     }
     restore(
         OPTIMIZER, withChanges, () -> parts.graph.restore(parameters, checkpoint.under(OPTIMIZER)));

@@ -172,12 +172,7 @@ final class StaleWorkers implements WorkerPool {
   @Override
   public Map<String, float[]> state() {
     Map<String, float[]> all = new HashMap<>(workers.state());
-    sent.forEach(
-        (step, parameters) -> {
-          float[] values = new float[parameters.dimension()];
-          parameters.copyTo(values);
-          all.put(SENT + step, values);
-        });
+    sent.forEach((step, parameters) -> all.put(SENT + step, parameters.toArray()));
     all.put(CLOCK, windows.state());
     return all;
   }
