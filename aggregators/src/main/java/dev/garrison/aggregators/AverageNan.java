@@ -46,6 +46,6 @@ public final class AverageNan implements Aggregator {
     float[][] rows = proposals.rows();
     proposals.weigh(() -> ColumnInfluence.ALL.of(rows, 0, proposals.step()));
     ColumnBlocks.forEach(
-        out.length, (from, to, block) -> RowMeans.meanOfFinite(rows, from, to, out));
+        out.length, (from, to, block) -> RowMeans.meanOfFinite(rows, from, to, 0, out));
   }
 }

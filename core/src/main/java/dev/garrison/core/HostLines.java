@@ -14,8 +14,10 @@ import java.util.regex.Pattern;
 /**
  * A file with a host on each line. Blank lines and comments are skipped. In {@code HOST:N}, the
  * number is a port, or for MPICH a number of slots. Immutable.
+ *
+ * @param source begins each message
  */
-final class HostLines {
+record HostLines(String source, String text) {
   /** A number up to this counts slots. A greater one is a port, unless the user says otherwise. */
   private static final int USUAL_SLOTS = 64;
 
@@ -28,17 +30,6 @@ final class HostLines {
       Pattern.compile(
           "([^\\s:]+)(?:(?::|\\s+slots\\s*=\\s*)([0-9]{1,4}))?(?:\\s+max[-_]slots\\s*=\\s*[0-9]+)?");
   private static final Pattern WITH_USER = Pattern.compile("([^\\s@]+)@\\S.*");
-
-  private final String source;
-  private final String text;
-
-  /**
-   * @param source begins each message
-   */
-  HostLines(String source, String text) {
-    this.source = source;
-    this.text = text;
-  }
 
   /**
    * Whether the lines count slots, judging by their numbers.

@@ -32,14 +32,9 @@ public final class RowMeans {
   }
 
   /**
-   * Mean of the finite values of each of the columns [from, to), in the calling thread; 0 where
-   * there are none.
+   * Mean of the finite values of each of the columns [from, to), in the calling thread; {@code
+   * none} where there are none.
    */
-  public static void meanOfFinite(float[][] rows, int from, int to, float[] out) {
-    meanOfFinite(rows, from, to, 0, out);
-  }
-
-  /** As {@link #meanOfFinite(float[][], int, int, float[])}, {@code none} where there are none. */
   public static void meanOfFinite(float[][] rows, int from, int to, float none, float[] out) {
     meanOfFinite(rows, from, to - from, none, out, from);
   }

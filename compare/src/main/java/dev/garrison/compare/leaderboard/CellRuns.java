@@ -26,19 +26,9 @@ import java.util.stream.Stream;
  * Makes the runs of one defence in one setting, in this process. It tunes the rate on validation
  * examples. Then the first seed meets every attack, and the others meet the worst ones so far.
  */
-final class CellRuns {
+record CellRuns(CellJob job, PluginRegistry registry, StopSignal stop) {
   private static final int REPEATED_ATTACKS = 3;
   private static final String VALIDATION_SHARE = "0.1";
-
-  private final CellJob job;
-  private final PluginRegistry registry;
-  private final StopSignal stop;
-
-  CellRuns(CellJob job, PluginRegistry registry, StopSignal stop) {
-    this.job = job;
-    this.registry = registry;
-    this.stop = stop;
-  }
 
   /**
    * Returns a measurement for each seed, or the reason why the defence refuses the setting.

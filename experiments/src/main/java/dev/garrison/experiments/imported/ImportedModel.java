@@ -14,7 +14,6 @@ import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Pass;
 import dev.garrison.experiments.Weight;
-import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.Inputs;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -112,18 +111,9 @@ public final class ImportedModel implements ModelWithGradient {
    * @param dir its folder
    * @param trusted whether it may do more than compute: use files, say
    * @param data what it is to be trained on
+   * @param inputs tell the scaling, which is undone for a model with {@code raw_inputs}
    * @throws UserException if a signature is missing, has another form, or may do more
    */
-  public static ImportedModel load(ModelFile from, Path dir, boolean trusted, DataShape data) {
-    ImportedModel model = load(from, dir, trusted, data, new ArrayInputs(data.input()));
-    if (model.gradient.takes(InputAdapter.RAW)) {
-      throw new UserException(
-          "saved-model " + dir + ": takes raw_inputs; pass the schema's inputs too");
-    }
-    return model;
-  }
-
-  /** The same for inputs that were scaled, which is undone for a model with {@code raw_inputs}. */
   public static ImportedModel load(
       ModelFile from, Path dir, boolean trusted, DataShape data, Inputs inputs) {
     try {

@@ -22,6 +22,7 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.Samples;
 import dev.garrison.experiments.models.Logistic;
+import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Scaling;
 import java.io.IOException;
@@ -189,7 +190,6 @@ class ImportedModelTest {
               .removeInputs("inputs");
           return file.putSignatureDef("gradient", signature.build());
         });
-    assertRefused("takes raw_inputs; pass the schema's inputs too");
     ImageInputs images =
         new ImageInputs(
             1,
@@ -224,7 +224,10 @@ class ImportedModelTest {
             + dir
             + ": signature gradient: input targets: expected float [?], got int64 [?]",
         assertThrows(
-                UserException.class, () -> ImportedModel.load(ModelFile.HERE, dir, false, values))
+                UserException.class,
+                () ->
+                    ImportedModel.load(
+                        ModelFile.HERE, dir, false, values, new ArrayInputs(values.input())))
             .getMessage());
   }
 
@@ -266,7 +269,7 @@ class ImportedModelTest {
   }
 
   private ImportedModel load() {
-    return ImportedModel.load(ModelFile.HERE, dir, false, DATA);
+    return ImportedModel.load(ModelFile.HERE, dir, false, DATA, new ArrayInputs(DATA.input()));
   }
 
   @SafeVarargs

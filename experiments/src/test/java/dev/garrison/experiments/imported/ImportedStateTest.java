@@ -16,6 +16,7 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.Samples;
+import dev.garrison.experiments.schema.ArrayInputs;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -66,7 +67,10 @@ class ImportedStateTest {
     assertEquals(
         "saved-model " + dir + ": no signature initial, which a state needs",
         assertThrows(
-                UserException.class, () -> ImportedModel.load(ModelFile.HERE, dir, false, DATA))
+                UserException.class,
+                () ->
+                    ImportedModel.load(
+                        ModelFile.HERE, dir, false, DATA, new ArrayInputs(DATA.input())))
             .getMessage());
   }
 
@@ -76,6 +80,8 @@ class ImportedStateTest {
         dir,
         List.of(DrawingFunctions::gradient, DrawingFunctions::evaluate, DrawingFunctions::initial));
     return new Replica(
-        ImportedModel.load(ModelFile.HERE, dir, false, DATA), DATA, ReplicaOptions.defaults());
+        ImportedModel.load(ModelFile.HERE, dir, false, DATA, new ArrayInputs(DATA.input())),
+        DATA,
+        ReplicaOptions.defaults());
   }
 }

@@ -13,6 +13,7 @@ import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.schema.ArrayInputs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,6 +158,6 @@ class SafeOperationsTest {
   }
 
   private ImportedModel load(boolean trusted) {
-    return ImportedModel.load(ModelFile.HERE, dir, trusted, DATA);
+    return ImportedModel.load(ModelFile.HERE, dir, trusted, DATA, new ArrayInputs(DATA.input()));
   }
 }

@@ -37,12 +37,7 @@ public final class Scoring {
 
   /** Uses the experiment's batch size. The replica is closed by its creator. */
   public Scoring(Experiment experiment, Replica replica) {
-    this(experiment, replica, experiment.evalBatchSize());
-  }
-
-  /** Uses another batch size. */
-  public Scoring(Experiment experiment, Replica replica, int batchSize) {
-    this(experiment, replica, batchSize, Optional.empty());
+    this(experiment, replica, experiment.evalBatchSize(), Optional.empty());
   }
 
   /**

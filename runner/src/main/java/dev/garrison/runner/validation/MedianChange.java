@@ -52,13 +52,11 @@ public final class MedianChange implements Validation {
   private List<SiteLoss> latest = List.of();
   private boolean warned;
 
-  /** Withstands f sites, and adds its warnings to the notes. */
-  public MedianChange(Losses sites, int f, RunNotes notes) {
-    this(sites, f, notes, "sites");
-  }
-
-  /** Takes the plural noun by which messages call those who validate. */
-  MedianChange(Losses sites, int f, RunNotes notes, String voters) {
+  /**
+   * Withstands f sites, and adds its warnings to the notes. They call those who validate by the
+   * plural noun {@code voters}.
+   */
+  public MedianChange(Losses sites, int f, RunNotes notes, String voters) {
     this.voters = voters;
     this.sites = sites;
     this.f = f;

@@ -38,7 +38,8 @@ public final class Validations {
                   ? real::validationLosses
                   : losses(parts, ((Federated) parts.experiment()).heldOut()),
               parts.config().population().declared(),
-              parts.notes()));
+              parts.notes(),
+              "sites"));
     }
     if (ValidationOptions.choosing(options).isPresent()
         && SourceAudit.appliesTo(parts.experiment().train())) {

@@ -61,7 +61,7 @@ class SiteSelectionTest {
               .toList();
         };
     Supplier<ModelSelection> fresh =
-        () -> new ModelSelection(options, Optional.of(new MedianChange(sites, f, notes)));
+        () -> new ModelSelection(options, Optional.of(new MedianChange(sites, f, notes, "sites")));
     ModelSelection selection = fresh.get();
     long step = 0;
     while (step < 40 && !selection.stopsAt(step)) {

@@ -11,29 +11,15 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** Waits for sites to take their seats. One thread. */
-final class SiteArrivals {
+record SiteArrivals(
+    SitePool.Patience patience,
+    int count,
+    Seats seats,
+    SiteRegistry registry,
+    SiteBudgets budgets) {
   private static final Logger LOG = LogManager.getLogger();
   private static final Duration GLANCE = Duration.ofMillis(50);
   private static final Duration REJOIN_WITHIN = Duration.ofSeconds(30);
-
-  private final SitePool.Patience patience;
-  private final int count;
-  private final Seats seats;
-  private final SiteRegistry registry;
-  private final SiteBudgets budgets;
-
-  SiteArrivals(
-      SitePool.Patience patience,
-      int count,
-      Seats seats,
-      SiteRegistry registry,
-      SiteBudgets budgets) {
-    this.patience = patience;
-    this.count = count;
-    this.seats = seats;
-    this.registry = registry;
-    this.budgets = budgets;
-  }
 
   /** Waits for the sites that a run begins with, and a while for the other invited ones. */
   void awaitFirst(Duration forTheRest) {

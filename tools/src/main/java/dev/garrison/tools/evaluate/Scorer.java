@@ -19,6 +19,7 @@ import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import dev.garrison.runner.weights.KeptSchema;
 import dev.garrison.runner.weights.StoredShift;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 
 /** Evaluates the checkpoints of one run's model. One thread. */
@@ -69,7 +70,7 @@ final class Scorer implements AutoCloseable {
       int batchSize = request.batchSize().orElse(experiment.evalBatchSize());
       boolean gpu = HostFlags.USE_GPU.isGiven(options) || HostFlags.REUSE_GPU.isGiven(options);
       this.replica = new Replica(experiment.model(), shape, new ReplicaOptions(threads, gpu, 0, 0));
-      this.scoring = new Scoring(experiment, replica, batchSize);
+      this.scoring = new Scoring(experiment, replica, batchSize, Optional.empty());
     } catch (RuntimeException e) {
       registry.close();
       throw e;

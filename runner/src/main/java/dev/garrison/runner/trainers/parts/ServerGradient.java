@@ -52,11 +52,6 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
   private Parameters current;
 
   ServerGradient(
-      Replica replica, Dataset train, int examples, float clip, Seed seed, BatchOrder order) {
-    this(replica, train, examples, clip, seed, order, false);
-  }
-
-  private ServerGradient(
       Replica replica,
       Dataset train,
       int examples,

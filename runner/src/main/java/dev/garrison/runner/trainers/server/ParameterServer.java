@@ -155,16 +155,10 @@ final class ParameterServer implements AutoCloseable {
   }
 
   /**
-   * Makes one step, or none if it is abandoned because the run is ending.
+   * Makes one step, or none if it is abandoned because the run is ending. If {@code otherState}
+   * gives the model other state, the workers are asked again.
    *
    * @return what {@code user} returns; false if no step was made
-   */
-  boolean advance(StepUser user) {
-    return advance(user, round -> Optional.empty());
-  }
-
-  /**
-   * The same, but if {@code otherState} gives the model other state, the workers are asked again.
    */
   boolean advance(StepUser user, Function<StepResults, Optional<ModelState>> otherState) {
     long start = System.nanoTime();

@@ -53,7 +53,7 @@ class ServerGradientTest {
   private float[] gradient(int examples, Seed seed) {
     float[] out = new float[d];
     try (ServerGradient own =
-            new ServerGradient(replica, train, examples, 0, seed, BatchOrder.SHUFFLED);
+            new ServerGradient(replica, train, examples, 0, seed, BatchOrder.SHUFFLED, false);
         Parameters parameters = parameters(1)) {
       own.computeAt(0, parameters, LocalWork.GRADIENT);
       own.compute(0, out);
@@ -90,7 +90,8 @@ class ServerGradientTest {
     float[] first = new float[d];
     float[] second = new float[d];
     float[] again = new float[d];
-    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED, BatchOrder.SHUFFLED);
+    try (ServerGradient own =
+            new ServerGradient(replica, train, 20, 0, SEED, BatchOrder.SHUFFLED, false);
         Parameters here = parameters(1);
         Parameters there = parameters(2)) {
       own.computeAt(0, here, LocalWork.GRADIENT);
@@ -106,7 +107,8 @@ class ServerGradientTest {
 
   @Test
   void isOnlyThatOfTheStepAtHand() {
-    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED, BatchOrder.SHUFFLED);
+    try (ServerGradient own =
+            new ServerGradient(replica, train, 20, 0, SEED, BatchOrder.SHUFFLED, false);
         Parameters parameters = parameters(1)) {
       own.computeAt(5, parameters, LocalWork.GRADIENT);
       Exception e = assertThrows(IllegalStateException.class, () -> own.compute(6, new float[d]));
@@ -121,7 +123,8 @@ class ServerGradientTest {
     Exception e =
         assertThrows(
             UserException.class,
-            () -> new ServerGradient(replica, train, size + 1, 0, SEED, BatchOrder.SHUFFLED));
+            () ->
+                new ServerGradient(replica, train, size + 1, 0, SEED, BatchOrder.SHUFFLED, false));
     assertEquals(
         "--trusted-examples: expected at most the "
             + size
@@ -135,7 +138,8 @@ class ServerGradientTest {
     float[] model = replica.initialParameters(new Seed(1));
     float[] expected = new float[d];
     float[] row = new float[d];
-    try (ServerGradient own = new ServerGradient(replica, train, 20, 0, SEED, BatchOrder.SHUFFLED);
+    try (ServerGradient own =
+            new ServerGradient(replica, train, 20, 0, SEED, BatchOrder.SHUFFLED, false);
         Parameters start = parameters(1)) {
       for (int k = 0; k < 3; k++) {
         try (Parameters now = Parameters.copyOf(model)) {

@@ -74,7 +74,8 @@ class ParameterServerTest {
         (report, step) -> {
           reports.add(report);
           return true;
-        });
+        },
+        round -> Optional.empty());
   }
 
   private static float[] parameters(ParameterServer server) {
