@@ -4,15 +4,19 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.reflect.ClassPath;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.lang.reflect.Modifier;
 import java.net.URISyntaxException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Finds classes that carry {@link Plugin} by scanning class folders and jars. */
 final class PluginScanner {
@@ -136,6 +140,30 @@ final class PluginScanner {
   private static byte[] bytes(ClassPath.ClassInfo info, ClassLoader place) throws IOException {
     try (InputStream bytes = place.getResourceAsStream(info.getResourceName())) {
       return bytes == null ? new byte[0] : bytes.readAllBytes();
+    }
+  }
+
+  /**
+   * Returns the cause and the remedy, if a file or folder of {@code --plugins} has Java sources in
+   * place of their classes.
+   */
+  static Optional<String> uncompiledSources(Path place) {
+    try {
+      if (has(place, ".class") || !has(place, ".java")) {
+        return Optional.empty();
+      }
+    } catch (IOException | UncheckedIOException e) {
+      // An unreadable subfolder may hold the classes, and the scan passes over it too
+      return Optional.empty();
+    }
+    return Optional.of(
+        "--plugins %s: has Java source but no compiled class; compile it with javac -d FOLDER as in docs/plugins.md, and give that folder"
+            .formatted(place));
+  }
+
+  private static boolean has(Path place, String suffix) throws IOException {
+    try (Stream<Path> files = Files.walk(place.toRealPath())) {
+      return files.anyMatch(file -> file.toString().endsWith(suffix) && Files.isRegularFile(file));
     }
   }
 }

@@ -46,12 +46,8 @@ final class EncodedImageDataset implements Dataset {
    * @param classes number of classes
    * @param side height and width of examples
    * @param place file or folder of the images
+   * @param options choose the augmentation and the resizing
    */
-  static Split split(EncodedImages train, EncodedImages test, int classes, int side, Path place) {
-    return split(train, test, classes, side, place, FolderOptions.DEFAULTS);
-  }
-
-  /** The same, with a choice of augmentation and resizing. */
   static Split split(
       EncodedImages train,
       EncodedImages test,

@@ -9,6 +9,7 @@ import dev.garrison.core.UserPath;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.net.Downloads;
 import dev.garrison.data.statistics.Draws;
+import dev.garrison.experiments.images.FolderOptions;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -151,6 +152,7 @@ public final class FlowerFiles {
     int[] train = Arrays.copyOfRange(order, cut, order.length);
     Arrays.sort(test);
     Arrays.sort(train);
-    return EncodedImageDataset.split(all.only(train), all.only(test), classes.size(), side, photos);
+    return EncodedImageDataset.split(
+        all.only(train), all.only(test), classes.size(), side, photos, FolderOptions.DEFAULTS);
   }
 }

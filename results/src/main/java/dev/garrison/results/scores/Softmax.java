@@ -22,4 +22,13 @@ public final class Softmax {
       out[k] /= (float) sum;
     }
   }
+
+  /** Returns the first of the likeliest classes, whose outputs start at {@code from}. */
+  public static int likeliest(float[] outputs, int from, int width) {
+    int best = 0;
+    for (int k = 1; k < width; k++) {
+      best = outputs[from + k] > outputs[from + best] ? k : best;
+    }
+    return best;
+  }
 }

@@ -10,6 +10,7 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.results.scores.Scoring;
+import dev.garrison.results.scores.Softmax;
 import dev.garrison.runner.sources.SourceReport.HeldOut;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.HashMap;
@@ -74,17 +75,9 @@ final class SourceErrors implements Replica.OutputListener {
       double loss =
           width == 1
               ? residual * residual
-              : likeliest(outputs, slot * width, width) == (int) targets[slot] ? 0 : 1;
+              : Softmax.likeliest(outputs, slot * width, width) == (int) targets[slot] ? 0 : 1;
       String name = sources.names().get(sources.sourceOf(row++));
       losses.computeIfAbsent(name, first -> new StatsAccumulator()).add(loss);
     }
-  }
-
-  private static int likeliest(float[] outputs, int from, int classes) {
-    int best = 0;
-    for (int k = 1; k < classes; k++) {
-      best = outputs[from + k] > outputs[from + best] ? k : best;
-    }
-    return best;
   }
 }

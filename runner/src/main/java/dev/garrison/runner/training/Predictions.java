@@ -81,7 +81,7 @@ final class Predictions {
                 ? Prediction.inUnits(targets[i], value.scaling())
                     + ","
                     + Prediction.inUnits(outputs[i * width], value.scaling())
-                : (int) targets[i] + "," + greatest(outputs, i * width, width));
+                : (int) targets[i] + "," + Softmax.likeliest(outputs, i * width, width));
         out.write("," + Escape.csv(source));
         if (!names.isEmpty()) {
           addClasses((int) targets[i], outputs, i * width);
@@ -94,21 +94,12 @@ final class Predictions {
   }
 
   private void addClasses(int target, float[] logits, int from) throws IOException {
-    int best = greatest(logits, from, names.size());
+    int best = Softmax.likeliest(logits, from, names.size());
     out.write("," + Escape.csvRow(List.of(names.get(target), names.get(best))));
     float[] probabilities = new float[probable.size()];
     Softmax.of(logits, from, probabilities);
     for (float probability : probabilities) {
       out.write("," + probability);
     }
-  }
-
-  /** The first of the greatest. */
-  private static int greatest(float[] outputs, int from, int width) {
-    int best = 0;
-    for (int k = 1; k < width; k++) {
-      best = outputs[from + k] > outputs[from + best] ? k : best;
-    }
-    return best;
   }
 }

@@ -220,7 +220,7 @@ public final class Training implements AutoCloseable {
   private Outputs openFolder() {
     Outputs outputs = run.folder.open();
     if (HostFlags.SITES.isGiven(run.config.options())) {
-      outputs.runDir().ifPresent(FederationFolder::makePrivate);
+      outputs.runDir().ifPresent(RunFolder::makePrivate);
     }
     return outputs;
   }

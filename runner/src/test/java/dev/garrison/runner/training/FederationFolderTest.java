@@ -21,14 +21,14 @@ class FederationFolderTest {
   @Test
   void onlyTheOwnerMayEnter() throws IOException {
     Files.setAttribute(dir, "unix:mode", 0755);
-    FederationFolder.makePrivate(dir);
+    RunFolder.makePrivate(dir);
     assertEquals("rwx------", mode());
   }
 
   @Test
   void aFolderForAllUsersIsRefusedAndStaysAsItIs() throws IOException {
     Files.setAttribute(dir, "unix:mode", 01777);
-    assertThrows(UserException.class, () -> FederationFolder.makePrivate(dir));
+    assertThrows(UserException.class, () -> RunFolder.makePrivate(dir));
     assertEquals("rwxrwxrwx", mode());
   }
 }

@@ -56,21 +56,6 @@ final class CopyExchange implements Exchange {
   }
 
   @Override
-  public boolean saysTheSameToAll() {
-    return true;
-  }
-
-  @Override
-  public float[] say(long step, int node, int neighbour, float[] model, float[] out) {
-    return model;
-  }
-
-  @Override
-  public boolean tellsNews(int node, int neighbour) {
-    return true;
-  }
-
-  @Override
   public void hear(long round, int node, int[] expected, float[][] said, float[][] models) {
     for (int id : expected) {
       keep(node, id, said[id]);

@@ -21,7 +21,9 @@ interface Exchange extends Stateful {
   }
 
   /** Whether a node says the same to all neighbours: its model. */
-  boolean saysTheSameToAll();
+  default boolean saysTheSameToAll() {
+    return true;
+  }
 
   /**
    * What a node says to a neighbour in another process, as of its last local step.
@@ -32,13 +34,17 @@ interface Exchange extends Stateful {
    * @param out length d; may be written to
    * @return {@link #length} values, which are valid until the next call
    */
-  float[] say(long step, int node, int neighbour, float[] model, float[] out);
+  default float[] say(long step, int node, int neighbour, float[] model, float[] out) {
+    return model;
+  }
 
   /**
    * Whether a node has something to say to a neighbour that it has not told it; from then on it has
    * told it.
    */
-  boolean tellsNews(int node, int neighbour);
+  default boolean tellsNews(int node, int neighbour) {
+    return true;
+  }
 
   /**
    * A node takes in what neighbours in other processes say.

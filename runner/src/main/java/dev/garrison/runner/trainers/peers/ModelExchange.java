@@ -73,21 +73,6 @@ final class ModelExchange implements Exchange {
   }
 
   @Override
-  public boolean saysTheSameToAll() {
-    return true;
-  }
-
-  @Override
-  public float[] say(long step, int node, int neighbour, float[] model, float[] out) {
-    return model;
-  }
-
-  @Override
-  public boolean tellsNews(int node, int neighbour) {
-    return true;
-  }
-
-  @Override
   public void hear(long round, int node, int[] expected, float[][] said, float[][] models) {
     prepare(models);
     Hearing hearing = new Hearing(network, round, said);
