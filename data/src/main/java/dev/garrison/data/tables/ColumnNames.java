@@ -125,10 +125,15 @@ final class ColumnNames {
         IntStream.rangeClosed(0, list.length())
             .filter(k -> k == list.length() || BETWEEN_NAMES.matches(list.charAt(k)))
             .toArray();
+    int longest = names.stream().mapToInt(String::length).max().orElse(0);
     int next = 0;
     while (next < ends.length) {
       int from = next == 0 ? 0 : ends[next - 1] + 1;
-      int end = ends.length - 1;
+      int end = next;
+      while (end + 1 < ends.length
+          && list.substring(from, ends[end + 1]).strip().length() <= longest) {
+        end++;
+      }
       while (end > next && !exact.containsKey(list.substring(from, ends[end]).strip())) {
         end--;
       }

@@ -69,10 +69,6 @@ final class Numbers {
 
   /** A finite number like -1.5e3; otherwise NaN. Nearly every cell comes here, hence no pattern. */
   static double plain(String text) {
-    double exact = ShortDecimals.parse(text);
-    if (!Double.isNaN(exact)) {
-      return exact;
-    }
     double value = isPlain(text) ? Double.parseDouble(text) : Double.NaN;
     return Double.isInfinite(value) ? Double.NaN : value;
   }

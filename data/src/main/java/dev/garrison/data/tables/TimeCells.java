@@ -4,7 +4,9 @@ import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.leaks.TimeColumn;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.regex.Matcher;
@@ -38,13 +40,15 @@ final class TimeCells {
   private final ImmutableIntArray.Builder sources = ImmutableIntArray.builder();
 
   TimeCells(TableFile file, Fields fields, int position) {
+    this(file, fields, position, quantities(fields));
+  }
+
+  private TimeCells(TableFile file, Fields fields, int position, Map<Integer, Integer> quantities) {
     this.file = file;
     this.position = position;
     List<Field> all = fields.all();
-    input =
-        IntStream.range(0, all.size())
-            .filter(k -> all.get(k).position() == position && all.get(k).kind().isQuantity())
-            .findFirst();
+    Integer index = quantities.get(position);
+    input = index == null ? OptionalInt.empty() : OptionalInt.of(index);
     dates =
         input.isPresent()
             ? all.get(input.getAsInt()).kind() == Kind.DATE
@@ -53,12 +57,24 @@ final class TimeCells {
                     > sample().size();
   }
 
+  /** Returns the index of each field of numbers or dates, by its column's position. */
+  private static Map<Integer, Integer> quantities(Fields fields) {
+    Map<Integer, Integer> indices = new HashMap<>();
+    for (int k = 0; k < fields.all().size(); k++) {
+      if (fields.all().get(k).kind().isQuantity()) {
+        indices.putIfAbsent(fields.all().get(k).position(), k);
+      }
+    }
+    return indices;
+  }
+
   /** The columns of dates, and those that are named like a time. */
   static List<TimeCells> likely(TableFile file, Fields fields) {
+    Map<Integer, Integer> quantities = quantities(fields);
     return IntStream.range(0, file.names().size())
         .filter(k -> k != fields.label().position() && !file.isNested(k))
         .filter(k -> !TimeColumn.isNamedAsBirth(file.names().get(k)))
-        .mapToObj(k -> new TimeCells(file, fields, k))
+        .mapToObj(k -> new TimeCells(file, fields, k, quantities))
         .filter(cells -> cells.dates || TimeColumn.isNamedAsTime(cells.name()))
         .limit(MOST_COLUMNS)
         .toList();

@@ -7,14 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.BatchStream;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.datasets.FixedPlan;
 import dev.garrison.experiments.datasets.Pictures;
 import dev.garrison.experiments.models.Resnet18;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +38,29 @@ class ImagenetTest {
       assertEquals(3, imagenet.test().size());
       assertEquals(32, imagenet.batchSize());
       assertEquals(32, imagenet.evalBatchSize());
+    }
+  }
+
+  @Test
+  void aUsersImagesAreCroppedAndMirroredOnlyOnRequest() throws IOException, URISyntaxException {
+    Pictures.writeFolders(folder, 2, 2);
+    assertTrue(trainsOnTheStoredImages(""));
+    assertFalse(trainsOnTheStoredImages(",augment:standard"));
+  }
+
+  private boolean trainsOnTheStoredImages(String arguments) throws URISyntaxException {
+    try (Experiments experiments = new Experiments()) {
+      Dataset train =
+          experiments
+              .create("imagenet,image-size:16,model:mlp,data-dir:" + folder + arguments)
+              .train();
+      Batch stored = new Batch(train.shape(), 1);
+      train.read(0, stored, 0);
+      Batch streamed = new Batch(train.shape(), 1);
+      try (BatchStream stream = train.stream(new FixedPlan(train.size(), 1, new Seed(1)))) {
+        stream.read(0, streamed);
+      }
+      return Arrays.equals(stored.inputs(), streamed.inputs());
     }
   }
 

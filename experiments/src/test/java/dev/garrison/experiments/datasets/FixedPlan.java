@@ -4,7 +4,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchPlan;
 
 /** Consecutive examples, over and over: batch b of size s begins with example b·s mod size. */
-record FixedPlan(int size, long count, Seed root) implements BatchPlan {
+public record FixedPlan(int size, long count, Seed root) implements BatchPlan {
   @Override
   public void examples(long number, int[] indices) {
     for (int slot = 0; slot < indices.length; slot++) {

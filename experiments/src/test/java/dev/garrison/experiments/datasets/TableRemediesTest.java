@@ -190,7 +190,7 @@ class TableRemediesTest {
     follow(column(k -> "0" + (1 + k % 9) + "/02/2024"), "", "may begin with the day", 3);
     follow(column(k -> k % 2 == 0 ? "1.52" + k % 9 : k), "", "if it means", 1);
     Path latin = Files.writeString(folder.resolve("l.csv"), "x,y\n1,é\n2,e\n3,e\n", ISO_8859_1);
-    follow(latin, "", "not text in UTF-8", 1, "latin1");
+    follow(latin, "", "not text in UTF-8", 2, "latin1");
   }
 
   @Test
