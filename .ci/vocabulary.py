@@ -37,7 +37,7 @@ def identity(name: str) -> str:
 def added_sources(commit: str) -> list[Path]:
     # Git takes a file for a new one if it has changed much and moved.
     earlier = {identity(name) for name in git_files("ls-tree", "-r", "--name-only", commit)}
-    added = git_files("diff", "--name-only", "--find-renames", "--diff-filter=A", commit)
+    added = git_files("diff", "--name-only", "-M", "-l10000", "--diff-filter=A", commit)
     untracked = git_files("ls-files", "--others", "--exclude-standard")
     return [
         Path(name)

@@ -7,7 +7,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.Version;
 import dev.garrison.core.bytecode.UserCode;
-import dev.garrison.experiments.traits.ComputedInPython;
 import dev.garrison.experiments.traits.Graphless;
 import dev.garrison.experiments.traits.WrappedModel;
 import java.util.List;

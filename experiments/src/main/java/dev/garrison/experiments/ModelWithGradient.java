@@ -1,7 +1,6 @@
 package dev.garrison.experiments;
 
 import dev.garrison.core.DataShape;
-import dev.garrison.experiments.traits.ComputedInPython;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.tensorflow.Operand;

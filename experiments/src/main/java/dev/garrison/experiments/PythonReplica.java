@@ -7,7 +7,6 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.traits.ClientRound;
-import dev.garrison.experiments.traits.ComputedInPython;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

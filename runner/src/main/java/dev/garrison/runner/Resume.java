@@ -14,8 +14,8 @@ public final class Resume extends ConsoleProgram {
   private Resume() {}
 
   /** Runs the program and ends the process with its status. */
-  public static void main(String[] words) throws InterruptedException {
-    exit(() -> run(StopSignal.install(), words));
+  public static void main(String[] args) throws InterruptedException {
+    exit(() -> run(StopSignal.install(), args));
   }
 
   /** Runs the program without ending the process; returns the exit status. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 
 /**
  * Decides when checkpoints skip a node, so that f nodes together hold them up for at most a
- * twentieth of the run's time. Times are {@link System#nanoTime}. One thread.
+ * twentieth of the run's time. Times are {@link System#nanoTime}. Not thread-safe.
  */
 final class DelayAccount {
   private static final int SHARE = 20;

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /**
  * How long one checkpoint waits for the workers' state. It waits while bytes arrive. Once at most f
  * workers are missing, all of them may be liars that trickle, so they get only twice the time that
- * the others took, and a minute. Times are {@link System#nanoTime}. One thread.
+ * the others took, and a minute. Times are {@link System#nanoTime}. Not thread-safe.
  */
 final class StateWait {
   private static final long GRACE = Duration.ofMinutes(1).toNanos();

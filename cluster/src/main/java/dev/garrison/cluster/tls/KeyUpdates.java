@@ -39,7 +39,7 @@ public final class KeyUpdates {
     Matcher limits = LIMIT.matcher(Objects.requireNonNullElse(property, ""));
     while (limits.find()) {
       double number = Double.parseDouble(limits.group(2));
-      lowest = Math.min(lowest, limits.group(1) == null ? number : Math.pow(2, number));
+      lowest = Math.min(lowest, limits.group(1) == null ? number : StrictMath.pow(2, number));
     }
     return (long) lowest;
   }

@@ -2,9 +2,9 @@ package dev.garrison.cluster.update;
 
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchOrder;
+import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.sites.ClassCounts;
-import dev.garrison.experiments.traits.ComputedInPython;
 import java.util.Optional;
 import java.util.stream.IntStream;
 

@@ -54,7 +54,7 @@ class KeyUpdatesTest {
   static final class Download {
     private Download() {}
 
-    public static void main(String[] words) throws IOException {
+    public static void main(String[] args) throws IOException {
       Security.setProperty("jdk.tls.keyLimits", "AES/GCM/NoPadding KeyUpdate " + LIMIT);
       run(SslProvider.OPENSSL, SslProvider.JDK);
       run(SslProvider.JDK, SslProvider.OPENSSL);

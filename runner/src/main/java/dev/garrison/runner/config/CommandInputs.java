@@ -29,7 +29,7 @@ import java.util.regex.Pattern;
 
 /**
  * The files that a command reads, and the check that none of its outputs replaces one. Files are
- * compared by identity, so links and other spellings of a path make no difference. One thread.
+ * compared by identity, so links and other spellings of a path make no difference. Not thread-safe.
  */
 public final class CommandInputs {
   /** An argument of a plugin, at any depth. The group is its value, which may be in parentheses. */

@@ -31,7 +31,7 @@ public final class FileSpellings {
       option.names().forEach(own -> meanings.put(own, own));
       option.alias().ifPresent(alias -> meanings.put(alias, option.name()));
     }
-    List<String> matches = meanings.keySet().stream().filter(one -> one.startsWith(name)).toList();
+    List<String> matches = meanings.keySet().stream().filter(key -> key.startsWith(name)).toList();
     return meanings.getOrDefault(name, matches.size() == 1 ? meanings.get(matches.get(0)) : name);
   }
 

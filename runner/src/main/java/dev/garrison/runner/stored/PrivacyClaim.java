@@ -11,7 +11,6 @@ import dev.garrison.experiments.privacy.SampledGaussian;
 import dev.garrison.experiments.sites.Persons;
 import dev.garrison.experiments.sites.SiteData;
 import dev.garrison.results.scores.Scores;
-import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.PrivacyRequest;
@@ -99,12 +98,12 @@ public final class PrivacyClaim {
   }
 
   /** Refuses to simulate an ε for rows on tables that show persons, unless the user means rows. */
-  public void checkUnit(PluginRegistry registry, RunConfig config) {
-    if (!simulated || Flags.PRIVACY.get(config.options()).namesRows()) {
+  public void checkUnit(PluginRegistry registry, PluginSpec experiment, OptionValues options) {
+    if (!simulated || Flags.PRIVACY.get(options).namesRows()) {
       return;
     }
-    List<PluginSpec> sources = new ArrayList<>(List.of(config.experiment()));
-    for (String site : Flags.SITE_DATA.find(config.options()).orElse(List.of())) {
+    List<PluginSpec> sources = new ArrayList<>(List.of(experiment));
+    for (String site : Flags.SITE_DATA.find(options).orElse(List.of())) {
       sources.add(PluginSpec.parse(site));
     }
     for (PluginSpec source : sources) {

@@ -40,7 +40,7 @@ import org.apache.logging.log4j.LogManager;
 
 /**
  * Decides how a run undoes {@code --class-weights balanced-training}. Training never sees the
- * shift, which is added to each model that is scored, exported or delivered. One thread.
+ * shift, which is added to each model that is scored, exported or delivered. Not thread-safe.
  */
 final class ClassCorrection {
   /**

@@ -8,7 +8,7 @@ import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
 import dev.garrison.cluster.pools.SeatedPool;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.experiments.traits.ComputedInPython;
+import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.SamplingRisk;
 import dev.garrison.runner.config.WorkerRoles;

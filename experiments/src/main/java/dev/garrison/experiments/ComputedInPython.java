@@ -1,7 +1,7 @@
-package dev.garrison.experiments.traits;
+package dev.garrison.experiments;
 
 import dev.garrison.core.Seed;
-import dev.garrison.experiments.Model;
+import dev.garrison.experiments.traits.Graphless;
 import java.util.Map;
 import java.util.Optional;
 
