@@ -100,7 +100,7 @@ class ArchitectureTest {
         .resideOutsideOfPackage("dev.garrison.results.figures..")
         .and()
         .haveNameNotMatching(
-            ".*\\.(BudgetText|DrawnFaults|GroupEpsilon|Measures|Prediction|Rates|RunResult|Statistics|WorkersFigure)")
+            ".*\\.(BudgetText|DrawnFaults|GroupEpsilon|Measures|Prediction|RunResult|Statistics|TimingReport|WorkersFigure)")
         .should()
         .accessTargetWhere(
             method(
