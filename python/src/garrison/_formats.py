@@ -6,7 +6,7 @@ from garrison._errors import GarrisonError
 
 # Java reads or writes these files too. A test compares the numbers with StoredFormat.java.
 RUN = 8
-SCHEMA = 5
+SCHEMA = 6
 OUTCOME = 4
 HOME = 4
 HOME_RECORDS = 1

@@ -109,7 +109,14 @@ public final class Retired {
   /** The readings that only stored runs may have, by the name of their plugin. */
   private static final ImmutableSetMultimap<String, String> STORED_READINGS =
       ImmutableSetMultimap.of(
-          "csv", "reading:literal", "csv", "notation:whole-file", "imagenet", "revision:1");
+          "csv",
+          "reading:literal",
+          "csv",
+          "notation:whole-file",
+          "csv",
+          "findings:ignore",
+          "imagenet",
+          "revision:1");
 
   /** The defaults that plugins had up to {@link #LAST_FORMAT}, by the name of their plugin. */
   private static final ImmutableTable<String, String, String> EARLIER_DEFAULTS =

@@ -3,11 +3,11 @@ package dev.garrison.experiments;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.imported.safety.StableBytes;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Set;
 import org.tensorflow.Graph;
 import org.tensorflow.Operand;
 import org.tensorflow.Output;
@@ -58,8 +58,8 @@ final class ExportGraph {
   }
 
   /** Adds the signature {@code raw}, which shares the variables. */
-  void addRaw(Schema schema, Set<String> constantWords) {
-    RawSignature raw = new RawSignature(tf.withSubScope(ModelExport.RAW), schema, constantWords);
+  void addRaw(Schema schema, SchemaAnnotations annotations) {
+    RawSignature raw = new RawSignature(tf.withSubScope(ModelExport.RAW), schema, annotations);
     addSignature(
         ModelExport.RAW, raw.inputs(), raw.outputs(predictions(raw.encoded()), data.targets()));
   }

@@ -2,6 +2,7 @@ package dev.garrison.experiments;
 
 import dev.garrison.experiments.imported.safety.StableBytes;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Set;
@@ -31,12 +32,13 @@ public record RawGraft(GraphDef model, Set<String> variables, TensorInfo input, 
   private static final String COPY = ModelExport.RAW + "/model/";
 
   /** Takes and returns the contents of {@code saved_model.pb}. */
-  public byte[] addTo(byte[] stored, Schema schema, Set<String> constantWords) throws IOException {
+  public byte[] addTo(byte[] stored, Schema schema, SchemaAnnotations annotations)
+      throws IOException {
     SavedModel.Builder file = SavedModel.parseFrom(stored).toBuilder();
     MetaGraphDef.Builder meta = file.getMetaGraphsBuilder(0);
     try (Graph graph = Graphs.empty()) {
       Ops tf = Ops.create(graph).withSubScope(ModelExport.RAW);
-      RawSignature raw = new RawSignature(tf, schema, constantWords);
+      RawSignature raw = new RawSignature(tf, schema, annotations);
       long[] shape = sizes(output.getTensorShape());
       Operand<TFloat32> answers =
           tf.withName("answers")

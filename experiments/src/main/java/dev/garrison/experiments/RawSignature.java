@@ -9,6 +9,7 @@ import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,7 +17,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
 import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
@@ -35,16 +35,16 @@ import org.tensorflow.types.family.TType;
 final class RawSignature {
   private final Ops tf;
   private final Schema schema;
-  private final Set<String> constantWords;
+  private final SchemaAnnotations annotations;
   private final Map<String, Operand<?>> inputs = new LinkedHashMap<>();
   private final Map<String, String> keys = new HashMap<>();
   private final Map<String, Operand<TFloat32>> numberInputs = new HashMap<>();
   private final Operand<TFloat32> encoded;
 
-  RawSignature(Ops tf, Schema schema, Set<String> constantWords) {
+  RawSignature(Ops tf, Schema schema, SchemaAnnotations annotations) {
     this.tf = tf;
     this.schema = schema;
-    this.constantWords = constantWords;
+    this.annotations = annotations;
     if (schema.inputs() instanceof TableInputs table) {
       keys.putAll(InputKeys.of(table));
       encoded = table(table);
@@ -142,7 +142,18 @@ final class RawSignature {
 
   private Operand<TFloat32> cells(String column) {
     return numberInputs.computeIfAbsent(
-        keys.get(column), key -> input(key, TFloat32.class, Shape.of(-1)));
+        keys.get(column), key -> blanked(column, input(key, TFloat32.class, Shape.of(-1))));
+  }
+
+  /** Turns a column's placeholders into NaN. */
+  private Operand<TFloat32> blanked(String column, Operand<TFloat32> given) {
+    Operand<TFloat32> cells = given;
+    for (double value : annotations.treatment().placeholdersOf(column)) {
+      cells =
+          tf.select(
+              tf.math.equal(cells, tf.constant((float) value)), tf.constant(Float.NaN), cells);
+    }
+    return cells;
   }
 
   private Operand<TFloat32> mark(String column) {
@@ -161,7 +172,7 @@ final class RawSignature {
     return tf.dtypes.cast(
         tf.math.equal(
             cells,
-            constantWords.contains(column.name())
+            annotations.constantWords().contains(column.name())
                 ? cells
                 : tf.array(column.categories().toArray(String[]::new))),
         TFloat32.class);

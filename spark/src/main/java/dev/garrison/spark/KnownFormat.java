@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 enum KnownFormat {
   INDEX("spark.json", 1),
   RUN("run.json", 8),
-  SCHEMA("schema.json", 5),
+  SCHEMA("schema.json", 6),
   OUTCOME("outcome.json", 4);
 
   final String file;

@@ -40,7 +40,7 @@ public enum StoredFormat {
   /** A server's {@code status.json}. */
   STATUS(1),
   /** A schema's JSON. */
-  SCHEMA(5),
+  SCHEMA(6),
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
   SITES(1),
   /** A run's {@code outcome.json}. */
@@ -58,7 +58,7 @@ public enum StoredFormat {
   TEXT_FALLBACK(2),
 
   /** A table's summary. */
-  SUMMARY(2),
+  SUMMARY(3),
 
   /** The leaderboard's {@code results.json}. */
   LEADERBOARD(2);

@@ -20,9 +20,9 @@ public final class LeakReview {
    * A reason to test on the latest rows.
    *
    * @param column for {@code split-by}; empty if {@code split:latest} finds the order by itself
-   * @param doubt says so, and is among the {@link #doubts}
+   * @param finding a clause that says what shows the order
    */
-  public record TimeOrder(Optional<String> column, String doubt) {}
+  public record TimeOrder(Optional<String> column, String finding) {}
 
   private final List<String> doubts = new ArrayList<>();
   private final List<TableNote> warnings = new ArrayList<>();
@@ -128,7 +128,7 @@ public final class LeakReview {
                     column.map(name -> " and " + ReaderArgument.of("split-by", name)).orElse(""),
                     split.inPlaceOf(true)));
     doubts.add(doubt);
-    timeOrder = Optional.of(new TimeOrder(column, doubt));
+    timeOrder = Optional.of(new TimeOrder(column, finding));
   }
 
   /**
@@ -165,7 +165,6 @@ public final class LeakReview {
    */
   public void checkColumns(RawTable table, Set<String> keys) {
     explained.addAll(keys);
-    Subtotals.doubt(table).ifPresent(doubts::add);
     warnings.addAll(LabelLeaks.warnings(table, explained));
     NumberedCodes found = NumberedCodes.in(table, explained);
     codes = found.named();
@@ -202,6 +201,11 @@ public final class LeakReview {
                   "%s seems to number items that several sources describe, so a model may be scored on items that it has seen; keep them together with %s%s"
                       .formatted(column, column.argument("split-by"), replacedByGroups)));
     }
+  }
+
+  /** Returns whether the inputs follow a label of whole numbers as they would follow codes. */
+  public static boolean labelActsAsCodes(RawTable table) {
+    return NumberedCodes.inLabel(table);
   }
 
   /** Returns whether rows repeat each other's inputs more often than chance explains. */

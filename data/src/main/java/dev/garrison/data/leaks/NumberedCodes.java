@@ -1,6 +1,7 @@
 package dev.garrison.data.leaks;
 
 import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
@@ -8,6 +9,7 @@ import dev.garrison.experiments.schema.TableLimits;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.DoubleStream;
 
@@ -74,6 +76,27 @@ record NumberedCodes(List<String> named, List<TableNote> warnings) {
       }
     }
     return new NumberedCodes(named, warnings);
+  }
+
+  /** Judges the label by the input that it tells most about. */
+  static boolean inLabel(RawTable table) {
+    int[] rows = table.spread(MOST_ROWS);
+    double[] values = table.values(table.label(), rows);
+    Optional<Dependence> closest = Optional.empty();
+    double most = 0;
+    for (RawColumn column : Iterables.limit(table.inputs(), MOST_COLUMNS)) {
+      double[] cells = table.values(column, rows);
+      Dependence input =
+          new Dependence(rows.length, k -> cells[k], column.isCategory(), rows.length);
+      double effect = column.type() == RawColumn.Type.TEXT ? 0 : input.onCategories(k -> values[k]);
+      if (effect > most) {
+        most = effect;
+        closest = Optional.of(input);
+      }
+    }
+    return closest.isPresent()
+        && commonValues(values) >= LEAST_VALUES
+        && actAsCategories(values, Series.distinct(values), closest.get());
   }
 
   /** The number of equally common values with the same chance that two rows agree. */

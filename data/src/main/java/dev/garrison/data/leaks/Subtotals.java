@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  * Finds the rows that hold the sums of other rows, wherever they are. A word like "total" is
  * neither needed nor enough, since there are total losses too: the numbers have to add up.
  */
-final class Subtotals {
+public final class Subtotals {
   private static final Pattern TOTAL =
       Pattern.compile(
           "(?iu)(?<!\\p{L})((sub|sous)?tota(l|ls|le|ux|al)|sum|suma|somme|итого|всего)(?!\\p{L})|summe|gesamt|ergebnis|[合小总總][計计]");
@@ -37,7 +37,12 @@ final class Subtotals {
   private static final double WITHOUT_WORD = 1e-5;
   private static final double LEAST_COVERED = 0.8;
 
-  private record Found(RawColumn column, BitSet rows) {}
+  /**
+   * The rows of totals.
+   *
+   * @param text a clause that names their lines, and the column that proves them
+   */
+  public record Found(BitSet rows, String text) {}
 
   private final RawTable table;
   private final List<RawColumn> numbers;
@@ -53,11 +58,12 @@ final class Subtotals {
     categories = table.inputs().stream().filter(RawColumn::isCategory).limit(MOST_COLUMNS).toList();
   }
 
-  static Optional<String> doubt(RawTable table) {
-    return new Subtotals(table).doubt();
+  /** Returns the largest set of rows that some column proves to be totals. */
+  public static Optional<Found> find(RawTable table) {
+    return new Subtotals(table).find();
   }
 
-  private Optional<String> doubt() {
+  private Optional<Found> find() {
     BitSet named = named();
     List<int[]> groupings =
         table.size() > MOST_GROUPED_ROWS
@@ -76,25 +82,23 @@ final class Subtotals {
               groupings.stream()
                   .flatMap(words -> Stream.of(ofOneWord(values, words), ofEachWord(values, words))))
           .filter(rows -> !rows.isEmpty())
-          .forEach(rows -> all.add(new Found(column, rows)));
+          .forEach(rows -> all.add(new Found(rows, describe(column, rows))));
     }
-    return all.stream()
-        .max(Comparator.comparingInt(found -> found.rows().cardinality()))
-        .map(this::describe);
+    return all.stream().max(Comparator.comparingInt(found -> found.rows().cardinality()));
   }
 
-  private String describe(Found found) {
-    int count = found.rows().cardinality();
-    return "%s %s%s %s the sums of other rows, as in %s, which distorts the model and its scores; delete such totals and subtotals"
+  private String describe(RawColumn column, BitSet rows) {
+    int count = rows.cardinality();
+    return "%s %s%s %s the sums of other rows, as in %s"
         .formatted(
             count == 1 ? "line" : "lines",
-            found.rows().stream()
+            rows.stream()
                 .limit(LISTED)
                 .mapToObj(row -> Long.toString(table.lines().get(row)))
                 .collect(Collectors.joining(", ")),
             count > LISTED ? " and " + (count - LISTED) + " more" : "",
             count == 1 ? "holds" : "hold",
-            found.column());
+            column);
   }
 
   /** The rows that have a word for a total. */

@@ -1,5 +1,6 @@
 package dev.garrison.data.splits;
 
+import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.Seed;
 import dev.garrison.data.sources.SourcePacking;
@@ -118,10 +119,18 @@ public final class HeldOut {
   public static HeldOut byKey(int size, IntToLongFunction keys, double share, Seed seed) {
     return new HeldOut(
         size,
-        IntStream.range(0, size)
-            .filter(
-                index ->
-                    Draws.uniform(seed.derive("key", keys.applyAsLong(index)).random()) < share));
+        IntStream.range(0, size).filter(index -> draw(keys.applyAsLong(index), seed) < share));
+  }
+
+  /** Like {@link #byKey}, but an empty part gets the example that came nearest to it. */
+  public static HeldOut inBothParts(long[] keys, double share, Seed seed) {
+    double[] draws = LongStream.of(keys).mapToDouble(key -> draw(key, seed)).toArray();
+    double limit = Math.min(Math.max(share, Math.nextUp(Doubles.min(draws))), Doubles.max(draws));
+    return new HeldOut(keys.length, IntStream.range(0, keys.length).filter(k -> draws[k] < limit));
+  }
+
+  private static double draw(long key, Seed seed) {
+    return Draws.uniform(seed.derive("key", key).random());
   }
 
   /**

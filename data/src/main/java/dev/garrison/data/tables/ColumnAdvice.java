@@ -99,7 +99,16 @@ final class ColumnAdvice {
     List<String> merged = field.vocabulary().merged();
     if (!merged.isEmpty()) {
       notes.add(
-          TableNote.ofColumn(Harm.NONE, field.name(), "%s: reads %s", field, Notes.some(merged)));
+          TableNote.ofColumn(
+              Harm.NONE,
+              field.name(),
+              "%s: reads %s%s",
+              field,
+              Notes.some(merged),
+              field
+                  .argument(Kind.CATEGORY)
+                  .within("; %s keeps upper and lower case apart")
+                  .onlyIf(field.vocabulary().mergedCases())));
     }
     List<String> pairs =
         words.stream()

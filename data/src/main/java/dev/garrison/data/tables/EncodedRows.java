@@ -117,6 +117,21 @@ final class EncodedRows implements Dataset {
         Iterables.concat(list.subList(0, index), list.subList(index + 1, list.size())));
   }
 
+  /** Returns the rows' lines, keys and sources, which take little memory. */
+  Rows withoutValues() {
+    return new Rows(
+        List.of(),
+        examples.lines(),
+        examples.keys(),
+        examples.times(),
+        examples.sources(),
+        List.of());
+  }
+
+  Notes notes() {
+    return notes;
+  }
+
   Schema tableSchema() {
     return schema;
   }

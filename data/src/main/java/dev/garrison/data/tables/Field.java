@@ -45,6 +45,7 @@ final class Field {
   private boolean marksGaps;
   private final Set<String> markers = new LinkedHashSet<>();
   private final Extremes extremes = new Extremes();
+  private final Set<Double> placeholders = new LinkedHashSet<>();
   private long gaps;
 
   private long unknown;
@@ -167,6 +168,19 @@ final class Field {
       }
     }
     return lacks;
+  }
+
+  /** The values that {@link PlaceholderCells} turns into missing ones. */
+  Set<Double> placeholders() {
+    return placeholders;
+  }
+
+  void addPlaceholders(List<Double> values) {
+    placeholders.addAll(values);
+  }
+
+  void countGap() {
+    gaps++;
   }
 
   /** Shows the row's cell to the parser, unless it is missing. */

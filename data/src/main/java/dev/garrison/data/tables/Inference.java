@@ -41,7 +41,7 @@ final class Inference {
   private static final int MIN_PROSE_VALUES = 100;
 
   /** Fewer missing cells teach a model nothing. */
-  private static final int MARKED_FROM = 5;
+  static final int MARKED_FROM = 5;
 
   private final TableFile file;
   private final TableRequest request;
@@ -311,7 +311,7 @@ final class Inference {
               names.get(names.resolve("split-by", options.splitBy().get(), names.size() - 1)),
               "the key by which the rows are split");
     } else if (request.testFile().isEmpty()) {
-      search.tell(keys.stream().filter(KeyColumn::repeats).toList(), options);
+      search.tell(keys, options);
     }
   }
 
@@ -758,9 +758,11 @@ final class Inference {
                           names.get(k),
                           Notes.quoted(cell))));
     }
-    Field field =
-        Field.ofWords(
-            k, names.get(k), missing.inWords(usual), new Vocabulary(file.format().literal()), true);
+    boolean ignoresCase =
+        isLabel && options.acts() && !request.listed(Kind.CATEGORY, names).contains(k);
+    Vocabulary vocabulary =
+        ignoresCase ? Vocabulary.ignoringCase() : new Vocabulary(file.format().literal());
+    Field field = Field.ofWords(k, names.get(k), missing.inWords(usual), vocabulary, true);
     Set<Integer> kept = categories.get(k);
     if (kept != null) {
       field.learnOnly(word -> kept.contains(word.hashCode()));

@@ -4,8 +4,10 @@ import com.google.common.base.Suppliers;
 import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.leaks.Dependence;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -34,6 +36,17 @@ final class KeySearch {
             .toList();
   }
 
+  /** Considers the columns that a schema does not use, or none. */
+  static KeySearch beside(
+      TableFile file, Fields fields, boolean searches, Optional<SourceColumn> source) {
+    BitSet unused = new BitSet();
+    unused.set(0, searches ? file.names().size() : 0);
+    fields.all().forEach(field -> unused.clear(field.position()));
+    source.ifPresent(column -> unused.clear(column.position()));
+    return new KeySearch(
+        file, fields.label().position(), unused.stream().filter(k -> !file.isNested(k)));
+  }
+
   void add(Row row) {
     if (rows < MOST_ROWS && !columns.isEmpty()) {
       rows++;
@@ -53,8 +66,12 @@ final class KeySearch {
         .toList();
   }
 
-  /** Records keys, and warns that a split which ignores the first flatters the model. */
-  void tell(List<KeyColumn> keys, TableOptions options) {
+  /**
+   * Records the keys that repeat, and warns that a split which ignores the first flatters the
+   * model.
+   */
+  void tell(List<KeyColumn> found, TableOptions options) {
+    List<KeyColumn> keys = found.stream().filter(KeyColumn::repeats).toList();
     for (KeyColumn key : keys) {
       String name = file.names().get(key.position());
       file.notes().findings().addKey(new TableFindings.Key(name, key.groups()));

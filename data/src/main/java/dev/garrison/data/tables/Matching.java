@@ -318,7 +318,10 @@ final class Matching {
           .filter(row -> !lacks.test(row.cell(position)))
           .forEach(parser::observe);
     }
-    return Field.ofValues(position, name, date ? Kind.DATE : Kind.NUMBER, lacks, parser, false);
+    Field field =
+        Field.ofValues(position, name, date ? Kind.DATE : Kind.NUMBER, lacks, parser, false);
+    field.addPlaceholders(annotations.treatment().placeholdersOf(name));
+    return field;
   }
 
   private Field words(String name, List<String> known, Predicate<String> usual) {

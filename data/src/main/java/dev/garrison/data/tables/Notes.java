@@ -106,6 +106,13 @@ final class Notes {
     }
   }
 
+  /** Takes back a note that is still held. */
+  void withdraw(TableNote note) {
+    said.remove(about(note.text()));
+    findings.remove(note);
+    pending.remove(note);
+  }
+
   /** Holds all notes back until the matching {@link #release}. Calls may be nested. */
   void hold() {
     holds++;

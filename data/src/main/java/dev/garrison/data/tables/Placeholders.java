@@ -3,18 +3,19 @@ package dev.garrison.data.tables;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
+import dev.garrison.experiments.schema.Treatment;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/**
- * Warns of a number like -999, or a date like 9999-12-31, that probably stands for a missing value.
- */
+/** Finds a number like -999, or a date like 9999-12-31, that stands for a missing value. */
 final class Placeholders {
   /** Among fewer different values, a negative one may be a code like the others. */
   private static final int MANY = 20;
@@ -22,10 +23,52 @@ final class Placeholders {
   private static final int FEW = 3;
   private static final Pattern NINES = Pattern.compile("-?9{2,}");
 
+  /**
+   * A placeholder in one column.
+   *
+   * @param count of its rows
+   * @param sources of its rows
+   * @param listed as {@code missing-values} would list it
+   * @param evidence a clause that names the column, the cell and the other cells' range
+   */
+  record Found(
+      Field field, double value, int count, List<String> sources, String listed, String evidence) {
+    void tell(Notes notes) {
+      notes.add(
+          TableNote.ofColumn(
+              Harm.NONE,
+              field.name(),
+              "%s, so it counts as missing; %s keeps it",
+              evidence,
+              field.argument(field.kind())));
+    }
+
+    void warn(Fields fields, Notes notes) {
+      notes.findings().addPlaceholder(field.name(), value);
+      notes.add(
+          TableNote.ofColumn(
+              Harm.MISREAD,
+              field.name(),
+              "%s; if it stands for a missing value, say %s and missing:mean",
+              evidence,
+              fields.missingValuesWith(listed)));
+    }
+  }
+
   private Placeholders() {}
 
+  /** Warns of those in rows that cannot change how a model reads them. */
+  static void check(Fields fields, Rows rows, Notes notes, Treatment recorded) {
+    for (Found found : find(fields, rows)) {
+      if (!recorded.keepsAll(found.field().name())) {
+        found.warn(fields, notes);
+      }
+    }
+  }
+
   /** Looks at the least and the greatest value of each column of numbers or dates. */
-  static void check(Fields fields, Rows rows, Notes notes) {
+  static List<Found> find(Fields fields, Rows rows) {
+    List<Found> found = new ArrayList<>();
     double[] values = new double[rows.size()];
     for (int k = 0; k < fields.all().size(); k++) {
       Field field = fields.all().get(k);
@@ -34,18 +77,18 @@ final class Placeholders {
         Arrays.setAll(values, row -> rows.values().get(row)[column]);
         DoubleSummaryStatistics all =
             DoubleStream.of(values).filter(Double::isFinite).summaryStatistics();
-        check(fields, field, rows, values, all.getMin(), notes);
-        check(fields, field, rows, values, all.getMax(), notes);
+        judge(field, rows, values, all.getMin()).ifPresent(found::add);
+        judge(field, rows, values, all.getMax()).ifPresent(found::add);
       }
     }
+    return found;
   }
 
   /** Zero is never named, since it is the commonest real value of counts and amounts. */
-  private static void check(
-      Fields fields, Field field, Rows rows, double[] values, double extreme, Notes notes) {
+  private static Optional<Found> judge(Field field, Rows rows, double[] values, double extreme) {
     boolean date = field.kind() == Kind.DATE;
     if ((extreme == 0 && !date) || Double.isInfinite(extreme)) {
-      return;
+      return Optional.empty();
     }
     // A mapping may have converted the value, but missing-values is compared with the cell
     String cell = field.extremes().cell(extreme);
@@ -75,27 +118,25 @@ final class Placeholders {
             ? MissingValues.isPlaceholderDate(cell)
             : NINES.matcher(Long.toString((long) extreme)).matches()
                 || NINES.matcher(listed).matches();
-    if ((apart || loneNegative) && (recurs || usual)) {
-      List<String> sources =
-          IntStream.range(0, values.length)
-              .filter(row -> values[row] == extreme)
-              .mapToObj(rows::source)
-              .distinct()
-              .toList();
-      notes.findings().addPlaceholder(field.name(), extreme);
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              field.name(),
-              "%s: %s fills %d of %d rows%s, and the others lie from %s to %s; if it stands for a missing value, say %s and missing:mean",
-              field,
-              Escape.excerpt(cell),
-              count,
-              values.length,
-              sources.contains("") ? "" : ", from " + Notes.sources(sources),
-              field.show(others.getMin()),
-              field.show(others.getMax()),
-              fields.missingValuesWith(listed)));
+    if (!(apart || loneNegative) || !(recurs || usual)) {
+      return Optional.empty();
     }
+    List<String> sources =
+        IntStream.range(0, values.length)
+            .filter(row -> values[row] == extreme)
+            .mapToObj(rows::source)
+            .distinct()
+            .toList();
+    String evidence =
+        "%s: %s fills %d of %d rows%s, and the others lie from %s to %s"
+            .formatted(
+                field,
+                Escape.excerpt(cell),
+                count,
+                values.length,
+                sources.contains("") ? "" : ", from " + Notes.sources(sources),
+                field.show(others.getMin()),
+                field.show(others.getMax()));
+    return Optional.of(new Found(field, extreme, count, sources, listed, evidence));
   }
 }

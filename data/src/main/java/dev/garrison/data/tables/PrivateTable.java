@@ -154,7 +154,7 @@ public final class PrivateTable {
       PrivateRows read = new PrivateRows(file, schema, fields, options.splitBy(), unit);
       Rows usable = read.usable(read.all());
       fields.compareUnits(annotations);
-      Placeholders.check(fields, usable, own);
+      Placeholders.check(fields, usable, own, annotations.treatment());
       Outliers.check(fields, usable, own);
       file.warnOfUnusedValues();
       misfits.add(schema, annotations, fields, usable, own);

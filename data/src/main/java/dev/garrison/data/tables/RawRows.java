@@ -40,6 +40,7 @@ final class RawRows {
   private final ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
   private final ImmutableLongArray.Builder keys = ImmutableLongArray.builder();
   private final Mistakes mistakes;
+  private final PlaceholderCells placeholders;
   private Optional<SourceColumn> source = Optional.empty();
   private long sparseBytes;
   private long dropped;
@@ -56,6 +57,7 @@ final class RawRows {
     this.hashes = hashes;
     notes = file.notes();
     mistakes = new Mistakes(file, fields);
+    placeholders = new PlaceholderCells(fields);
     lacking = new boolean[fields.all().size()];
   }
 
@@ -126,16 +128,13 @@ final class RawRows {
     new Fields(fields.inputs(), fields.ignored()).tell(notes, missing == TableInputs.Missing.MEAN);
     fields.label().tellUnknown(notes);
     warnOfSkippedCells();
-    Rows read =
-        new Rows(
-            rows,
-            lines.build(),
-            keys.build(),
-            ImmutableDoubleArray.of(),
-            source.map(SourceColumn::finish),
-            sparse);
-    Placeholders.check(fields, read, notes);
-    return read;
+    return new Rows(
+        rows,
+        lines.build(),
+        keys.build(),
+        ImmutableDoubleArray.of(),
+        source.map(SourceColumn::finish),
+        sparse);
   }
 
   private void warnOfSkippedCells() {
@@ -231,8 +230,22 @@ final class RawRows {
     }
     if (first != null) {
       throw first;
+    } else if (usable && placeholders.blank(values)) {
+      return unlessLost(values);
     }
     return usable ? Optional.of(values) : Optional.empty();
+  }
+
+  /** A row with a placeholder is never refused, since its cells are as the schema expects them. */
+  private Optional<double[]> unlessLost(double[] values) {
+    if (missing == TableInputs.Missing.DROP) {
+      dropped++;
+    } else if (Double.isNaN(values[values.length - 1])) {
+      unlabelled++;
+    } else {
+      return Optional.of(values);
+    }
+    return Optional.empty();
   }
 
   private void skip(Field field, Mistake mistake) {

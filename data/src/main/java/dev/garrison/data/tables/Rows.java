@@ -4,8 +4,10 @@ import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.experiments.RowSources;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -62,7 +64,9 @@ record Rows(
   /** Some of the rows, which share their values with these. */
   Rows only(int[] indices) {
     return new Rows(
-        IntStream.of(indices).mapToObj(values::get).toList(),
+        IntStream.of(indices)
+            .mapToObj(values::get)
+            .collect(Collectors.toCollection(ArrayList::new)),
         ImmutableLongArray.copyOf(IntStream.of(indices).mapToLong(lines::get)),
         keys.isEmpty()
             ? keys

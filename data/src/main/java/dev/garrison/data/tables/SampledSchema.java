@@ -7,6 +7,7 @@ import dev.garrison.data.votes.Vote;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.experiments.schema.Treatment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,11 +52,16 @@ public final class SampledSchema {
         vote,
         origin,
         false,
-        (file, fields, rows) -> {
-          SchemaFit fit = new SchemaFit(file, fields, request, rows.values(), rows.values(), true);
+        (file, cleaned) -> {
+          Rows rows = cleaned.withMarks().rows();
+          SchemaFit fit =
+              new SchemaFit(file, cleaned.fields(), request, rows.values(), rows.values(), true);
           rows.sources().ifPresent(fit::bySource);
           Schema schema = fit.schema();
-          return fit.annotations().withConstantWords(Set.of()).toJson(schema);
+          return fit.annotations()
+              .withConstantWords(Set.of())
+              .withTreatment(cleaned.treatment())
+              .toJson(schema);
         });
   }
 
@@ -70,11 +76,11 @@ public final class SampledSchema {
         vote,
         ShardOrigin.FILES,
         true,
-        (file, fields, rows) -> Summarizer.of(file, fields, rows, request, 1));
+        (file, cleaned) -> Summarizer.of(file, cleaned, request, 1));
   }
 
   private interface Fit<T> {
-    T of(TableFile file, Fields fields, Rows rows);
+    T of(TableFile file, Cleaning cleaned);
   }
 
   private static <T> T fromSample(
@@ -119,10 +125,16 @@ public final class SampledSchema {
       Fields fields = (summarizes ? inference.ofSummary() : inference).fields();
       file.checkConversions(fields);
       Rows rows = readable(file, fields, request, SourceColumn.of(file, options, row -> false));
-      Placeholders.check(fields, rows, notes);
-      new TableReview(options, fields, Optional.of(inference), notes).ofColumns(rows);
-      Outliers.check(fields, rows, notes);
-      return fit.of(file, fields, rows);
+      // Shards are streamed with all their rows
+      Cleaning cleaned =
+          new Cleaning(file, request, options, Treatment.NONE, fields, rows)
+              .ofTotals(false)
+              .ofPlaceholders(request.missing());
+      TableReview review = new TableReview(options, fields, Optional.of(inference), notes);
+      review.ofLabel(cleaned.rows(), request);
+      review.ofColumns(cleaned.rows());
+      Outliers.check(fields, cleaned.rows(), notes);
+      return fit.of(file, cleaned);
     }
   }
 

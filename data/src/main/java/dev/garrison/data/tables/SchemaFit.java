@@ -5,7 +5,6 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.math.DoubleMath;
 import com.google.common.math.Stats;
-import com.google.common.primitives.Ints;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.experiments.RowSources;
@@ -195,7 +194,13 @@ final class SchemaFit {
     if (field.kind() == Kind.NUMBER) {
       return new Label.Value(field.name(), numeric(k, values(k)).scaling());
     }
-    List<String> words = field.vocabulary().words();
+    // The vocabulary also has the words of rows that were left out
+    List<String> words =
+        all.stream()
+            .mapToInt(row -> (int) row[k])
+            .distinct()
+            .mapToObj(field.vocabulary().words()::get)
+            .toList();
     if (words.size() < 2) {
       throw notes.refusal(
           "%s: all rows are of class %s, at least 2 classes are needed; name another column as label, or add rows of another class"
@@ -217,21 +222,24 @@ final class SchemaFit {
     List<String> words = field.vocabulary().words();
     int[] numbers =
         words.stream().mapToInt(new Vocabulary(order, file.format().literal())::find).toArray();
-    int unseen = Ints.indexOf(numbers, Vocabulary.UNKNOWN);
-    if (unseen >= 0) {
+    Optional<String> unseen = Optional.empty();
+    for (double[] row : all) {
+      if (!Double.isNaN(row[k])) {
+        int word = (int) row[k];
+        row[k] = numbers[word] == Vocabulary.UNKNOWN ? Double.NaN : numbers[word];
+        if (unseen.isEmpty() && Double.isNaN(row[k])) {
+          unseen = Optional.of(words.get(word));
+        }
+      }
+    }
+    if (unseen.isPresent()) {
       notes.add(
           TableNote.ofColumn(
               Harm.MINOR,
               field.name(),
               "%s: test rows have words that no training row has, such as %s; they count as none",
               field,
-              Notes.quoted(words.get(unseen))));
-    }
-    for (double[] row : all) {
-      if (!Double.isNaN(row[k])) {
-        int number = numbers[(int) row[k]];
-        row[k] = number == Vocabulary.UNKNOWN ? Double.NaN : number;
-      }
+              Notes.quoted(unseen.get())));
     }
   }
 

@@ -12,15 +12,16 @@ import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.experiments.schema.Treatment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -29,50 +30,81 @@ import org.apache.logging.log4j.Logger;
 public final class SiteTable {
   private static final Logger LOG = LogManager.getLogger();
 
-  private SiteTable() {}
+  private final SchemaAnnotations annotations;
+  private final Optional<Path> remembered;
 
-  /** The same, but if {@code tolerated} is present, it gets such columns' names after a warning. */
+  /** These two belong to the last reading. The loader is null until a reading has begun. */
+  private TableLoader loader;
+
+  private Optional<SplitMemory> memory = Optional.empty();
+
+  private SiteTable(SchemaAnnotations annotations, Optional<Path> remembered) {
+    this.annotations = annotations;
+    this.remembered = remembered;
+  }
+
+  /**
+   * Reads and splits a table, in the same way at a real site and in a rehearsal.
+   *
+   * @param accept the columns that may be far off the schema, like {@code a+b}
+   * @param home remembers the default split
+   * @param stops whether another such column is refused, or only warned of
+   */
   public static Table load(
       TableRequest request,
       TableOptions options,
       SchemaAnnotations annotations,
       Optional<String> accept,
       Optional<Path> home,
-      Optional<Consumer<String>> tolerated) {
-    boolean splitIsChosen =
-        request.testFile().isPresent() || options.split().isPresent() || options.hashes();
-    Optional<SplitMemory> memory =
-        home.filter(dir -> !splitIsChosen)
-            .map(dir -> new SplitMemory(dir.resolve("split.json"), request));
-    TableLoader loader = new TableLoader(request, options, memory);
+      boolean stops) {
+    SiteTable site = new SiteTable(annotations, home.map(dir -> dir.resolve("split.json")));
     try {
-      Table table = loader.load(annotations);
+      Table table = site.split(request, options);
       Set<String> accepted =
           accept
               .map(list -> columns(list, table.schema(), new Notes(request.file())))
               .orElse(Set.of());
-      Map<String, String> farOff = loader.misfits().farOff();
-      loader.misfits().warnExceptOf(Sets.union(accepted, farOff.keySet()));
-      check(farOff, accepted, home.isPresent() && tolerated.isEmpty());
-      tolerated.ifPresent(Sets.difference(farOff.keySet(), accepted)::forEach);
+      ColumnMisfits misfits = site.loader.misfits();
+      misfits.warnExceptOf(Sets.union(accepted, misfits.farOff().keySet()));
+      Optional<String> problem = problem(misfits.farOff(), accepted);
+      if (stops && problem.isPresent()) {
+        throw new UserException(problem.get());
+      }
+      problem.ifPresent(LOG::warn);
       warnOfUnscaled(table, request);
-      if (memory.isPresent()) {
-        memory.get().save();
+      if (site.memory.isPresent()) {
+        site.memory.get().save();
       }
       return table;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } finally {
-      loader.log();
+      if (site.loader != null) {
+        site.loader.log();
+      }
     }
   }
 
-  private static void check(Map<String, String> misfits, Set<String> accepted, boolean stops) {
-    Optional<String> problem = problem(misfits, accepted);
-    if (stops && problem.isPresent()) {
-      throw new UserException(problem.get());
+  /** A split that the home remembers stays, and a server's schema has no say in it. */
+  private Table split(TableRequest request, TableOptions options) {
+    if (options.splitBy().isPresent()
+        || request.testFile().isPresent()
+        || remembered.filter(Files::exists).isPresent()) {
+      return read(request, options).table();
     }
-    problem.ifPresent(text -> LOG.warn("{} (a site with a limit would stop here)", text));
+    Table table = new SplitChoice(request, options, this::read).table(Treatment.NONE).table();
+    for (String reason : TableFindings.of(table.train()).orElseThrow().chosenSplit().reasons()) {
+      new Notes(request.file()).info("chose " + reason);
+    }
+    return table;
+  }
+
+  private UnloggedTable read(TableRequest request, TableOptions options) {
+    boolean isDefault =
+        request.testFile().isEmpty() && options.split().isEmpty() && !options.hashes();
+    memory = remembered.filter(file -> isDefault).map(file -> new SplitMemory(file, request));
+    loader = new TableLoader(request, options, memory);
+    return loader.unlogged(annotations);
   }
 
   static Optional<String> problem(Map<String, String> misfits, Set<String> accepted) {

@@ -24,7 +24,7 @@ import java.util.stream.IntStream;
 
 /**
  * Keeps a site's rows on their side of the test split. A table that is seen for the first time is
- * split at random, as in a rehearsal; rows that come later go by their hash. Used once.
+ * split as in a rehearsal; rows that come later go by their hash. Used once.
  */
 final class SplitMemory {
   private static final StoredJson<Stored> JSON =
@@ -44,7 +44,7 @@ final class SplitMemory {
   private final Path file;
   private final TableRequest request;
 
-  /** Whether a row is for tests. Equal rows have an entry each, since a random split parts them. */
+  /** Whether a row is for tests. Equal rows have an entry each, since the split may part them. */
   private final ListMultimap<Long, Boolean> sides =
       MultimapBuilder.linkedHashKeys().arrayListValues(1).build();
 
@@ -55,7 +55,7 @@ final class SplitMemory {
     this.request = request;
   }
 
-  HeldOut divide(ImmutableLongArray keys, HeldOut atRandom, Seed seed, Notes notes) {
+  HeldOut divide(ImmutableLongArray keys, HeldOut first, Seed seed, Notes notes) {
     JSON.find(file).ifPresent(stored -> recall(stored, notes));
     remembered = sides.size();
     boolean known = keys.stream().anyMatch(sides::containsKey);
@@ -65,7 +65,7 @@ final class SplitMemory {
     }
     BitSet test = new BitSet();
     IntStream.of(
-            (known ? HeldOut.byKey(keys.length(), keys::get, request.testShare(), seed) : atRandom)
+            (known ? HeldOut.byKey(keys.length(), keys::get, request.testShare(), seed) : first)
                 .held())
         .forEach(test::set);
     Multiset<Long> seen = HashMultiset.create();

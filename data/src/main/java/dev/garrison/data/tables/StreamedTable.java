@@ -136,6 +136,7 @@ public final class StreamedTable {
               Optional.empty(),
               sourceColumn.flatMap(name -> SourceColumn.ifPresent(file, name)),
               row -> {});
+      Placeholders.check(fields, rows, notes, annotations.treatment());
       // Spark's own files come from the training table, whose audit names a source in another unit
       if (sourceColumn.isEmpty()
           || FileFormat.of(path).filter(BinaryFormat.class::isInstance).isEmpty()) {

@@ -1,5 +1,7 @@
 package dev.garrison.data.tables;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.math.Stats;
@@ -13,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
@@ -24,8 +25,9 @@ final class Summarizer {
 
   private Summarizer() {}
 
-  static TableSummary of(
-      TableFile file, Fields fields, Rows rows, TableRequest request, int minCount) {
+  static TableSummary of(TableFile file, Cleaning cleaned, TableRequest request, int minCount) {
+    Fields fields = cleaned.fields();
+    Rows rows = cleaned.rows();
     Notes notes = file.notes();
     if (!file.names().hasHeader()) {
       throw notes.refusal(
@@ -60,22 +62,25 @@ final class Summarizer {
     }
     ColumnSummary label = columns.remove(columns.size() - 1);
     empty(file, fields, request).map(ColumnSummary::withheld).forEach(columns::add);
+    ImmutableListMultimap.Builder<String, Double> placeholders = ImmutableListMultimap.builder();
+    for (Placeholders.Found found : cleaned.blanked()) {
+      if (found.count() >= minCount) {
+        placeholders.put(found.field().name(), found.value());
+      }
+    }
     return new TableSummary(
         rows.size(),
         minCount,
         columns,
         label,
-        request.missingValues().or(() -> MissingValues.withPlaceholderDates(fields.markers())));
+        request.missingValues().or(() -> MissingValues.withPlaceholderDates(fields.markers())),
+        Maps.transformValues(placeholders.build().asMap(), ImmutableList::copyOf));
   }
 
   /** A site can train with a column that it has left empty, so the merge has to hear of it. */
   private static Stream<String> empty(TableFile file, Fields fields, TableRequest request) {
     ColumnNames names = file.names();
-    Set<Integer> dropped =
-        Stream.ofNullable(request.kinds().get(Kind.DROP))
-            .flatMap(list -> names.split(list).stream())
-            .map(name -> names.resolve("drop", name, names.size() - 1))
-            .collect(Collectors.toSet());
+    Set<Integer> dropped = request.listed(Kind.DROP, names);
     Predicate<String> missing = new MissingValues(request.missingValues(), false).inNumbers();
     return fields.ignored().stream()
         .flatMap(name -> names.find(name).stream())

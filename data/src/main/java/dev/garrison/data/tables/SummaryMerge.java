@@ -5,6 +5,9 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Maps;
+import com.google.common.collect.Multiset;
+import com.google.common.collect.Sets;
+import com.google.common.collect.TreeMultiset;
 import com.google.common.math.Quantiles;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
@@ -15,14 +18,17 @@ import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.experiments.schema.Treatment;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -38,6 +44,7 @@ public final class SummaryMerge {
   private final int quorum;
   private final BiFunction<List<ColumnSummary>, Integer, ColumnMerge> merges;
   private final Map<String, String> units = new HashMap<>();
+  private final Map<String, ImmutableList<Double>> placeholders = new HashMap<>();
   private final List<List<String>> overview = new ArrayList<>();
   private final Schema schema;
 
@@ -157,6 +164,12 @@ public final class SummaryMerge {
         .filter(Column.Numeric.class::isInstance)
         .flatMap(numeric -> merge.unit())
         .ifPresent(unit -> units.put(merge.name(), unit));
+    Multiset<Double> votes = TreeMultiset.create();
+    sites.values().forEach(site -> site.placeholdersOf(merge.name()).forEach(votes::add));
+    Set<Double> agreed = Sets.filter(votes.elementSet(), value -> votes.count(value) > f);
+    if (!agreed.isEmpty()) {
+      placeholders.put(merge.name(), ImmutableList.copyOf(agreed));
+    }
     overview.add(
         List.of(
             Escape.excerpt(merge.name()) + role,
@@ -175,6 +188,9 @@ public final class SummaryMerge {
                     merge(
                         labels.stream().filter(one -> one.key().equals(key)).toList(), " (label)"))
             .filter(merged -> !(merged instanceof Column.Text))
+            .map(
+                merged ->
+                    merged instanceof Column.Categorical all ? inOneCase(all, labels) : merged)
             .filter(merged -> merged instanceof Column.Numeric || merged.width() > 1)
             .orElseThrow(
                 () ->
@@ -196,9 +212,29 @@ public final class SummaryMerge {
         : new Label.Classes(column.name(), ((Column.Categorical) column).categories());
   }
 
+  /** Keeps one of the classes that differ only in case, unless over f sites tell them apart. */
+  private Column inOneCase(Column.Categorical label, List<ColumnSummary> reports) {
+    Map<String, String> first = new HashMap<>();
+    ImmutableList.Builder<String> classes = ImmutableList.builder();
+    for (String name : label.categories()) {
+      String other = first.putIfAbsent(name.toLowerCase(Locale.ROOT), name);
+      if (other == null
+          || reports.stream()
+                  .filter(site -> site.categories().keySet().containsAll(List.of(name, other)))
+                  .count()
+              > f) {
+        classes.add(name);
+      }
+    }
+    return new Column.Categorical(label.name(), classes.build());
+  }
+
   /** The text of the schema's file. */
   public String toJson() {
-    return SchemaAnnotations.NONE.withUnits(units).toJson(schema);
+    return SchemaAnnotations.NONE
+        .withUnits(units)
+        .withTreatment(Treatment.of(placeholders))
+        .toJson(schema);
   }
 
   /** Rows of a column's name, and what became of it. */

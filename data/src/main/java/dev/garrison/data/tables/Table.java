@@ -1,9 +1,11 @@
 package dev.garrison.data.tables;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import java.util.function.BiFunction;
 
 /**
  * A table in memory, ready for training. Immutable.
@@ -19,6 +21,25 @@ public record Table(Schema schema, Dataset train, Dataset test, ImmutableList<St
    */
   public static Table load(
       TableRequest request, TableOptions options, SchemaAnnotations annotations) {
-    return new TableLoader(request, options).unlogged(annotations).logged();
+    return read(request, options, annotations).logged();
+  }
+
+  /** The same, with the notes still to be logged. */
+  static UnloggedTable read(
+      TableRequest request, TableOptions options, SchemaAnnotations annotations) {
+    BiFunction<TableRequest, TableOptions, UnloggedTable> reader =
+        (listed, split) -> {
+          TableLoader loader = new TableLoader(listed, split);
+          try {
+            return loader.unlogged(annotations);
+          } catch (UserException refusal) {
+            // The user hears nothing of a split that was only tried
+            if (split.equals(options)) {
+              loader.log();
+            }
+            throw refusal;
+          }
+        };
+    return new SplitChoice(request, options, reader).table(annotations.treatment());
   }
 }

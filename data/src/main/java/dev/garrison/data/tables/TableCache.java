@@ -13,9 +13,6 @@ public final class TableCache {
   @GuardedBy("this")
   private Optional<Entry> last = Optional.empty();
 
-  @GuardedBy("this")
-  private boolean timeIsHarmless;
-
   private record Entry(TableRequest request, TableOptions options, UnloggedTable table) {
     Optional<Entry> under(TableOptions wanted) {
       if (options.equals(wanted)) {
@@ -38,25 +35,14 @@ public final class TableCache {
       TableRequest request, TableOptions options, SchemaAnnotations annotations) {
     // A reading by a schema also depends on the annotations.
     if (request.schema().isPresent()) {
-      return logged(new TableLoader(request, options).unlogged(annotations));
+      return Table.load(request, options, annotations);
     }
     last =
         last.filter(entry -> entry.request().equals(request))
             .flatMap(entry -> entry.under(options));
     if (last.isEmpty()) {
-      last =
-          Optional.of(
-              new Entry(request, options, new TableLoader(request, options).unlogged(annotations)));
+      last = Optional.of(new Entry(request, options, Table.read(request, options, annotations)));
     }
-    return logged(last.get().table());
-  }
-
-  /** Stops the warning about neighbours in time, once a trial has shown that they do no harm. */
-  public synchronized void dropTimeWarning() {
-    timeIsHarmless = true;
-  }
-
-  private synchronized Table logged(UnloggedTable table) {
-    return (timeIsHarmless ? table.withoutTimeWarning() : table).logged();
+    return last.get().table().logged();
   }
 }

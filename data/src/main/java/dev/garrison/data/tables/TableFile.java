@@ -445,12 +445,21 @@ final class TableFile implements AutoCloseable {
           "skipped %s without data (the first in line %d)"
               .formatted(Notes.count(skipped, "row"), firstSkipped));
     }
+    totalsWarning().ifPresent(notes::add);
+  }
+
+  /** Returns a warning if the last row that was read begins with a word for a total. */
+  Optional<TableNote> totalsWarning() {
     String first = last == null ? "" : Iterables.find(last.cells(), cell -> !cell.isEmpty(), "");
-    if (TOTAL.matcher(first).matches()) {
-      notes.warn(
-          "line %d begins with %s and is read as an example; if it holds totals, delete it"
-              .formatted(last.line(), Notes.quoted(first)));
+    if (!TOTAL.matcher(first).matches()) {
+      return Optional.empty();
     }
+    return Optional.of(
+        TableNote.of(
+            Harm.MISREAD,
+            "line %d begins with %s and is read as an example; if it holds totals, delete it",
+            last.line(),
+            Notes.quoted(first)));
   }
 
   /** Refuses a row with too many or too few cells. */

@@ -34,6 +34,15 @@ public final class TableFindings {
     }
   }
 
+  /**
+   * The split that the reader has chosen by itself.
+   *
+   * @param arguments those that give it, beside the user's
+   * @param reasons a phrase for each choice
+   */
+  public record ChosenSplit(ImmutableMap<String, String> arguments, List<String> reasons) {}
+
+  private ChosenSplit chosenSplit = new ChosenSplit(ImmutableMap.of(), List.of());
   private final List<TableNote> notes = new ArrayList<>();
   private final Map<String, String> leftOut = new LinkedHashMap<>();
   private final SetMultimap<String, Double> placeholders = HashMultimap.create();
@@ -113,6 +122,15 @@ public final class TableFindings {
     return KeyName.of(column) != KeyName.NONE;
   }
 
+  /** Has no arguments if the split is the default one or the user's. */
+  public ChosenSplit chosenSplit() {
+    return chosenSplit;
+  }
+
+  void setChosenSplit(ChosenSplit split) {
+    chosenSplit = split;
+  }
+
   /** A key that the split ignores. */
   public Optional<Key> key() {
     return keys.stream().findFirst();
@@ -145,6 +163,10 @@ public final class TableFindings {
 
   void add(TableNote note) {
     notes.add(note);
+  }
+
+  void remove(TableNote note) {
+    notes.remove(note);
   }
 
   List<NoteGroup> groups() {

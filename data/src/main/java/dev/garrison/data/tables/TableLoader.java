@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
-import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.experiments.schema.Label;
@@ -12,6 +11,7 @@ import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.experiments.schema.Treatment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class TableLoader {
   private final boolean atSite;
   private final List<Runnable> heldBack = new ArrayList<>();
   private Optional<String> overview = Optional.empty();
-  private Optional<OtherReadings> guesses = Optional.empty();
+  private Optional<Inference> guesses = Optional.empty();
   private Optional<SourceColumn> source = Optional.empty();
 
   /** The test rows are empty where they have their own file. */
@@ -98,15 +98,10 @@ final class TableLoader {
     return request.schema().isPresent() ? imposed(annotations) : learnt();
   }
 
-  /** Like {@link #load}, with the notes that were held back. A refusal logs them at once. */
+  /** Like {@link #load}, with the notes that were held back. */
   UnloggedTable unlogged(SchemaAnnotations annotations) {
-    try {
-      Table table = load(annotations);
-      return new UnloggedTable(table, loggingCalls());
-    } catch (UserException refusal) {
-      log();
-      throw refusal;
-    }
+    Table table = load(annotations);
+    return new UnloggedTable(table, loggingCalls());
   }
 
   static void checkRequest(TableRequest request, TableOptions options, Notes notes) {
@@ -128,16 +123,22 @@ final class TableLoader {
   /** Summarizes all rows of the file, which may be of one class. */
   TableSummary summary(int minCount) {
     checkFile(request, notes);
+    Inference inference;
     Fields fields;
     try (TableFile file = open()) {
-      fields = new Inference(file, request, options).ofSummary().fields();
+      inference = new Inference(file, request, options).ofSummary();
+      fields = inference.fields();
     }
     try (TableFile file = open()) {
-      Rows rows = read(file, fields, request.missing());
+      Cleaning cleaned =
+          cleaned(file, fields, read(file, fields, request.missing()), Treatment.NONE)
+              .ofPlaceholders(request.missing());
+      Rows rows = cleaned.rows();
       file.warnOfUnusedValues();
+      new TableReview(options, fields, Optional.of(inference), notes).ofLabel(rows, request);
       review(fields).ofColumns(rows);
       Outliers.check(fields, rows, notes);
-      return Summarizer.of(file, fields, rows, request, minCount);
+      return Summarizer.of(file, cleaned, request, minCount);
     }
   }
 
@@ -150,7 +151,18 @@ final class TableLoader {
       ImposedSchema.checkColumns(request, file, fields);
       noteSourceInput(file, fields);
       TableSplit split = new TableSplit(request, options, file, fields);
-      Rows rows = read(file, fields, Matching.table(schema, notes).missing(), source, split::add);
+      KeySearch keys = KeySearch.beside(file, fields, searchesKeys(), source);
+      TableInputs.Missing missing = Matching.table(schema, notes).missing();
+      Consumer<Row> examples = split::add;
+      Cleaning cleaned =
+          cleaned(
+                  file,
+                  fields,
+                  read(file, fields, missing, source, examples.andThen(keys::add)),
+                  given.treatment())
+              .ofPlaceholders(missing);
+      Rows rows = cleaned.rows();
+      keys.tell(keys.keys(schema.label() instanceof Label.Classes), options);
       fields.compareUnits(annotations);
       file.warnOfUnusedValues();
       Outliers.check(fields, rows, notes);
@@ -161,8 +173,9 @@ final class TableLoader {
           schema,
           annotations
               .withConstantWords(Set.of())
+              .withTreatment(cleaned.treatment())
               .withFillsMerged(annotations.fillsMerged() || file.fillsMerged()),
-          split(split, fields, rows));
+          split(split, cleaned));
     }
   }
 
@@ -171,14 +184,17 @@ final class TableLoader {
     try (TableFile file = open()) {
       Inference inference = new Inference(file, request, options);
       fields = inference.fields();
-      guesses = Optional.of(new OtherReadings(request, file, inference, fields));
+      guesses = Optional.of(inference);
     }
     try (TableFile file = open()) {
       noteSourceInput(file, fields);
       TableSplit split = new TableSplit(request, options, file, fields);
-      source = SourceColumn.of(file, options, guesses.orElseThrow().inference()::hasStrayLabel);
-      Rows rows = read(file, fields, request.missing(), source, split::add);
-      guesses.orElseThrow().warnOfTask(rows);
+      source = SourceColumn.of(file, options, guesses.orElseThrow()::hasStrayLabel);
+      Rows read = read(file, fields, request.missing(), source, split::add);
+      Cleaning cleaned =
+          cleaned(file, fields, read, Treatment.NONE).ofPlaceholders(request.missing());
+      review(fields).ofLabel(cleaned.rows(), request);
+      fields = cleaned.withMarks().fields();
       options
           .mapping()
           .ifPresent(
@@ -187,15 +203,28 @@ final class TableLoader {
                       "to predict from a file like this one, give garrison predict --table "
                           + Notes.argument("mapping", path.toString())));
       file.warnOfUnusedValues();
-      Parts parts = withoutOutliers(fields, split(split, fields, rows));
+      Parts parts = withoutOutliers(fields, split(split, cleaned));
       boolean dropsConstants = !request.format().literal();
       SchemaFit fit =
           new SchemaFit(
-              file, fields, request, parts.train().values(), rows.values(), dropsConstants);
+              file,
+              fields,
+              request,
+              parts.train().values(),
+              cleaned.rows().values(),
+              dropsConstants);
       parts.train().sources().ifPresent(fit::bySource);
       Schema schema = fit.schema();
-      return table(schema, withSource(fit.annotations()), parts);
+      return table(schema, withSource(fit.annotations().withTreatment(cleaned.treatment())), parts);
     }
+  }
+
+  private Cleaning cleaned(TableFile file, Fields fields, Rows rows, Treatment recorded) {
+    return new Cleaning(file, request, options, recorded, fields, rows).ofTotals(true);
+  }
+
+  private boolean searchesKeys() {
+    return options.acts() && options.groupedBy().isEmpty() && request.testFile().isEmpty();
   }
 
   private void noteSourceInput(TableFile file, Fields fields) {
@@ -209,7 +238,7 @@ final class TableLoader {
   }
 
   private TableReview review(Fields fields) {
-    return new TableReview(options, fields, guesses.map(OtherReadings::inference), notes);
+    return new TableReview(options, fields, guesses, notes);
   }
 
   /**
@@ -217,7 +246,7 @@ final class TableLoader {
    * evidence, and no source may decide about another's rows.
    */
   private Parts withoutOutliers(Fields fields, Parts parts) {
-    Inference inference = guesses.orElseThrow().inference();
+    Inference inference = guesses.orElseThrow();
     Rows train =
         Outliers.without(
             fields,
@@ -260,7 +289,7 @@ final class TableLoader {
       Optional<SourceColumn> sources,
       Consumer<Row> examples) {
     file.checkConversions(fields);
-    guesses.ifPresent(guessed -> guessed.inference().tolerateFewSources(fields));
+    guesses.ifPresent(guessed -> guessed.tolerateFewSources(fields));
     Optional<SplitKeys> keys =
         (options.hashes() || memory.isPresent()) && !isTestFileWithoutGroups(file)
             ? Optional.of(new SplitKeys(file, fields, options.splitBy()))
@@ -277,8 +306,9 @@ final class TableLoader {
   }
 
   /** Takes the test rows out; both parts keep the file's order. */
-  private Parts split(TableSplit split, Fields fields, Rows read) {
-    Rows rows = split.keyed(read);
+  private Parts split(TableSplit split, Cleaning cleaned) {
+    Fields fields = cleaned.fields();
+    Rows rows = split.keyed(cleaned);
     if (request.testFile().isPresent()) {
       review(fields).ofColumns(rows);
       return new Parts(rows, rows.only(new int[0]));
@@ -317,7 +347,10 @@ final class TableLoader {
               request.testFile().get(), format(annotations), schema, mapping, testNotes)) {
         Fields fields = new Matching(file, schema, annotations).fields(true);
         fields.allowAnyWord(annotations.constantWords());
-        test = read(file, fields, inputs.missing());
+        test =
+            cleaned(file, fields, read(file, fields, inputs.missing()), annotations.treatment())
+                .rows();
+        Placeholders.check(fields, test, testNotes, annotations.treatment());
         // To score all of a table's rows, it is named as its own test file
         if (!request.testFile().get().equals(request.file())) {
           review(fields).ofTestFile(parts.train(), test);

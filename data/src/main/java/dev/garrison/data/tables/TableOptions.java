@@ -1,11 +1,13 @@
 package dev.garrison.data.tables;
 
+import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Arg;
 import dev.garrison.core.UserException;
 import dev.garrison.data.sources.SourceList;
 import dev.garrison.data.sparse.TextHashing;
 import dev.garrison.experiments.schema.TableLimits;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -24,12 +26,14 @@ import java.util.OptionalInt;
  * @param text the columns of free text
  * @param textBuckets the number of inputs that each of them becomes
  * @param notation whose cells decide how a source's cells are read
+ * @param totals what becomes of rows that hold sums
+ * @param findings whether the reader acts on what it establishes
  */
 public record TableOptions(
     @Arg(
             name = "split",
             help =
-                "how test rows are chosen; under hash, a row stays in its part when the table grows; inputs also keeps rows with equal inputs together; latest holds out the latest rows; unset: random, or hash with split-by")
+                "how test rows are chosen; hash goes by all of a row's cells; inputs keeps rows with equal inputs together; latest holds out the latest rows; unset: by a person's key, repeated rows or time if the table has them, and otherwise so that an added row moves no other")
         Optional<Method> split,
     @Arg(
             name = "split-by",
@@ -90,7 +94,19 @@ public record TableOptions(
             earlier = "whole-file",
             help =
                 "whether each source or shard has its own decimal mark and date order, or, only in stored runs, all cells decide together")
-        NotationScope notation) {
+        NotationScope notation,
+    @Arg(
+            name = "totals",
+            value = "drop",
+            help = "what becomes of rows that hold the sums of other rows")
+        Totals totals,
+    @Arg(
+            name = "findings",
+            value = "act",
+            earlier = "ignore",
+            help =
+                "ignore, which only stored runs may have, reads a table's rows as they are, and splits them at random")
+        Findings findings) {
   /** Every argument's default. */
   public static final TableOptions DEFAULTS =
       new TableOptions(
@@ -105,14 +121,36 @@ public record TableOptions(
           Optional.empty(),
           Optional.empty(),
           OptionalInt.empty(),
-          NotationScope.BY_SOURCE);
+          NotationScope.BY_SOURCE,
+          Totals.DROP,
+          Findings.ACT);
 
   /** How test rows are chosen. */
   public enum Method {
     RANDOM,
     HASH,
     INPUTS,
-    LATEST
+    LATEST;
+
+    static Method of(String argument) {
+      return valueOf(argument.toUpperCase(Locale.ROOT));
+    }
+
+    String argument() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** What becomes of rows that hold the sums of other rows. */
+  public enum Totals {
+    DROP,
+    KEEP
+  }
+
+  /** Whether the reader acts on totals, placeholders, keys, time series and the label's codes. */
+  public enum Findings {
+    ACT,
+    IGNORE
   }
 
   /** What becomes of columns that name their rows. */
@@ -142,20 +180,55 @@ public record TableOptions(
     return notation == NotationScope.BY_SOURCE;
   }
 
+  boolean acts() {
+    return findings == Findings.ACT;
+  }
+
+  /** Whether some rows may decide that others are totals or hold placeholders. */
+  boolean comparesRows() {
+    return acts() && !isolated;
+  }
+
   TableOptions withCalendar() {
+    return with(split, splitBy, true, text);
+  }
+
+  TableOptions withSplit(Optional<Method> method, Optional<String> column) {
+    return with(method, column, calendar, text);
+  }
+
+  TableOptions withText(String columns) {
+    return with(split, splitBy, calendar, Optional.of(columns));
+  }
+
+  private TableOptions with(
+      Optional<Method> method, Optional<String> column, boolean dateParts, Optional<String> texts) {
     return new TableOptions(
-        split,
-        splitBy,
-        true,
+        method,
+        column,
+        dateParts,
         identifiers,
         mapping,
         isolated,
         sheet,
         source,
         excludeSources,
-        text,
+        texts,
         textBuckets,
-        notation);
+        notation,
+        totals,
+        findings);
+  }
+
+  /** Returns the arguments that give this split, where other options lack them. */
+  ImmutableMap<String, String> argumentsBeyond(TableOptions given) {
+    ImmutableMap.Builder<String, String> arguments = ImmutableMap.builder();
+    text.filter(list -> given.text.isEmpty()).ifPresent(list -> arguments.put("text", list));
+    splitBy
+        .filter(name -> given.splitBy.isEmpty())
+        .ifPresent(name -> arguments.put("split-by", name));
+    split.ifPresent(method -> arguments.put("split", method.argument()));
+    return arguments.buildOrThrow();
   }
 
   boolean is(Method method) {

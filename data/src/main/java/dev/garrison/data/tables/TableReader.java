@@ -31,6 +31,7 @@ public final class TableReader implements AutoCloseable {
   private final Schema schema;
   private KeptColumns kept;
   private Optional<TextlessRows> textlessRows = Optional.empty();
+  private final PlaceholderCells placeholders;
   private boolean lacksText;
   private final SchemaAnnotations annotations;
 
@@ -45,6 +46,7 @@ public final class TableReader implements AutoCloseable {
     encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, file.notes()));
     advice = new PredictionAdvice(file, fields, schema, annotations);
     mistakes = new Mistakes(file, fields);
+    placeholders = new PlaceholderCells(fields);
     raw = new double[fields.all().size()];
   }
 
@@ -147,7 +149,8 @@ public final class TableReader implements AutoCloseable {
 
   private static double label(Field field, Row row) {
     try {
-      return field.lacks(row) ? Double.NaN : field.read(row);
+      double value = field.lacks(row) ? Double.NaN : field.read(row);
+      return field.placeholders().contains(value) ? Double.NaN : value;
     } catch (Mistake notANumber) {
       // A prediction needs no label, and the caller counts the rows without one
       return Double.NaN;
@@ -252,6 +255,7 @@ public final class TableReader implements AutoCloseable {
     if (first != null) {
       throw first;
     }
+    placeholders.blank(raw);
     Optional<String> overflow = encoder.overflow(raw);
     if (overflow.isPresent()) {
       throw new Mistake(row, overflow::get);

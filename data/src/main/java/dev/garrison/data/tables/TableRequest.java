@@ -6,7 +6,10 @@ import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A table to train on.
@@ -41,6 +44,32 @@ public record TableRequest(
         && !format.literal()
         && format.decimal() == Notation.Decimal.AUTO
         && format.dates() == Notation.DateOrder.AUTO;
+  }
+
+  /** Returns the positions of the columns that the user lists for a kind. */
+  Set<Integer> listed(Kind kind, ColumnNames names) {
+    Set<Integer> positions = new HashSet<>();
+    for (String name : kinds.containsKey(kind) ? names.split(kinds.get(kind)) : List.<String>of()) {
+      positions.add(names.resolve(kind.argument(), name, names.size() - 1));
+    }
+    return positions;
+  }
+
+  /** The same with columns of text, where it had none. */
+  TableRequest withText(String columns) {
+    return new TableRequest(
+        file,
+        format,
+        testFile,
+        testShare,
+        dataSeed,
+        label,
+        classes,
+        ImmutableMap.<Kind, String>builder().putAll(kinds).put(Kind.TEXT, columns).buildOrThrow(),
+        missing,
+        missingValues,
+        scale,
+        schema);
   }
 
   TableRequest asClassification() {

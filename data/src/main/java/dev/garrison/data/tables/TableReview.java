@@ -10,10 +10,10 @@ import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.data.splits.HeldOut;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -24,7 +24,7 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
     TestSplit split =
         new TestSplit(
             division,
-            options.split().map(method -> method.name().toLowerCase(Locale.ROOT)),
+            options.split().map(TableOptions.Method::argument),
             options.splitBy(),
             rows.keys());
     review().checkSplit(raw(rows), split, times, notes.findings().key().isPresent());
@@ -45,6 +45,34 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
     tell();
   }
 
+  /** Asks for the task if a label of numbers may hold codes, and warns if it may hold classes. */
+  void ofLabel(Rows rows, TableRequest request) {
+    Field label = fields.label();
+    Optional<ColumnSurvey> survey = guesses.flatMap(all -> all.guessed(label.position()));
+    if (label.kind() != Kind.NUMBER || request.classes().isPresent() || survey.isEmpty()) {
+      return;
+    }
+    double[] values = rows.present(fields.inputs().size());
+    long different = DoubleStream.of(values).distinct().count();
+    boolean recur =
+        2 * different <= values.length
+            && DoubleStream.of(values).allMatch(value -> value == Math.rint(value));
+    boolean codes =
+        recur
+            && (survey.get().holdsNumericCodes()
+                || TableFindings.isNamedAsCode(label.name())
+                || LeakReview.labelActsAsCodes(raw(rows)));
+    if (codes && options.acts()) {
+      throw notes.refusal(
+          "%s: its %d different numbers look like codes; say task:classification if they are classes, or task:regression if they are amounts"
+              .formatted(label, different));
+    } else if (recur || survey.get().holdsNumericCodes() || survey.get().holdsLiteralWords()) {
+      notes.warn(
+          "%s: its %d different values are read as quantities, so this is a regression; if they are classes, say task:classification, and otherwise task:regression"
+              .formatted(label, different));
+    }
+  }
+
   void ofTestFile(Rows train, Rows test) {
     review().checkTestFile(raw(train), test.values());
     tell();
@@ -59,7 +87,7 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
     review().warnings().forEach(notes::add);
   }
 
-  private RawTable raw(Rows rows) {
+  RawTable raw(Rows rows) {
     int inputs = fields.inputs().size();
     return new RawTable(
         rows.values(),

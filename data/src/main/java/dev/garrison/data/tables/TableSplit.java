@@ -19,11 +19,22 @@ final class TableSplit {
   private final Notes notes;
   private final List<TimeCells> times;
 
+  /** Empty unless the split is the default one. */
+  private final Optional<RowKeys> rowKeys;
+
+  /** Each row's position among those that {@link #add} has seen. */
+  private int[] seen = {};
+
   TableSplit(TableRequest request, TableOptions options, TableFile file, Fields fields) {
     this.request = request;
     this.options = options;
     this.fields = fields;
     notes = file.notes();
+    boolean isDefault = options.split().isEmpty() && options.splitBy().isEmpty();
+    rowKeys =
+        isDefault && options.acts() && request.testFile().isEmpty()
+            ? Optional.of(new RowKeys(fields, notes.findings()))
+            : Optional.empty();
     if (options.is(TableOptions.Method.LATEST) && options.splitBy().isPresent()) {
       int position = SplitKeys.position(file, fields, options.splitBy().get());
       times = List.of(new TimeCells(file, fields, position));
@@ -34,17 +45,31 @@ final class TableSplit {
 
   /** Is to see each row that becomes an example. */
   void add(Row row) {
+    rowKeys.ifPresent(keys -> keys.add(row));
     for (TimeCells column : times) {
       column.add(row);
     }
   }
 
   List<TimeColumn> times(Rows rows) {
-    return times.stream().map(cells -> cells.column(rows)).toList();
+    return times.stream().map(cells -> withoutLostRows(cells.column(rows))).toList();
+  }
+
+  /** A column that is no input still has the times of the rows that were left out. */
+  private TimeColumn withoutLostRows(TimeColumn column) {
+    if (column.values().length() == seen.length) {
+      return column;
+    }
+    return new TimeColumn(
+        column.name(),
+        column.dates(),
+        ImmutableDoubleArray.copyOf(IntStream.of(seen).mapToDouble(column.values()::get)));
   }
 
   /** The rows with what this split and later ones, such as that for validation, go by. */
-  Rows keyed(Rows rows) {
+  Rows keyed(Cleaning cleaned) {
+    Rows rows = cleaned.rows();
+    seen = cleaned.kept();
     if (options.is(TableOptions.Method.LATEST)) {
       return rows.splitBy(ImmutableLongArray.of(), order(rows));
     } else if (!options.is(TableOptions.Method.INPUTS)) {
@@ -104,12 +129,16 @@ final class TableSplit {
       return HeldOut.latest(rows.times().toArray(), request.testShare());
     }
     Seed seed = TableLoader.splitSeed(request);
-    HeldOut division =
-        options.hashes() || options.is(TableOptions.Method.INPUTS)
-            ? HeldOut.byKey(size, rows.keys()::get, request.testShare(), seed)
-            : rows.sources()
-                .map(sources -> HeldOut.perSource(sources, request.testShare(), seed))
-                .orElseGet(() -> HeldOut.atRandom(size, request.testShare(), seed));
+    HeldOut division;
+    if (rowKeys.isPresent()) {
+      division = HeldOut.inBothParts(rowKeys.get().of(rows, seen), request.testShare(), seed);
+    } else if (options.hashes() || options.is(TableOptions.Method.INPUTS)) {
+      division = HeldOut.byKey(size, rows.keys()::get, request.testShare(), seed);
+    } else if (rows.sources().isPresent()) {
+      division = HeldOut.perSource(rows.sources().get(), request.testShare(), seed);
+    } else {
+      division = HeldOut.atRandom(size, request.testShare(), seed);
+    }
     if (memory.isPresent()) {
       return memory.get().divide(rows.keys(), division, seed, notes);
     }

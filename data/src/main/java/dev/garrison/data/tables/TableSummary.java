@@ -31,12 +31,17 @@ public final class TableSummary {
   private final ColumnSummary label;
   private final Optional<ImmutableList<String>> missingValues;
 
+  /** The values that stood for a missing one, by the names of their columns. */
+  private final ImmutableMap<String, ImmutableList<Double>> placeholders;
+
   TableSummary(
       int rows,
       int minCount,
       List<ColumnSummary> columns,
       ColumnSummary label,
-      Optional<ImmutableList<String>> missingValues) {
+      Optional<ImmutableList<String>> missingValues,
+      Map<String, ImmutableList<Double>> placeholders) {
+    this.placeholders = ImmutableMap.copyOf(placeholders);
     this.rows = rows;
     this.minCount = minCount;
     this.label = label;
@@ -58,14 +63,24 @@ public final class TableSummary {
   public static TableSummary read(Path file) {
     UserJson json = UserJson.read(file);
     StoredFormat.SUMMARY.check(file, json.get(StoredFormat.KEY).word());
-    json.allowOnly(StoredFormat.KEY, "rows", "min-count", "missing-values", "columns", "label");
+    json.allowOnly(
+        StoredFormat.KEY,
+        "rows",
+        "min-count",
+        "missing-values",
+        "placeholders",
+        "columns",
+        "label");
     return new TableSummary(
         ColumnSummary.count(json.get("rows")),
         ColumnSummary.count(json.get("min-count")),
         json.get("columns").items().stream().map(ColumnSummary::read).toList(),
         ColumnSummary.read(json.get("label")),
         json.find("missing-values")
-            .map(list -> list.items().stream().map(UserJson::word).collect(toImmutableList())));
+            .map(list -> list.items().stream().map(UserJson::word).collect(toImmutableList())),
+        Maps.transformValues(
+            json.find("placeholders").map(UserJson::members).orElse(ImmutableMap.of()),
+            list -> list.items().stream().map(UserJson::real).collect(toImmutableList())));
   }
 
   /** The text of its file, a line per column. */
@@ -74,7 +89,7 @@ public final class TableSummary {
         {
           "format": %s,
           "rows": %s,
-          "min-count": %s,%s
+          "min-count": %s,%s%s
           "columns": [
             %s
           ],
@@ -88,6 +103,9 @@ public final class TableSummary {
             missingValues
                 .map(list -> "\n  \"missing-values\": " + Json.SPACED.text(list) + ",")
                 .orElse(""),
+            placeholders.isEmpty()
+                ? ""
+                : "\n  \"placeholders\": " + Json.SPACED.text(placeholders) + ",",
             columns.values().stream()
                 .map(column -> Json.SPACED.text(column.toJson()))
                 .collect(Collectors.joining(",\n    ")),
@@ -116,12 +134,21 @@ public final class TableSummary {
                     one.minCount,
                     one.columns.values().stream().map(convert).toList(),
                     convert.apply(one.label),
-                    one.missingValues)));
+                    one.missingValues,
+                    one.placeholders)));
   }
 
   /** The inputs by their keys, in the file's order. */
   Map<String, ColumnSummary> columns() {
     return Collections.unmodifiableMap(columns);
+  }
+
+  /** Returns the placeholders of a column, which may be named in another letter case. */
+  Stream<Double> placeholdersOf(String column) {
+    return placeholders.entrySet().stream()
+        .filter(own -> ColumnNames.key(own.getKey()).equals(ColumnNames.key(column)))
+        .flatMap(own -> own.getValue().stream())
+        .distinct();
   }
 
   ColumnSummary label() {

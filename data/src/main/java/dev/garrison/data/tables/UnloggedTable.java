@@ -1,9 +1,13 @@
 package dev.garrison.data.tables;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.data.leaks.LeakReview;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.apache.logging.log4j.LogManager;
 
 /** A table with the calls that log its notes. Immutable. */
 record UnloggedTable(Table table, List<Runnable> calls) {
@@ -12,20 +16,16 @@ record UnloggedTable(Table table, List<Runnable> calls) {
     return table;
   }
 
-  /** Returns the same table, which no longer logs the advice to test on the latest rows. */
-  UnloggedTable withoutTimeWarning() {
-    Optional<String> advice =
-        TableFindings.of(table.train())
-            .flatMap(found -> found.review().timeOrder())
-            .map(LeakReview.TimeOrder::doubt);
-    return new UnloggedTable(
-        table,
-        calls.stream()
-            .filter(
-                call ->
-                    !(call instanceof Notes.Line line
-                        && advice.equals(Optional.of(line.group().text()))))
-            .toList());
+  /** Returns the same table, which also tells of the split that was chosen for it. */
+  UnloggedTable withSplit(ImmutableMap<String, String> arguments, List<String> reasons) {
+    Notes notes = ((EncodedRows) table.train()).notes();
+    notes.findings().setChosenSplit(new TableFindings.ChosenSplit(arguments, reasons));
+    List<String> lines = Lists.transform(reasons, reason -> notes.about("chose " + reason));
+    List<Runnable> all = new ArrayList<>();
+    lines.forEach(line -> all.add(() -> LogManager.getLogger(Notes.class).info(line)));
+    all.addAll(calls);
+    ImmutableList<String> said = ImmutableList.copyOf(Iterables.concat(lines, table.notes()));
+    return new UnloggedTable(new Table(table.schema(), table.train(), table.test(), said), all);
   }
 
   /** What the reading gives without {@code calendar:true}, if that argument was ignored. */

@@ -1,9 +1,12 @@
 package dev.garrison.data.tables;
 
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
@@ -17,6 +20,11 @@ final class Vocabulary {
   private final Map<String, Integer> same = new HashMap<>();
   private final Map<String, Integer> alike = new HashMap<>();
   private UnaryOperator<String> key = UnaryOperator.identity();
+
+  private boolean ignoresCase;
+
+  /** How often each spelling was learnt, if letter case is ignored. */
+  private final Multiset<String> counts = HashMultiset.create();
 
   /** Starts empty, for {@link #learn}. */
   Vocabulary(boolean literal) {
@@ -48,20 +56,46 @@ final class Vocabulary {
     return all;
   }
 
-  /** A word's number; a new one gets the next. Its shortest spelling names it. */
+  /** Starts empty, and learns words that differ only in letter case as one. */
+  static Vocabulary ignoringCase() {
+    Vocabulary classes = new Vocabulary(false);
+    classes.ignoresCase = true;
+    return classes;
+  }
+
+  /**
+   * A word's number; a new one gets the next. Its shortest spelling names it, or the commonest of
+   * those if case is ignored.
+   */
   int learn(String word) {
-    Integer known = spellings.get(word);
-    if (known != null) {
-      return known;
+    Integer number = spellings.get(word);
+    if (number == null) {
+      String meaning = literal ? word : Words.same(word);
+      number =
+          same.computeIfAbsent(
+              ignoresCase ? meaning.toLowerCase(Locale.ROOT) : meaning, unused -> words.size());
+      spellings.put(word, number);
+      if (number == words.size()) {
+        words.add(word);
+      }
     }
-    int number = same.computeIfAbsent(literal ? word : Words.same(word), unused -> words.size());
-    spellings.put(word, number);
-    if (number == words.size()) {
-      words.add(word);
-    } else if (word.length() < words.get(number).length()) {
+    if (ignoresCase) {
+      counts.add(word);
+    }
+    String name = words.get(number);
+    if (word.length() < name.length()
+        || (ignoresCase
+            && word.length() == name.length()
+            && counts.count(word) > counts.count(name))) {
       words.set(number, word);
     }
     return number;
+  }
+
+  /** Returns whether spellings were merged only because letter case is ignored. */
+  boolean mergedCases() {
+    return ignoresCase
+        && spellings.keySet().stream().map(Words::same).distinct().count() > words.size();
   }
 
   /** The number of this word, or of the only one that is spelt alike; else {@link #UNKNOWN}. */

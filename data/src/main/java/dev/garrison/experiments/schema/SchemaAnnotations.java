@@ -11,14 +11,20 @@ import java.util.Set;
 
 /**
  * What a schema's file says about the training data beyond the {@link Schema}: the units of
- * columns, the columns that held only one word, and how image files and merged cells were read. It
- * has no part in the digest. Immutable.
+ * columns, their placeholders, the columns that held only one word, the split, and how image files
+ * and merged cells were read. It has no part in the digest. Immutable.
  */
 public final class SchemaAnnotations {
   /** No units, and images as their pixels are stored. */
   public static final SchemaAnnotations NONE =
       new SchemaAnnotations(
-          ImmutableMap.of(), false, ImmutableSet.of(), false, Optional.empty(), ImmutableMap.of());
+          ImmutableMap.of(),
+          false,
+          ImmutableSet.of(),
+          false,
+          Optional.empty(),
+          ImmutableMap.of(),
+          Treatment.NONE);
 
   private final ImmutableMap<String, String> units;
   private final boolean displayedImages;
@@ -26,6 +32,7 @@ public final class SchemaAnnotations {
   private final boolean fillsMerged;
   private final Optional<String> sourceColumn;
   private final ImmutableMap<String, Scaling> moments;
+  private final Treatment treatment;
 
   private SchemaAnnotations(
       ImmutableMap<String, String> units,
@@ -33,7 +40,9 @@ public final class SchemaAnnotations {
       ImmutableSet<String> constantWords,
       boolean fillsMerged,
       Optional<String> sourceColumn,
-      ImmutableMap<String, Scaling> moments) {
+      ImmutableMap<String, Scaling> moments,
+      Treatment treatment) {
+    this.treatment = treatment;
     this.moments = moments;
     this.fillsMerged = fillsMerged;
     this.sourceColumn = sourceColumn;
@@ -61,32 +70,40 @@ public final class SchemaAnnotations {
         constantWords,
         fillsMerged,
         sourceColumn,
-        moments);
+        moments,
+        treatment);
   }
 
   /** A copy with another value of {@link #displayedImages}. */
   public SchemaAnnotations withDisplayedImages(boolean displayed) {
     return new SchemaAnnotations(
-        units, displayed, constantWords, fillsMerged, sourceColumn, moments);
+        units, displayed, constantWords, fillsMerged, sourceColumn, moments, treatment);
   }
 
   /** A copy with other {@link #constantWords}. */
   public SchemaAnnotations withConstantWords(Set<String> columns) {
     return new SchemaAnnotations(
-        units, displayedImages, ImmutableSet.copyOf(columns), fillsMerged, sourceColumn, moments);
+        units,
+        displayedImages,
+        ImmutableSet.copyOf(columns),
+        fillsMerged,
+        sourceColumn,
+        moments,
+        treatment);
   }
 
   /** A copy with another value of {@link #fillsMerged}. */
   @Internal
   public SchemaAnnotations withFillsMerged(boolean fills) {
     return new SchemaAnnotations(
-        units, displayedImages, constantWords, fills, sourceColumn, moments);
+        units, displayedImages, constantWords, fills, sourceColumn, moments, treatment);
   }
 
   /** Returns a copy with another {@link #sourceColumn}. */
   @Internal
   public SchemaAnnotations withSourceColumn(Optional<String> name) {
-    return new SchemaAnnotations(units, displayedImages, constantWords, fillsMerged, name, moments);
+    return new SchemaAnnotations(
+        units, displayedImages, constantWords, fillsMerged, name, moments, treatment);
   }
 
   /** Returns a copy with other {@link #moments}. They are stored only with a column of sources. */
@@ -98,7 +115,21 @@ public final class SchemaAnnotations {
         constantWords,
         fillsMerged,
         sourceColumn,
-        ImmutableMap.copyOf(byColumn));
+        ImmutableMap.copyOf(byColumn),
+        treatment);
+  }
+
+  /** Returns a copy with another {@link #treatment}. */
+  @Internal
+  public SchemaAnnotations withTreatment(Treatment other) {
+    return new SchemaAnnotations(
+        units, displayedImages, constantWords, fillsMerged, sourceColumn, moments, other);
+  }
+
+  /** Returns what was done about the training table's placeholders and totals, and its split. */
+  @Internal
+  public Treatment treatment() {
+    return treatment;
   }
 
   /** Returns the mean and deviation of all training rows, where the sources voted for others. */

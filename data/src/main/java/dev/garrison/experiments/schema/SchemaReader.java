@@ -8,11 +8,15 @@ import com.google.common.collect.Maps;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.data.sparse.TextHashing;
+import dev.garrison.data.tables.TableOptions.Method;
+import dev.garrison.data.tables.TableOptions.Totals;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -78,18 +82,22 @@ final class SchemaReader {
 
   static SchemaAnnotations annotations(UserJson json) {
     Map<String, String> units = new LinkedHashMap<>();
-    Stream.concat(
-            json.find("columns").stream().flatMap(list -> list.items().stream()),
-            Stream.of(json.get("label")))
-        .forEach(
-            column ->
-                column
-                    .find("unit")
-                    .ifPresent(unit -> units.put(column.get("name").word(), unit.text())));
+    Map<String, ImmutableList<Double>> placeholders = new LinkedHashMap<>();
+    List<UserJson> columns = new ArrayList<>();
+    json.find("columns").ifPresent(list -> columns.addAll(list.items()));
+    columns.add(json.get("label"));
+    for (UserJson column : columns) {
+      String name = column.get("name").word();
+      column.find("unit").ifPresent(unit -> units.put(name, unit.text()));
+      column
+          .find("placeholders")
+          .ifPresent(all -> placeholders.put(name, list(all, UserJson::real)));
+    }
     Map<String, UserJson> moments =
         json.find("moments").map(UserJson::members).orElse(ImmutableMap.of());
     return SchemaAnnotations.NONE
         .withUnits(units)
+        .withTreatment(treatment(json, placeholders))
         .withMoments(
             Maps.transformValues(
                 moments,
@@ -107,6 +115,20 @@ final class SchemaReader {
                 .map(column -> column.get("name").word())
                 .collect(Collectors.toSet()))
         .withDisplayedImages(json.find("as-displayed").map(UserJson::bool).orElse(false));
+  }
+
+  private static Treatment treatment(
+      UserJson json, Map<String, ImmutableList<Double>> placeholders) {
+    Optional<String> column = json.find("split-by").map(UserJson::word);
+    Optional<Method> split = json.find("split").map(given -> constant(json, "split", Method.HASH));
+    if (column.isPresent() && split.equals(Optional.of(Method.RANDOM))) {
+      throw json.get("split").error("a random split has no split-by; remove one");
+    }
+    return new Treatment(
+        ImmutableMap.copyOf(placeholders),
+        constant(json, "totals", Totals.DROP) == Totals.KEEP,
+        split.map(SchemaWriter::word),
+        column);
   }
 
   private static Inputs inputs(UserJson json) {
@@ -135,7 +157,10 @@ final class SchemaReader {
         "date-order",
         "source",
         "moments",
-        "fill-merged");
+        "fill-merged",
+        "totals",
+        "split",
+        "split-by");
     TableInputs table =
         new TableInputs(
             list(json.get("columns"), SchemaReader::column),
@@ -163,7 +188,7 @@ final class SchemaReader {
     String kind = json.get("kind").text();
     return switch (kind) {
       case "number", "date" -> {
-        json.allowOnly("name", "kind", "mean", "deviation", "fill", "unit");
+        json.allowOnly("name", "kind", "mean", "deviation", "fill", "unit", "placeholders");
         Scaling scaling = scaling(json);
         yield new Column.Numeric(
             name, kind.equals("date"), scaling, real(json, "fill", scaling.mean()));
@@ -235,7 +260,7 @@ final class SchemaReader {
         yield new Label.Classes(name, words(json.get("classes")));
       }
       case "number" -> {
-        json.allowOnly("name", "kind", "mean", "deviation", "unit");
+        json.allowOnly("name", "kind", "mean", "deviation", "unit", "placeholders");
         yield new Label.Value(name, scaling(json));
       }
       default -> throw json.get("kind").expected("class or number");

@@ -49,6 +49,12 @@ final class SchemaWriter {
       if (annotations.fillsMerged()) {
         members.add(member("fill-merged", true));
       }
+      Treatment treatment = annotations.treatment();
+      if (treatment.keepsTotals()) {
+        members.add(member("totals", quoted("keep")));
+      }
+      treatment.split().ifPresent(method -> members.add(member("split", quoted(method))));
+      treatment.splitBy().ifPresent(name -> members.add(member("split-by", quoted(name))));
     }
     return "{\n  " + String.join(",\n  ", members) + "\n}\n";
   }
@@ -93,7 +99,7 @@ final class SchemaWriter {
           column.name(),
           numeric.date() ? "date" : "number",
           scaling(numeric.scaling())
-              + unit(column.name())
+              + notes(column.name())
               + (ownFill ? ", " + member("fill", numbers.apply(numeric.fill())) : ""));
     }
     if (column instanceof Column.SparseVector vector) {
@@ -131,12 +137,15 @@ final class SchemaWriter {
     return label instanceof Label.Classes classes
         ? named(label.name(), "class", member("classes", texts(classes.names())))
         : named(
-            label.name(), "number", scaling(((Label.Value) label).scaling()) + unit(label.name()));
+            label.name(), "number", scaling(((Label.Value) label).scaling()) + notes(label.name()));
   }
 
-  private String unit(String column) {
-    Map<String, String> units = annotations.units();
-    return units.containsKey(column) ? ", " + member("unit", quoted(units.get(column))) : "";
+  /** Returns the annotations of a column of numbers or dates. */
+  private String notes(String column) {
+    String unit = annotations.units().get(column);
+    List<Double> placeholders = annotations.treatment().placeholders().get(column);
+    return (unit == null ? "" : ", " + member("unit", quoted(unit)))
+        + (placeholders == null ? "" : ", " + member("placeholders", placeholders));
   }
 
   private String scaling(Scaling scaling) {

@@ -46,8 +46,15 @@ class TableLeaksTest {
       List<Invented> tables = new InventedTables(seed).unpredictable();
       assertEquals(20, tables.size());
       for (Invented table : tables) {
-        List<String> doubts = findings(table.write(folder), "").doubts();
-        if (doubts.stream().noneMatch(doubt -> doubt.contains(table.cause()))) {
+        Path file = table.write(folder);
+        List<String> doubts = findings(file, "split:random,isolated:true").doubts();
+        boolean treated =
+            Tables.read(file, "").notes().stream()
+                .anyMatch(
+                    note ->
+                        note.contains(table.cause())
+                            || note.matches(".*(undoes this choice|totals:keep).*"));
+        if (!treated || doubts.stream().noneMatch(doubt -> doubt.contains(table.cause()))) {
           missed.add(table + " of seed " + seed + ": " + doubts);
         }
       }
@@ -64,7 +71,9 @@ class TableLeaksTest {
       assertEquals(20, tables.size());
       for (Invented table : tables) {
         TableFindings found = findings(table.write(folder), "");
-        if (!found.doubts().isEmpty() || !found.review().warnings().isEmpty()) {
+        if (!found.doubts().isEmpty()
+            || !found.chosenSplit().reasons().isEmpty()
+            || !found.review().warnings().isEmpty()) {
           alarms.add(
               table + " of seed " + seed + ": " + found.doubts() + found.review().warnings());
         }
@@ -76,7 +85,8 @@ class TableLeaksTest {
   @Test
   @Tag("gate")
   void copiesAreCountedByWhatTheModelSees() throws IOException {
-    Tables.assertSays("600 of 900 rows repeat", findings(table("tripled"), "").doubts());
+    Tables.assertSays(
+        "600 of 900 rows repeat", findings(table("tripled"), "split:random").doubts());
     assertEquals(List.of(), findings(table("tripled"), "split:hash").doubts());
     Path numbered = table("numbered copies");
     Tables.assertSays(
@@ -109,7 +119,9 @@ class TableLeaksTest {
   void droppingTheDateDoesNotHideTheTimeOrder() throws IOException {
     Path file = table("shuffled walks");
     for (String arguments : List.of("", "drop:sold")) {
-      List<String> doubts = findings(file, arguments).doubts();
+      List<String> doubts =
+          findings(file, "split:random" + (arguments.isEmpty() ? "" : "," + arguments)).doubts();
+      assertEquals("latest", findings(file, arguments).chosenSplit().arguments().get("split"));
       assertEquals(1, doubts.size(), doubts::toString);
       Tables.assertSays("close in time, by column sold", doubts);
       assertFalse(doubts.get(0).contains("drop:"));
@@ -121,7 +133,7 @@ class TableLeaksTest {
 
   @Test
   void aTimeThatTheSplitWouldNotFindIsNamed() throws IOException {
-    TableFindings found = findings(table("steps"), "");
+    TableFindings found = findings(table("steps"), "split:random");
     Tables.assertSays("split:latest and split-by:t", found.doubts());
     assertEquals(Optional.of("t"), found.review().timeOrder().orElseThrow().column());
   }
@@ -130,9 +142,9 @@ class TableLeaksTest {
   void subtotalsAreNamedByTheirLines() throws IOException {
     Tables.assertSays(
         "lines 22, 43, 64, 85, 106 and 15 more hold the sums of other rows, as in column y",
-        findings(table("subtotals"), "").doubts());
+        Tables.read(table("subtotals"), "").notes());
     Tables.assertSays(
-        "lines 2, 23, 44, 65, 86 and 15 more", findings(table("totals above"), "").doubts());
+        "lines 2, 23, 44, 65, 86 and 15 more", Tables.read(table("totals above"), "").notes());
   }
 
   @Test
@@ -151,7 +163,7 @@ class TableLeaksTest {
                         k < 40
                             ? amount.applyAsInt(k)
                             : IntStream.range(0, 5).map(j -> 8 * j + k % 8).map(amount).sum()));
-    Tables.assertSays("lines 42, 43, 44, 45, 46 and 3 more", findings(file, "").doubts());
+    Tables.assertSays("lines 42, 43, 44, 45, 46 and 3 more", Tables.read(file, "").notes());
   }
 
   @Test
@@ -167,7 +179,7 @@ class TableLeaksTest {
               Arrays.setAll(sums, column -> sums[column] + random.nextDouble());
               return Doubles.join(",", sums);
             });
-    Tables.assertSays("split:latest", findings(file, "").doubts());
+    Tables.assertSays("split:latest", findings(file, "split:random").doubts());
   }
 
   @Test
@@ -234,7 +246,7 @@ class TableLeaksTest {
     rows.add("24," + all);
     Tables.assertSays(
         "lines 6, 11, 16, 21, 22 hold",
-        findings(Tables.write(folder, String.join("~", rows)), "task:regression").doubts());
+        Tables.read(Tables.write(folder, String.join("~", rows)), "task:regression").notes());
   }
 
   @Test

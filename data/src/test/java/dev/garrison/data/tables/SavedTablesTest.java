@@ -55,7 +55,7 @@ class SavedTablesTest {
       pandas-index.csv         |                | pandas-index | column 0 is a row index
       pandas-default-names.csv |                | pandas-default-names | taken for the columns' names
       id-column-1300.csv       | drop:id        | id-column-1300 |
-      codes.csv                | category:rooms | codes |
+      codes.csv                | category:rooms,split:random | codes |
       """)
   @Tag("gate")
   void givesTheExamplesOfItsTwin(String name, String arguments, String twin, String note)
@@ -64,7 +64,7 @@ class SavedTablesTest {
     CsvTable clean =
         Tables.read(
             file(twin + ".clean.csv"),
-            arguments != null && arguments.startsWith("missing") ? arguments : "");
+            arguments != null && arguments.matches("missing.*|.*split:.*") ? arguments : "");
     assertEquals(Tables.fingerprint(clean), Tables.fingerprint(table));
     if (twin.equals("table")) {
       assertEquals(clean.schema().digest(), table.schema().digest());
@@ -80,7 +80,8 @@ class SavedTablesTest {
       textBlock =
           """
       thousands-point.csv | | 300 | 2 | line 2: column income: "1.526" is read as 1.526; if it means 1526, say decimal:comma
-      label-case.csv      | | 300 | 4 | "No" and "no", "Yes" and "yes" are different classes
+      label-case.csv      | | 300 | 2 | category:outcome keeps upper and lower case apart
+      label-case.csv | category:outcome | 300 | 4 | "No" and "no", "Yes" and "yes" are different classes
       words-only.csv      | | 300 | 2 | say header:false
       id-column.csv       | | 300 | 2 | column customer looks like the key of a person or device, and is left out
       drop-most.csv | label:outcome,missing:drop | 20 | 2 | 280 of 300 rows are dropped for missing cells: 280 in remark
@@ -120,7 +121,7 @@ class SavedTablesTest {
         CsvTable table =
             Tables.read(
                 file(name),
-                "label:%s,missing:%s,isolated:true,reading:%s"
+                "label:%s,missing:%s,isolated:true,findings:ignore,reading:%s"
                     .formatted(
                         name.matches("(pandas-default|words).*") ? "last" : "outcome",
                         words.get(1),

@@ -31,7 +31,9 @@ class TableCacheTest {
           Optional.empty(),
           Optional.empty(),
           OptionalInt.empty(),
-          TableOptions.NotationScope.BY_SOURCE);
+          TableOptions.NotationScope.BY_SOURCE,
+          TableOptions.Totals.DROP,
+          TableOptions.Findings.ACT);
 
   @TempDir private Path folder;
   private final TableCache cache = new TableCache();

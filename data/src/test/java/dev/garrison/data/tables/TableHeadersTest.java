@@ -56,7 +56,7 @@ class TableHeadersTest {
                       .ints(width, 0, bound)
                       .mapToObj(Integer::toString)
                       .collect(Collectors.joining(",")));
-      assertEquals(24, Tables.read(file, "").split().train().size(), "trial " + trial);
+      assertEquals(24, Tables.read(file, "split:random").split().train().size(), "trial " + trial);
     }
   }
 }

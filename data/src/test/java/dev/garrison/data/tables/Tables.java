@@ -76,7 +76,9 @@ public final class Tables {
             text("exclude-sources"),
             text("text"),
             text("text-buckets").stream().mapToInt(Integer::parseInt).findFirst(),
-            constant("notation", TableOptions.NotationScope.BY_SOURCE)),
+            constant("notation", TableOptions.NotationScope.BY_SOURCE),
+            constant("totals", TableOptions.Totals.DROP),
+            constant("findings", TableOptions.Findings.ACT)),
         new TableCache());
   }
 

@@ -177,11 +177,11 @@ class CsvTableTest {
     Path table =
         file("t.csv", IntStream.range(0, 50).mapToObj(i -> i * i + "," + i).toArray(String[]::new));
     Split split = drawn(table, 0.3, 1);
-    assertEquals(35, split.train().size());
-    assertEquals(15, split.test().size());
+    assertEquals(33, split.train().size());
+    assertEquals(17, split.test().size());
     float[] all = new float[50];
-    System.arraycopy(targets(split.train()), 0, all, 0, 35);
-    System.arraycopy(targets(split.test()), 0, all, 35, 15);
+    System.arraycopy(targets(split.train()), 0, all, 0, 33);
+    System.arraycopy(targets(split.test()), 0, all, 33, 17);
     Arrays.sort(all);
     for (int i = 1; i < all.length; i++) {
       assertTrue(all[i] > all[i - 1], "every row once");
@@ -291,7 +291,7 @@ class CsvTableTest {
                 .mapToObj(i -> "person" + i + "," + i % 2)
                 .toArray(String[]::new));
     assertEquals(
-        "csv: t.csv: column 0: has 1600 different words, such as \"person0\", and at most 1000"
+        "csv: t.csv: column 0: has 1596 different words, such as \"person0\", and at most 1000"
             + " can be inputs; leave it out with drop:0 (several: drop:a+b), or group its words",
         message);
   }

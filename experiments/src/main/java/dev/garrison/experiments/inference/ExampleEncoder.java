@@ -135,7 +135,10 @@ public final class ExampleEncoder implements AutoCloseable {
         Object marked = row.get(marks.get(column.name()));
         encoded[at++] =
             marked == null
-                    || (marked instanceof Number number && Double.isNaN(number.doubleValue()))
+                    || (marked instanceof Number number
+                        && isMissing(marks.get(column.name()), number.doubleValue()))
+                    || (marked instanceof LocalDate date
+                        && isMissing(marks.get(column.name()), (double) date.toEpochDay()))
                 ? 1
                 : 0;
         continue;
@@ -186,10 +189,10 @@ public final class ExampleEncoder implements AutoCloseable {
   }
 
   /** Null for a missing date. */
-  private static String datePart(DatePart.Source source, Map<String, ?> row) {
+  private String datePart(DatePart.Source source, Map<String, ?> row) {
     double days =
         number(new Column.Numeric(source.date(), true, Scaling.NONE, 0), row.get(source.date()));
-    return Double.isNaN(days) ? null : source.part().of(days);
+    return isMissing(source.date(), days) ? null : source.part().of(days);
   }
 
   /** A flat example fits too, and axes of length 1 do not count. */
@@ -219,8 +222,18 @@ public final class ExampleEncoder implements AutoCloseable {
                 cell.getClass().getSimpleName()));
   }
 
-  private static float scaled(Column.Numeric column, double cell) {
-    return finite(column.scaling().apply(Double.isNaN(cell) ? column.fill() : cell));
+  /** Placeholders are compared in single precision, in which arrays hold them. */
+  private boolean isMissing(String column, double cell) {
+    for (double placeholder : annotations.treatment().placeholdersOf(column)) {
+      if ((float) placeholder == (float) cell) {
+        return true;
+      }
+    }
+    return Double.isNaN(cell);
+  }
+
+  private float scaled(Column.Numeric column, double cell) {
+    return finite(column.scaling().apply(isMissing(column.name(), cell) ? column.fill() : cell));
   }
 
   private static float finite(float value) {

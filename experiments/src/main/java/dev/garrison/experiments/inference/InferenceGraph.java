@@ -175,8 +175,7 @@ public record InferenceGraph(
     RawGraft graft = new RawGraft(graph, names, input, output);
     return exportedAs(
         () -> {
-          return UncheckedIo.get(
-              () -> graft.addTo(savedModel.get(), schema, annotations.constantWords()));
+          return UncheckedIo.get(() -> graft.addTo(savedModel.get(), schema, annotations));
         });
   }
 

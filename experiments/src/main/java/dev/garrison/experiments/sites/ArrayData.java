@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** NumPy's arrays. */
 public final class ArrayData implements SiteFormat {
@@ -30,8 +29,7 @@ public final class ArrayData implements SiteFormat {
   }
 
   @Override
-  public Split read(
-      SiteData source, Path schemaFile, Optional<Path> home, Optional<Consumer<String>> farOff) {
+  public Split read(SiteData source, Path schemaFile, Optional<Path> home, boolean stops) {
     Schema schema = Schema.read(schemaFile);
     Split data = NpzData.load(source.place(), schema.label()).split();
     return scaled(source, data, schema);

@@ -19,7 +19,6 @@ import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** Images in a folder for each class. */
 public final class ImageData implements SiteFormat {
@@ -49,8 +48,7 @@ public final class ImageData implements SiteFormat {
   }
 
   @Override
-  public Split read(
-      SiteData source, Path schemaFile, Optional<Path> home, Optional<Consumer<String>> farOff) {
+  public Split read(SiteData source, Path schemaFile, Optional<Path> home, boolean stops) {
     return list(source, schemaFile, ImagenetFiles::ofClasses);
   }
 

@@ -19,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Reads one party's examples by a federation's schema. Its errors may quote them. */
@@ -166,25 +165,30 @@ public final class SiteData {
    * @throws UserException if they do not fit the schema
    */
   public Split read(Path schemaFile) {
-    return load(schemaFile, Optional.empty(), Optional.empty());
+    return load(schemaFile, Optional.empty(), false);
   }
 
   /**
-   * Like {@link #read}, at a real site: a table's column that is far off the schema is refused
-   * unless it is accepted, and the home remembers each row's side of the test split.
+   * Like {@link #read}, but refuses a table's column that is far off the schema and not accepted.
    */
+  public Split readAtSite(Path schemaFile) {
+    // A stored rehearsal may have begun with such a column
+    return load(schemaFile, Optional.empty(), !"ignore".equals(spec.args().get("findings")));
+  }
+
+  /** The same at a real site, whose home remembers each row's side of the test split. */
   public Split readAtSite(Path schemaFile, Path home) {
-    return load(schemaFile, Optional.of(home), Optional.empty());
+    return load(schemaFile, Optional.of(home), true);
   }
 
-  /** The same, but such a column only gives a warning, and {@code farOff} gets its name. */
-  public Split readAtSite(Path schemaFile, Path home, Consumer<String> farOff) {
-    return load(schemaFile, Optional.of(home), Optional.of(farOff));
+  /** Like {@link #read} with the split that a home remembers, to score a model. */
+  public Split readForScores(Path schemaFile, Path home) {
+    return load(schemaFile, Optional.of(home), false);
   }
 
-  private Split load(Path schemaFile, Optional<Path> home, Optional<Consumer<String>> farOff) {
+  private Split load(Path schemaFile, Optional<Path> home, boolean stops) {
     return format.isPresent()
-        ? format.get().read(this, schemaFile, home, farOff)
+        ? format.get().read(this, schemaFile, home, stops)
         : experiment(spec, Schema.read(schemaFile));
   }
 

@@ -4,16 +4,14 @@ import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.formats.DataFormat;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.function.Consumer;
 
 /** A data format that a site can read by a federation's schema. */
 interface SiteFormat extends DataFormat {
   /** Whether a site may give an argument beside the place. The schema decides the others. */
   boolean takes(String argument);
 
-  /** Reads the examples; {@link SiteData#readAtSite} explains the last two parameters. */
-  Split read(
-      SiteData source, Path schemaFile, Optional<Path> home, Optional<Consumer<String>> farOff);
+  /** Reads the examples; a site has a home, and stops at a column that is far off the schema. */
+  Split read(SiteData source, Path schemaFile, Optional<Path> home, boolean stops);
 
   /** The same data as {@link IndependentRows}, or a refusal. */
   SiteData independent(SiteData data);

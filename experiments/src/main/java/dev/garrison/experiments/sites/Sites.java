@@ -125,7 +125,7 @@ public final class Sites implements Federated, ServerValidation {
     ImmutableList<Split> whole =
         siteData.stream()
             .flatMap(list -> PluginSpec.parse("site-data," + list).args().values().stream())
-            .map(spec -> new SiteData(registry, PluginSpec.parse(spec)).read(schema))
+            .map(spec -> new SiteData(registry, PluginSpec.parse(spec)).readAtSite(schema))
             .collect(toImmutableList());
     serverValidation =
         validationData.map(spec -> new SiteData(registry, spec).forTests().read(schema).test());

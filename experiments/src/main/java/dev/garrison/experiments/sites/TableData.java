@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 
 /** Tables: text, workbooks, and Parquet files or folders. */
@@ -51,8 +50,7 @@ public final class TableData implements SiteFormat {
   }
 
   @Override
-  public Split read(
-      SiteData source, Path schemaFile, Optional<Path> home, Optional<Consumer<String>> farOff) {
+  public Split read(SiteData source, Path schemaFile, Optional<Path> home, boolean stops) {
     Schema schema = Schema.read(schemaFile);
     SiteTableArguments given = arguments(source, schemaFile);
     if (given.lineBreaks()) {
@@ -65,7 +63,7 @@ public final class TableData implements SiteFormat {
             SchemaAnnotations.read(given.reading().schema().orElseThrow()),
             given.accept(),
             home,
-            farOff);
+            stops);
     return source.checked(
         new Split(table.train(), table.test(), Optional.of(source.place())),
         table.schema(),

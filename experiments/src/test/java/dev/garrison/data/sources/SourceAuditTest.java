@@ -69,9 +69,9 @@ class SourceAuditTest {
     assertEquals(expected, audit.findings().get(0).diagnosis());
     assertEquals(classes > 0, train.shape().isClassification());
     Column.Numeric a = (Column.Numeric) ((TableInputs) train.schema().inputs()).columns().get(0);
-    // Four standard errors for the 480 honest rows
+    // Four standard errors for about 480 honest rows
     assertEquals(50, a.scaling().mean(), 2);
-    assertEquals(480, TrialRows.of(train, train, false).size());
+    assertEquals(train.size() - rowsOfBadSources(train), TrialRows.of(train, train, false).size());
   }
 
   @ParameterizedTest
@@ -105,7 +105,7 @@ class SourceAuditTest {
     assertEquals(names, SourceAudit.of(train).suspects());
     int workers = SourceWorkers.of(train, false, Optional.empty(), Optional.empty()).workers();
     assertArrayEquals(
-        IntStream.range(0, 240 * bad).toArray(),
+        IntStream.range(0, rowsOfBadSources(train)).toArray(),
         new BySource(false, false).assign(train, workers, new Seed(0))[workers - 1]);
   }
 
@@ -162,5 +162,13 @@ class SourceAuditTest {
     sources.only(new int[] {0, 1}).addTo(first);
     sources.only(new int[] {0, 200}).addTo(second);
     assertNotEquals(first.hash(), second.hash());
+  }
+
+  private static int rowsOfBadSources(Dataset train) {
+    RowSources sources = train.rowSources().orElseThrow();
+    return (int)
+        IntStream.range(0, train.size())
+            .filter(row -> sources.names().get(sources.sourceOf(row)).startsWith("bad"))
+            .count();
   }
 }

@@ -267,7 +267,7 @@ class FileMetadataTest {
   @Test
   void theRowGroupsDecideTheNumberOfRows() throws IOException {
     Path file = regions(folder.resolve("a.parquet"), "US", footer -> footer.setNum_rows(0));
-    assertEquals(32, Tables.read(file, "missing:mean").split().train().size());
+    assertEquals(32, Tables.read(file, "missing:mean,split:random").split().train().size());
     regions(file, "US", footer -> footer.getRow_groups().get(0).setNum_rows(39));
     Tables.assertRefuses("damaged", () -> Tables.read(file, "missing:mean"));
   }
@@ -305,7 +305,7 @@ class FileMetadataTest {
             footer -> {});
     Tables.assertRefuses(
         "line 5: column note makes the row longer than the limit", () -> Tables.read(file, ""));
-    assertEquals(8, Tables.read(file, "drop:note").split().train().size());
+    assertEquals(8, Tables.read(file, "drop:note,split:random").split().train().size());
   }
 
   @Test

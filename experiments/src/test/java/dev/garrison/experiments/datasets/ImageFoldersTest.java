@@ -134,8 +134,7 @@ class ImageFoldersTest {
           new SiteData(
               registry, PluginSpec.parse("imagenet,augment:none,split:inputs,data-dir:" + folder));
       assertArrayEquals(
-          inputs,
-          read(new ImageData().read(site, schema, Optional.empty(), Optional.empty()).train()));
+          inputs, read(new ImageData().read(site, schema, Optional.empty(), false).train()));
       assertThrows(UserException.class, () -> new ImageData().independent(site));
     }
 

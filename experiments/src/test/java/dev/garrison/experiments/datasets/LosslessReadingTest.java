@@ -83,7 +83,9 @@ class LosslessReadingTest {
         Tables.write(
             folder, "x,y", 60, k -> (k == 0 ? "NA" : k < 9 ? "-9" : "4." + k) + "," + k % 2);
     String arguments = mapping("{\"multiply\": 38.67}") + ",missing:mean";
-    Tables.assertSays("say 'missing-values:(NA,-9)'", Tables.read(file, arguments).notes());
+    assertTrue(mean(Tables.read(file, arguments)) > 4 * 38.67);
+    Tables.assertSays(
+        "say 'missing-values:(NA,-9)'", Tables.read(file, arguments + ",isolated:true").notes());
     assertTrue(mean(Tables.read(file, arguments + ",missing-values:(NA,-9)")) > 4 * 38.67);
   }
 
@@ -103,7 +105,7 @@ class LosslessReadingTest {
                 "t,x,y",
                 96,
                 k -> "2024-06-03T%02d:00:00%s,%d,%d".formatted(k % 24, trained, k % 7, k % 2)),
-            "calendar:true");
+            "calendar:true,split:random");
     Tables.assertSays(
         warning, predict(table, "t,x~2024-06-03 12:00:00" + later + ",1", new float[64]));
   }

@@ -149,7 +149,7 @@ class TableColumnsTest {
     yes yes. no           | label:c      | "yes" and "yes." are different classes
     red ｒｅｄ blue        |              | are different categories
     1 2 5 9 -200          |              | -200 fills 12 of 60 rows
-    1.5 2 5 9 9999        | label:c      | say missing-values:9999
+    1.5 2 5 9 9999        | label:c      | counts as missing; number:c keeps it
     1 2 5 9 -1            |              |
     50 51 52 53 0         |              |
     """)

@@ -53,11 +53,12 @@ class TableDoubtsTest {
   @Tag("gate")
   void aKeyIsNamedUntilTheSplitFollowsIt(String name, String key) {
     Path file = visits(name, key);
-    TableFindings found = findings(file, "");
+    TableFindings found = findings(file, "split:random");
     assertEquals(Optional.of(new TableFindings.Key(name, 100)), found.key());
     assertEquals(1, found.doubts().size());
     Tables.assertSays(ShellWords.quoted("split-by:" + name), found.doubts());
-    assertEquals(found.key(), findings(file, "drop:" + name).key());
+    assertEquals(found.key(), findings(file, "split:random,drop:" + name).key());
+    assertEquals(name, findings(file, "drop:" + name).chosenSplit().arguments().get("split-by"));
     assertEquals(List.of(), findings(file, "split-by:" + name).doubts());
   }
 
@@ -87,7 +88,7 @@ class TableDoubtsTest {
             "user_id,x,y",
             200,
             k -> (k == 9 ? "" : k / 4) + "," + random.nextInt(90) + "," + k % 2);
-    Tables.assertSays("together with split-by:user_id", findings(file, "missing:mean").doubts());
+    Tables.assertSays("together with split-by:user_id", findings(file, "split:random").doubts());
     assertEquals(List.of(), findings(file, "split-by:user_id").doubts());
   }
 

@@ -144,6 +144,7 @@ class TableRemediesTest {
     follow(label(k -> k % 5 == 0 ? "NA" : k % 2 == 0), "", "stands for a missing value; fill", 3);
     follow(column(k -> k % 5 == 0 ? k : ""), "missing:drop", "rows are dropped", 2, "c");
     follow(column(k -> k % 5 == 0 ? -999 : k), "", "-999 fills", 1);
+    follow(column(k -> k % 5 == 0 ? -999 : k), "isolated:true", "-999 fills", 1);
     follow(column(k -> k % 5 == 0 ? "NA" : "w" + k % 3), "", "is one of the categories", 1);
   }
 
@@ -158,7 +159,8 @@ class TableRemediesTest {
     follow(threeColumns(60, k -> "00" + k % 7), "", "leading zeros", 1);
     follow(threeColumns(60, k -> 7 * k + " kg"), "isolated:true", "is no number or date", 2);
     follow(threeColumns(60, k -> 7 * k + " kg"), "identifiers:drop,isolated:true", "have units", 1);
-    follow(threeColumns(60, k -> k % 5 > 0 ? k : k < 60 ? -999 : 9999), "", " fills ", 1);
+    follow(
+        threeColumns(60, k -> k % 5 > 0 ? k : k < 60 ? -999 : 9999), "isolated:true", " fills ", 1);
     follow(
         threeColumns(60, k -> k % 61 == 5 ? 1_000_000 : random.nextInt(99)), "", "not trained", 1);
   }
@@ -182,6 +184,7 @@ class TableRemediesTest {
   @Test
   void forTheLabel() {
     follow(label(k -> 7 * k % 30), "", "so this is a regression", 2);
+    follow(label(k -> "00" + k % 30), "", "look like codes", 2);
     follow(label(k -> k % 2), "label:from-schema", "label is missing", 2, "y");
   }
 
@@ -216,11 +219,13 @@ class TableRemediesTest {
   @Tag("gate")
   void forScoresThatAreTooGood() throws IOException {
     Path copies = invented("numbered copies");
-    for (String given : List.of("", "split:hash", "split:random", "split-by:id")) {
+    for (String given : List.of("split:hash", "split:random")) {
       follow(copies, given, "copies of training rows", 1);
     }
+    follow(copies, "", "equal inputs together", 1);
     Path patients = invented("patients");
-    for (String given : List.of("", "split:random", "split:inputs", "split:latest,split-by:x0")) {
+    follow(patients, "", "a split by the column", 1);
+    for (String given : List.of("split:random", "split:inputs", "split:latest,split-by:x0")) {
       follow(patients, given, "looks like the key", 1);
     }
     follow(invented("specimens"), "", "looks like the key", 2);
@@ -231,9 +236,9 @@ class TableRemediesTest {
       follow(batches, given, "the label jumps", 2);
     }
     follow(invented("walks"), "split:hash", "close in time", 1);
-    follow(invented("steps"), "", "close in time", 1);
+    follow(invented("steps"), "split:random", "close in time", 1);
     follow(invented("walks"), "split-by:day", "close in time", 1);
-    follow(invented("undated walks"), "", "neighbouring rows", 1);
+    follow(invented("undated walks"), "split:random", "neighbouring rows", 1);
     follow(
         Tables.write(folder, "x,why,y", 90, k -> random.nextInt(900) + ",w" + k % 2 + "," + k % 2),
         "",

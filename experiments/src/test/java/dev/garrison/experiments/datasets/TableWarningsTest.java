@@ -100,7 +100,7 @@ class TableWarningsTest {
                     + (row % 7 == 0 ? -9999 : row % 2 * (1 + random.nextInt(3)))
                     + ","
                     + row % 2);
-    List<String> lines = logged(() -> Tables.read(file, ""));
+    List<String> lines = logged(() -> Tables.read(file, "isolated:true"));
     assertEquals(2, lines.size(), lines::toString);
     Tables.assertSays(
         "column subtype alone nearly gives the label wherever it is known", lines.subList(0, 1));
@@ -108,9 +108,12 @@ class TableWarningsTest {
         "score10 and 110 more); if it stands for a missing value, say missing-values:-9999 and",
         lines);
     List<String> report =
-        TableFindings.of(Tables.read(file, "").split().train()).orElseThrow().warnings();
+        TableFindings.of(Tables.read(file, "isolated:true").split().train())
+            .orElseThrow()
+            .warnings();
     assertEquals(
         1 + 121, only("column subtype: -9999 fills 29 of 200 rows", report).lines().count());
+    assertEquals(lines.subList(0, 1), logged(() -> Tables.read(file, "")));
   }
 
   @Test

@@ -28,7 +28,9 @@ class IndependentRowsTest extends SiteTables {
       assertEquals(before, after.subList(0, before.size()));
       assertTrue(after.size() <= before.size() + 1);
     }
-    assertFalse(training(data(patients(31))).containsAll(training(data(patients(30)))));
+    assertFalse(
+        training(data(patients(31), "split:random"))
+            .containsAll(training(data(patients(30), "split:random"))));
   }
 
   @Test

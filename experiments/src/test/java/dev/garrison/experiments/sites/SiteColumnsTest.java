@@ -27,20 +27,18 @@ class SiteColumnsTest extends SiteTables {
     assertRefused("column age: is far off the schema's scale", () -> atSite(file));
     assertRefused("accept:age", () -> atSite(file, "accept:sex"));
     assertRefused("scaled.csv: column age", () -> atSite(patients(50), "test-file:" + file));
-    assertEquals(40, atSite(file, "accept:Age+sex").train().size());
-    assertEquals(40, data(file).read(schema()).train().size(), "a rehearsal goes on");
+    assertEquals(50, size(atSite(file, "accept:Age+sex")));
+    assertEquals(50, size(data(file).read(schema())), "a test file only gets a warning");
   }
 
   @Test
   void unusualPatientsAnOutlierAndEmptyColumnsPass() throws IOException {
     for (double factor : new double[] {0, 0.3, 1.6}) {
-      assertEquals(40, atSite(scaled(factor)).train().size());
+      assertEquals(50, size(atSite(scaled(factor))));
     }
     assertEquals(
-        40,
-        atSite(table("t.csv", "age,sex,ill", 50, k -> (k == 7 ? 9999 : age(k)) + ",,no"))
-            .train()
-            .size());
+        50,
+        size(atSite(table("t.csv", "age,sex,ill", 50, k -> (k == 7 ? 9999 : age(k)) + ",,no"))));
   }
 
   @ParameterizedTest
@@ -56,7 +54,7 @@ class SiteColumnsTest extends SiteTables {
          label: {name: ill, kind: class, classes: [no, yes]}}"""
                 .formatted(mean, deviation));
     Path file = table("t.csv", "dialysis,ill", 500, k -> k < ones ? "1,yes" : "0,no");
-    assertEquals(400, data(file).readAtSite(schema, dir).train().size());
+    assertEquals(500, size(data(file).readAtSite(schema, dir)));
     Path percent = table("p.csv", "dialysis,ill", 50, k -> k < 25 ? "100,yes" : "0,no");
     assertRefused("far off", () -> data(percent).readAtSite(schema, dir));
   }

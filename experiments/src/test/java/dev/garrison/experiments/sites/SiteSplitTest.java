@@ -29,7 +29,7 @@ class SiteSplitTest extends SiteTables {
   void rowsKeepTheirSideAsTheTableGrowsShrinksAndIsReordered() throws IOException {
     Set<String> train = new HashSet<>(rows(atSite(patients(300)).train()));
     assertEquals(
-        49,
+        48,
         rows(atSite(patients(301), "split:random").test()).stream().filter(train::contains).count(),
         "the control");
     Set<String> test = new HashSet<>();
@@ -53,8 +53,8 @@ class SiteSplitTest extends SiteTables {
 
   @Test
   void anotherShareSplitsAnew() throws IOException {
-    assertEquals(20, atSite(patients(100)).test().size());
-    assertEquals(50, atSite(patients(100), "test-share:0.5").test().size());
+    assertEquals(22, atSite(patients(100)).test().size());
+    assertEquals(50, atSite(patients(100), "test-share:0.5").test().size(), 15, "three deviations");
   }
 
   @Test

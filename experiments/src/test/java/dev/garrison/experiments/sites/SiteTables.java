@@ -88,6 +88,10 @@ abstract class SiteTables {
     return data(file, arguments).readAtSite(schema(), dir);
   }
 
+  static int size(Split split) {
+    return split.train().size() + split.test().size();
+  }
+
   /** Each example's inputs and target. */
   static List<String> rows(Dataset data) {
     Batch one = new Batch(data.shape(), 1);

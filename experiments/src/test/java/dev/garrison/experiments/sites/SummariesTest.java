@@ -42,7 +42,7 @@ class SummariesTest extends SiteTables {
     String stored =
         """
         {
-          "format": 2,
+          "format": 3,
           "rows": 12,
           "min-count": 5,
           "columns": [
@@ -56,7 +56,7 @@ class SummariesTest extends SiteTables {
         """;
     assertEquals(stored, data(file, "label:ill", "drop:name").summary(5).toJson());
     assertEquals(stored, TableSummary.read(write("s.json", stored)).toJson());
-    assertRefused("upgrade Garrison", () -> TableSummary.read(write("s.json", "{format: 3}")));
+    assertRefused("upgrade Garrison", () -> TableSummary.read(write("s.json", "{format: 4}")));
   }
 
   private static String ages(Object mean, Object deviation) {

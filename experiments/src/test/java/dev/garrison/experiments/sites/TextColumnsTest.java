@@ -96,8 +96,7 @@ class TextColumnsTest extends SiteTables {
     Path schema = write("text.json", SCHEMA);
     for (Split split :
         List.of(
-            new TableData()
-                .read(data(file), schema, Optional.of(file.getParent()), Optional.empty()),
+            new TableData().read(data(file), schema, Optional.of(file.getParent()), true),
             PrivateExamples.read(data(file, "line-breaks:true"), Optional.empty(), schema)
                 .data())) {
       assertEquals(ROWS, checkRows(split.train()) + checkRows(split.test()));
@@ -169,7 +168,7 @@ class TextColumnsTest extends SiteTables {
     String json = data(file, "label:y", "text:body+title").summary(5).toJson();
     assertTrue(
         json.contains("{\"name\": \"title\", \"kind\": \"text\", \"count\": 48}")
-            && json.contains("\"format\": 2"),
+            && json.contains("\"format\": 3"),
         json);
     assertFalse(json.contains("secret") || json.contains("topic"), json);
     TableSummary honest = TableSummary.read(write("s.json", json));

@@ -22,16 +22,18 @@ public final class IsolatedReading {
 
   private IsolatedReading() {}
 
-  /** Returns the data of a run, unchanged if a schema or the user has settled their reading. */
+  /** Returns the data of a run, unchanged if the user has settled their reading. */
   public static PluginSpec choose(PluginSpec data, OptionValues options) {
     if (data.isOneOf(Npz.class) && !data.args().containsKey("scale") && needsRawArrays(options)) {
       return data.set("scale", "false");
     }
     boolean isOpen =
         data.isOneOf(Csv.class)
-            && !data.args().containsKey("schema")
             && !Retired.withSuccessors(Csv.class, data).args().containsKey(ARGUMENT);
-    return isOpen && isNeeded(options) ? data.set(ARGUMENT, "true") : data;
+    boolean learnsInputs = !data.args().containsKey("schema");
+    return isOpen && (boundsInfluence(options) || (learnsInputs && needsFixedInputs(options)))
+        ? data.set(ARGUMENT, "true")
+        : data;
   }
 
   /** Returns whether a stored run's table has this reading, as those from before it have. */
@@ -50,15 +52,15 @@ public final class IsolatedReading {
     return !Files.exists(schema) || Schema.read(schema).inputs() instanceof ArrayInputs;
   }
 
-  /**
-   * A privacy budget and a certificate bound the influence of one row or one worker. Peers, and
-   * weights without a schema, expect inputs that do not depend on which rows a file has.
-   */
-  private static boolean isNeeded(OptionValues options) {
+  /** A privacy budget and a certificate bound the influence of one row or one worker. */
+  private static boolean boundsInfluence(OptionValues options) {
+    return Flags.PRIVACY.isGiven(options) || RunConfig.isEnsemble(options);
+  }
+
+  /** Peers, and weights without a schema, expect inputs that do not depend on a file's rows. */
+  private static boolean needsFixedInputs(OptionValues options) {
     Optional<Path> weights = HostFlags.INIT_FROM.get(options);
-    return Flags.PRIVACY.isGiven(options)
-        || HostFlags.PEERS.isGiven(options)
-        || (weights.isPresent() && !Files.exists(weights.get().resolve(Schema.FILE_NAME)))
-        || RunConfig.isEnsemble(options);
+    return HostFlags.PEERS.isGiven(options)
+        || (weights.isPresent() && !Files.exists(weights.get().resolve(Schema.FILE_NAME)));
   }
 }

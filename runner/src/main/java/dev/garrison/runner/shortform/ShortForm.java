@@ -16,7 +16,6 @@ import dev.garrison.data.tables.TableCache;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.formats.DataFile;
 import dev.garrison.experiments.formats.DataFormat;
-import dev.garrison.results.scores.LatestScore;
 import dev.garrison.runner.cli.CommandLineOptions;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.ConfigFile;
@@ -158,7 +157,6 @@ public final class ShortForm {
   private void keepFindingsOf(TaskChoice task) {
     readings =
         Bindings.none().with(TableCache.class, TableCache.of(task.registry())).over(readings);
-    task.latestScore().ifPresent(score -> readings = readings.with(LatestScore.class, score));
   }
 
   /** Warns that chosen text becomes a required input, since a node trains no second model. */

@@ -224,6 +224,15 @@ public final class SavedRun {
         });
   }
 
+  /** Returns whether the run read a table without acting on the reader's findings. */
+  public boolean ignoresFindings() {
+    return get(
+        run -> {
+          PluginSpec data = PluginTree.spec(identity().getAsJsonObject("experiment"));
+          return data.name().equals("csv") && !"act".equals(data.args().get("findings"));
+        });
+  }
+
   /** The number d of the model's parameters. */
   public int dimension() {
     return get(run -> run.get("dimension").getAsInt());

@@ -89,7 +89,8 @@ public final class StoredData {
           return new PluginSpec(
               whole.name(),
               ImmutableSortedMap.copyOf(
-                  Maps.filterKeys(whole.args(), key -> !key.matches("encoding|isolated"))));
+                  Maps.filterKeys(
+                      whole.args(), key -> !key.matches("encoding|isolated|findings"))));
         };
     return tree.rewrite(EXPERIMENT, PluginSpec.parse(text), strip).toString();
   }
@@ -99,11 +100,15 @@ public final class StoredData {
     return Retired.withEarlierDefaults(nested ? StoredTable.withEncoding(spec) : spec);
   }
 
-  /** A party's table had the isolated reading, and its arrays are scaled as the schema says. */
+  /**
+   * A party's table had the isolated reading and a random split, and its arrays are scaled as the
+   * schema says.
+   */
   private static PluginSpec ofParty(PluginDescription plugin, PluginSpec spec, boolean nested) {
     PluginSpec current = StoredTable.withEncoding(RetiredForms.remove(plugin, spec, nested));
-    if (plugin.type() == Csv.class && !current.args().containsKey("isolated")) {
-      return current.set("isolated", "true");
+    if (plugin.type() == Csv.class) {
+      current = current.set("findings", "ignore");
+      return current.args().containsKey("isolated") ? current : current.set("isolated", "true");
     }
     return plugin.type() == Npz.class ? current : Retired.withEarlierDefaults(current);
   }

@@ -21,6 +21,7 @@ import dev.garrison.runner.stored.TemporarySchema;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -144,21 +145,49 @@ public final class KeptSchema {
   private TrainerParts forInitialWeights(Path file) {
     Schema model = Schema.read(file);
     if (!(model.inputs() instanceof TableInputs) || !changesFrom(model).areHarmful()) {
-      return readBy(file, file);
+      return readAsModel(file);
     }
     Rescaling rescaling;
     try {
       rescaling =
           Rescaling.of(
               model,
-              SchemaAnnotations.read(file),
+              annotationsOf(file),
               Quietly.get(() -> build.apply(SchemaArgument.set(config, file)).experiment().train()),
               own.experiment().schema(),
               own.experiment().annotations().units());
     } catch (UserException e) {
       return unreadable(file, e);
     }
-    return rescaling.columns().isEmpty() ? readBy(file, file) : rescaled(file, rescaling);
+    return rescaling.columns().isEmpty() ? readAsModel(file) : rescaled(file, rescaling);
+  }
+
+  private TrainerParts readAsModel(Path file) {
+    SchemaAnnotations annotations = annotationsOf(file);
+    if (annotations.treatment().equals(SchemaAnnotations.read(file).treatment())
+        || HostFlags.NO_SEND_DATA.isGiven(config.options())) {
+      return readBy(file, file);
+    }
+    return readByCopy(annotations.toJson(Schema.read(file)), file);
+  }
+
+  /**
+   * A run that ignored the reader's findings has its split only in its arguments. Under another
+   * split, the rows that it has learnt would be test rows.
+   */
+  private static SchemaAnnotations annotationsOf(Path file) {
+    SchemaAnnotations stored = SchemaAnnotations.read(file);
+    Optional<SavedRun> run = SchemaArgument.runOf(file).filter(SavedRun::ignoresFindings);
+    if (run.isEmpty()) {
+      return stored;
+    }
+    Map<String, String> args = RunConfig.experiment(run.get().options()).args();
+    if (args.containsKey("test-file")) {
+      return stored;
+    }
+    Optional<String> column = Optional.ofNullable(args.get("split-by"));
+    String method = args.getOrDefault("split", column.isPresent() ? "hash" : "random");
+    return stored.withTreatment(stored.treatment().withSplit(Optional.of(method), column));
   }
 
   private TrainerParts rescaled(Path file, Rescaling rescaling) {
@@ -173,15 +202,18 @@ public final class KeptSchema {
           isPrivate ? Flags.PRIVACY : HostFlags.NO_SEND_DATA,
           columns,
           file);
-      return readBy(file, file);
+      return readAsModel(file);
     }
     LOG.warn("--init-from: columns that do not fit the model's scale are rescaled: {}", columns);
     if (sendsNoFile) {
       // Nodes cannot get a new schema, but they learn the table's own by themselves
       return own;
     }
-    TemporarySchema schema =
-        new TemporarySchema(rescaling.annotations().toJson(rescaling.schema()));
+    return readByCopy(rescaling.annotations().toJson(rescaling.schema()), file);
+  }
+
+  private TrainerParts readByCopy(String json, Path file) {
+    TemporarySchema schema = new TemporarySchema(json);
     TrainerParts parts = own;
     try {
       parts = readBy(schema.file(), file);

@@ -126,7 +126,7 @@ class SourceChoicesTest {
     assertEquals(2 / 60.0, number(chosen, "weight-decay:"), 0.001, chosen);
     Outcome full =
         Runs.run(
-            "--dataset csv,file:%s,label:y --nb-workers 1 --aggregator average --validation-share 0.2 --max-step 1 --checkpoint-dir -"
+            "--dataset csv,file:%s,label:y,split:random --nb-workers 1 --aggregator average --validation-share 0.2 --max-step 1 --checkpoint-dir -"
                 .formatted(folder.resolve("t.csv"))
                 .split(" "));
     assertHas(full.err(), "keep each item's rows together with split:inputs");

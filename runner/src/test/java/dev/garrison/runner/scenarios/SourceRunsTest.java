@@ -75,16 +75,16 @@ class SourceRunsTest {
     assertEquals(RunOutcome.Verdict.PASSED, outcome.verdict());
     assertTrue(report.scores().get(1).pooled() < 0.5, report.toString());
     SourceReport.Entry worst = report.ranking().get(0);
-    assertEquals(180, worst.heldOutRows());
+    assertEquals(184, worst.heldOutRows());
     assertTrue(worst.error() > 0.85 && report.median() > 0.85, report.toString());
     assertHas(report.worstLine().orElseThrow(), "the largest error rates are \"" + name);
     assertHas(
         Files.readString(run.resolve(SourceReport.FILE)),
-        "1," + Escape.csv(name) + ",720,4,swapped-labels,true");
+        "1," + Escape.csv(name) + ",716,4,swapped-labels,true");
     String page = Files.readString(run.resolve("report.html"));
     assertFalse(page.contains("+<b>"));
-    assertHas(page, "The test curves include the suspects&#39; 180 of the");
-    assertHas(page, "These scores include the suspects&#39; 180 of the");
+    assertHas(page, "The test curves include the suspects&#39; 184 of the");
+    assertHas(page, "These scores include the suspects&#39; 184 of the");
     assertTrue(page.indexOf("1 looks faulty") < page.indexOf("<h2>"));
     assertEquals(page.indexOf("<h2>"), page.indexOf("<h2>Training"));
     assertHas(train(options).out(), report.scoreLines().get(1));
@@ -114,7 +114,7 @@ class SourceRunsTest {
     String options = "--source source --model linear-regression --f 1 --max-step 200";
 
     Outcome spoiled = train(options + " --checkpoint-dir " + run);
-    assertHas(spoiled.out(), "\"s2\" (120 rows) differs");
+    assertHas(spoiled.out(), "\"s2\" (124 rows) differs");
     // A sixth of the rows is off by 44, which gives even the true model an r2 of about -0.07
     assertTrue(spoiled.result("r2") < 0.1, spoiled.out());
     String advice = "test rows of the source that differs count in these scores";
@@ -141,7 +141,7 @@ class SourceRunsTest {
     Files.write(folder.resolve("t.csv"), lines);
     String output = train("--source source --model linear-regression --f 1 --max-step 600").out();
     assertHas(output, "of 8 sources, 1 differs, 7 are consistent");
-    assertHas(output, "\"s2\" (160 rows) differs: its held-out rmse is");
+    assertHas(output, "\"s2\" (144 rows) differs: its held-out rmse is");
   }
 
   @Test

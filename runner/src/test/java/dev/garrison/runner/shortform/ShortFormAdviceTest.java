@@ -1,11 +1,14 @@
 package dev.garrison.runner.shortform;
 
+import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.primitives.Ints;
 import dev.garrison.data.leaks.InventedTables;
 import dev.garrison.data.leaks.InventedTables.Invented;
+import dev.garrison.runner.scenarios.RunFiles;
 import dev.garrison.runner.scenarios.Runs;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
@@ -88,31 +91,35 @@ class ShortFormAdviceTest {
   }
 
   @Test
-  @Tag("long")
-  void randomWalksGetTheScoreOfTheLatestRows() throws IOException {
+  void randomWalksAreScoredOnTheLatestRows() throws IOException {
     write(InventedTables.named("walks"));
-    Outcome first = train("");
-    assertTrue(first.result("r2") > 0.8, first.out());
-    assertFalse(first.out().contains("drop:day"), first.out());
-    double promised = Double.parseDouble(printed(first, "note: rows .* has an r2 of (\\S+)"));
-    Outcome latest = train(printed(first, "test on the latest ones with ([^;]+);"));
-    assertTrue(promised < 0.2 && latest.result("r2") < 0.2, promised + latest.out());
+    String options = " --model linear-regression --max-step 200";
+    Outcome latest = train(options);
+    assertTrue(command(latest).contains("split:latest"), latest.out());
+    assertTrue(latest.result("r2") < 0.2, latest.out());
     assertFalse(latest.out().contains("too good"), latest.out());
+    printed(train(printed(latest, "(\\S+) undoes") + options), "note: rows .* (too good)");
   }
 
   @Test
-  void aTimeOrderThatDoesNoHarmGetsNoWarning() throws IOException {
-    write(
-        "week,x,y",
-        200,
-        k -> {
-          double x = StrictMath.sin(k / 6.0) + random.nextDouble() / 2;
-          return k + "," + x + "," + (x + random.nextDouble() / 5);
-        });
-    Outcome untried = train("--model linear-regression " + BRIEFLY);
-    assertTrue(untried.out().contains("split:latest") && untried.err().contains("split:latest"));
-    Outcome tried = train(BRIEFLY);
-    assertFalse((tried.out() + tried.err()).contains("split:latest"), tried.out() + tried.err());
+  void aGrownTableIsTestedOnNoRowThatTheModelHasLearnt() throws IOException {
+    List<String> rows =
+        Stream.generate(() -> Ints.join(",", random.ints(151, 0, 2).toArray())).limit(151).toList();
+    String header = IntStream.range(0, 150).mapToObj(k -> "x" + k + ",").collect(joining()) + "y";
+    write(header, 150, rows::get);
+    Path january = folder.resolve("january");
+    train("--model jvm-logistic --max-step 300 --validation-share 0 --checkpoint-dir " + january);
+    write(header, 151, k -> rows.get(150 - k));
+    Outcome february =
+        Runs.run(
+            RunFiles.words(
+                "--model jvm-logistic --nb-workers 5 --f 1 --max-step 1 --checkpoint-dir -",
+                "--dataset",
+                "csv,label:y,file:" + file,
+                "--init-from",
+                january.toString()));
+    // Three deviations for 30 coin tosses. Rows that it has learnt are all answered correctly
+    assertEquals(0.5, february.result("top1-X-acc"), 0.28, february.err());
   }
 
   @Test

@@ -2,7 +2,6 @@ package dev.garrison.sites.member;
 
 import dev.garrison.cluster.sites.proto.Task;
 import dev.garrison.cluster.update.Custody;
-import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.Seed;
@@ -20,7 +19,6 @@ import dev.garrison.experiments.validation.ValidationSet;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -44,7 +42,6 @@ final class AcceptedTask implements AutoCloseable {
   private final TaskExamples examples;
   private final Custody custody;
   private final SiteBias bias;
-  private final List<String> farOff;
   private final boolean hasTests;
   private Optional<Replica> replica = Optional.empty();
   private Optional<ModelValues> kept = Optional.empty();
@@ -55,7 +52,6 @@ final class AcceptedTask implements AutoCloseable {
       SiteData data,
       Experiment experiment,
       Custody custody,
-      List<String> farOff,
       boolean hasTests)
       throws IOException {
     this.data = StoredTask.absolute(data.spec(), member.policy().registry());
@@ -63,7 +59,6 @@ final class AcceptedTask implements AutoCloseable {
     this.member = member;
     this.offer = offer;
     this.custody = custody;
-    this.farOff = farOff;
     this.hasTests = hasTests;
     this.experiment = experiment;
     examples = TaskExamples.of(offer, experiment, member.consent());
@@ -77,15 +72,6 @@ final class AcceptedTask implements AutoCloseable {
   /** That of the worker, if the task is private. */
   Custody custody() {
     return custody;
-  }
-
-  /** A line for the operator if columns are far off the schema. A private task sends none. */
-  Optional<String> remark() {
-    return farOff.isEmpty() || offer.isPrivate()
-        ? Optional.empty()
-        : Optional.of(
-            "has columns that are far off the schema, which may spoil the model: "
-                + PeerText.clean(String.join(", ", farOff)));
   }
 
   /** A line for the operator if the site does not validate although the task asks it to. */

@@ -19,9 +19,7 @@ import dev.garrison.experiments.sites.SiteData;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -158,21 +156,26 @@ final class Admission {
     }
   }
 
+  /**
+   * A home whose schema has the first format may remember no split. Its table is split at random
+   * once more, as it was for the model, and the home remembers that.
+   */
+  private SiteData keepingFirstSplit(SiteData source) throws IOException {
+    Optional<String> stored = member.home().schema();
+    boolean isFirst =
+        stored.isPresent() && stored.get().equals(StoredFormat.marked(stored.get(), 1));
+    return isFirst && source.kind().equals("csv") ? source.with("findings", "ignore") : source;
+  }
+
   private AcceptedTask read(OfferedTask offer, SiteData source, Model model) throws IOException {
+    SiteData reading = keepingFirstSplit(source);
     Path schema = member.home().storeSchema(offer.schemaText());
     Optional<BudgetGuard> budget = member.consent().budget();
     Optional<PrivateExamples> covered =
         budget.map(guard -> PrivateExamples.read(source, guard.unit(), schema));
     Path home = member.home().folder().path();
-    List<String> farOff = new ArrayList<>();
     Split data =
-        covered
-            .map(PrivateExamples::data)
-            .orElseGet(
-                () ->
-                    member.consent().hasLimits()
-                        ? source.readAtSite(schema, home)
-                        : source.readAtSite(schema, home, farOff::add));
+        covered.map(PrivateExamples::data).orElseGet(() -> reading.readAtSite(schema, home));
     if (!offer.onlyEvaluates()) {
       source.requireNamedText(offer.recipe().schema());
       budget.ifPresent(guard -> guard.checkUnit(covered.orElseThrow()));
@@ -223,7 +226,7 @@ final class Admission {
         budget
             .map(guard -> guard.custody(offer, covered.orElseThrow().units()))
             .orElse(Custody.secret(used -> {}));
-    return new AcceptedTask(member, offer, source, experiment, custody, farOff, test > 0);
+    return new AcceptedTask(member, offer, source, experiment, custody, test > 0);
   }
 
   /** The run is complete, so the same task would be a new one. */

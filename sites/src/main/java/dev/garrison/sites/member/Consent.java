@@ -94,10 +94,6 @@ final class Consent {
     return budget.flatMap(BudgetGuard::unit);
   }
 
-  boolean hasLimits() {
-    return !limits.inForce().isEmpty();
-  }
-
   boolean onlyEvaluates() {
     return limits.has(Limit.EVALUATE_ONLY);
   }

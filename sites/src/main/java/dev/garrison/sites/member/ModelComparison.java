@@ -149,7 +149,7 @@ public final class ModelComparison implements AutoCloseable {
       if (Files.exists(home.resolve(SPLIT))) {
         Files.copy(home.resolve(SPLIT), copy.resolve(SPLIT));
       }
-      return data.readAtSite(schema, copy.path(), farOff -> {});
+      return data.readForScores(schema, copy.path());
     }
   }
 

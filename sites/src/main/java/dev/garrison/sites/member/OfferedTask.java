@@ -8,6 +8,7 @@ import com.google.protobuf.TextFormat;
 import dev.garrison.cluster.sites.proto.Task;
 import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.experiments.schema.Treatment;
 import dev.garrison.experiments.sites.SiteRecipe;
 import dev.garrison.sites.federation.SiteFeatures;
 import java.util.OptionalLong;
@@ -92,7 +93,10 @@ record OfferedTask(Task task, ByteString files, SiteRecipe recipe, UpdateSpec up
 
   /** All that the server decides about how the site's examples are read. */
   String schemaText() {
+    String sent = files.substring(0, (int) task.getSchemaLength()).toStringUtf8();
+    Treatment treatment = SchemaAnnotations.parse(sent, "its schema").treatment();
     return SchemaAnnotations.NONE
+        .withTreatment(Treatment.of(treatment.placeholders()))
         .withUnits(task.getUnitsMap())
         .withDisplayedImages(task.getDisplayedImages())
         .toJson(recipe.schema());

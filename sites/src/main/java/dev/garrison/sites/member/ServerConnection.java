@@ -93,7 +93,7 @@ final class ServerConnection implements AutoCloseable {
             : member.consent().shortfall(offer);
     shortfall.ifPresent(LOG::warn);
     joined.setRemark(
-        Stream.of(shortfall.or(task::remark), task.abstention())
+        Stream.of(shortfall, task.abstention())
             .flatMap(Optional::stream)
             .collect(Collectors.joining("; ")));
     if (!offer.onlyEvaluates() && !joined.getSpent()) {

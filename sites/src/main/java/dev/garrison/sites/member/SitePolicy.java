@@ -21,6 +21,7 @@ import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.objectives.Objective;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.sites.SiteData;
 import dev.garrison.experiments.sites.SiteRecipe;
 import dev.garrison.sites.federation.SiteFeatures;
@@ -134,7 +135,10 @@ public record SitePolicy(
   /** Reads a checked task with its files. */
   SiteRecipe recipe(Task task, ByteString files) {
     int split = (int) task.getSchemaLength();
-    Schema schema = Schema.parse(files.substring(0, split).toStringUtf8(), "its schema");
+    String text = files.substring(0, split).toStringUtf8();
+    Schema schema = Schema.parse(text, "its schema");
+    // Faulty annotations are refused here, with the rest of the task
+    SchemaAnnotations.parse(text, "its schema");
     long most = BATCH_VALUES / schema.shape().features();
     within("the batch size", task.getBatchSize(), 1, most);
     within("the evaluation's batch size", task.getEvalBatchSize(), 1, most);

@@ -20,9 +20,13 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.StoredFormat;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Weight;
+import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.experiments.schema.Treatment;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.experiments.sites.SiteRecipe;
 import dev.garrison.experiments.traits.Graphless;
@@ -50,6 +54,9 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
   /** Room in the task's frame for a seat and a certificate. */
   private static final int RESERVE = 4096;
 
+  /** The format of a schema without placeholders. */
+  private static final int PLAIN_SCHEMA = 5;
+
   static TaskOffer of(RunSetup run, UpdateSpec update, Federated experiment, OneDnn oneDnn)
       throws IOException {
     Task.Builder task =
@@ -68,7 +75,8 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
       return ofTensors(task, experiment.model(), experiment.train().shape());
     }
     SiteRecipe recipe = experiment.recipe().get();
-    ByteString schema = ByteString.copyFromUtf8(recipe.schema().toJson());
+    ByteString schema =
+        ByteString.copyFromUtf8(schemaText(recipe.schema(), experiment.annotations()));
     ByteString graph = ByteString.copyFrom(recipe.graph().orElse(ByteSource.empty()).read());
     task.setModel(recipe.model().map(PluginSpec::toString).orElse(""))
         .setObjective(recipe.objective().map(PluginSpec::toString).orElse(""))
@@ -84,6 +92,13 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
       task.clearUnits();
     }
     return new TaskOffer(task.build(), schema.concat(graph), ByteSource.empty());
+  }
+
+  /** Only placeholders need the current format, which sites of the last release refuse. */
+  private static String schemaText(Schema schema, SchemaAnnotations annotations) {
+    Treatment sent = Treatment.of(annotations.treatment().placeholders());
+    String text = SchemaAnnotations.NONE.withTreatment(sent).toJson(schema);
+    return sent.equals(Treatment.NONE) ? StoredFormat.marked(text, PLAIN_SCHEMA) : text;
   }
 
   /** The same task with the operator's settings. */

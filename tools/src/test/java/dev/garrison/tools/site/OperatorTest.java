@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.results.records.RunStatus;
 import dev.garrison.runner.Main;
-import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.training.TrainedModel;
 import dev.garrison.sites.federation.Invitation;
 import dev.garrison.testing.FreePorts;
@@ -86,16 +85,13 @@ class OperatorTest extends SiteCommands {
 
   @Test
   @Tag("gate")
-  void aSiteWithoutLimitsTrainsOnAFarOffColumnAndTheReportSaysSo() throws Exception {
+  void aSiteWithoutLimitsStopsAtAFarOffColumnUntilItIsAccepted() throws Exception {
     Files.writeString(
         dir.resolve("days.csv"),
         Files.readString(dir.resolve("a.csv")).replaceAll("([1-9]\\d*),", "$1000,"));
     Future<Integer> server = threads.submit(() -> Main.run(stop, server("--until-step 2")));
-    assertComplete(List.of(join("a", "csv,file:@days.csv"), server));
-    String warning =
-        "site a: has columns that are far off the schema, which may spoil the model: x";
-    assertTrue(RunOutcome.read(dir.resolve("real")).warnings().contains(warning));
-    assertTrue(Files.readString(dir.resolve("real/report.html")).contains(warning.substring(1)));
+    assertSite(2, "mapping:FILE, or add accept:x", joining("a", "csv,file:@days.csv"));
+    assertComplete(List.of(join("a", "csv,file:@days.csv,accept:x"), server));
   }
 
   @Test

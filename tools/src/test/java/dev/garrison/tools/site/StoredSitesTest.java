@@ -40,7 +40,7 @@ class StoredSitesTest extends SiteCommands {
 
     String options = RUN + "--aggregator median --f 1";
     federate(options);
-    assertRehearsalIsTheSame(options, TABLE);
+    assertRehearsalIsTheSame(options, TABLE + ",split:random");
     assertEquals(members, read("fed/members.json"));
     assertEquals(home, read("a-home/site.json"));
   }

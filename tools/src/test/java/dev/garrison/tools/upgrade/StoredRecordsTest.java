@@ -104,7 +104,8 @@ class StoredRecordsTest {
   @Test
   void writingASchemaWithMarksAgainKeepsItsFile() throws IOException {
     StoredFolder schema = StoredFolder.copy("49a17966/schema.json", folder);
-    Object[] words = schema.words().stream().map(word -> word.replace(",revision:3", "")).toArray();
+    Object[] words =
+        schema.words().stream().map(word -> word.replace(",revision:3", ",split:random")).toArray();
     StoredFolder.run(0, Data.class, words);
     assertEquals(Files.readString(schema.original()), Files.readString(schema.dir()));
   }

@@ -32,7 +32,7 @@ public final class ChosenColumns {
     return columns.isEmpty() ? spec : spec.set(key, String.join("+", all.toList()));
   }
 
-  /** Reads codes, the source and keys as an earlier run did, unless the user now says otherwise. */
+  /** Reads codes and the source as an earlier run did, unless the user now says otherwise. */
   static PluginSpec inherit(PluginSpec spec, PluginSpec earlier) {
     List<String> decided =
         Stream.of(CATEGORY, "number", "date", DROP, "split-by")
@@ -44,12 +44,7 @@ public final class ChosenColumns {
             .filter(name -> TableFindings.isNamedAsCode(name) || name.equals(source))
             .filter(name -> !decided.contains(name))
             .toList();
-    List<String> keys =
-        listed(earlier.args(), DROP)
-            .filter(name -> TableFindings.isNamedAsKey(name) && !decided.contains(name))
-            .toList();
-    boolean byItems = earlier.args().containsKey("split-by") || earlier.args().containsKey("split");
-    return add(add(spec, CATEGORY, categories), DROP, byItems ? keys : List.of());
+    return add(spec, CATEGORY, categories);
   }
 
   /**

@@ -7,7 +7,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.data.tables.TableCache;
 import dev.garrison.data.tables.TableFindings;
 import dev.garrison.results.scores.Counts;
-import dev.garrison.results.scores.LatestScore;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
@@ -17,8 +16,6 @@ import dev.garrison.runner.trials.PooledTraining;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -27,7 +24,6 @@ import java.util.function.Supplier;
  * @param options the chosen options under their short names, followed by the given ones
  * @param reasons what was chosen by looking at the data, and why; a line each
  * @param resumesPooled whether the resumed run trains on pooled rows; empty for a new run
- * @param latestScore the score on the latest rows, if the table is ordered in time
  * @param registry has kept the table that the options read
  * @param withSourceInput tries models anew, as a run without {@code --source} would; empty if the
  *     source cannot become an input. Its reasons are the further ones.
@@ -36,7 +32,6 @@ public record TaskChoice(
     OptionValues options,
     List<String> reasons,
     Optional<Boolean> resumesPooled,
-    Optional<LatestScore> latestScore,
     PluginRegistry registry,
     Supplier<Optional<TaskChoice>> withSourceInput) {
   /**
@@ -55,7 +50,6 @@ public record TaskChoice(
       return new TaskChoice(
           given.with(Flags.EXPERIMENT.name(), spec),
           List.of(),
-          Optional.empty(),
           Optional.empty(),
           registry,
           Optional::empty);
@@ -82,7 +76,6 @@ public record TaskChoice(
             .all(),
         List.copyOf(reasons),
         earlier.filter(EarlierRun::resumed).map(run -> PooledTraining.isUsedBy(run.data())),
-        Optional.empty(),
         registry,
         Optional::empty);
   }
@@ -99,18 +92,16 @@ public record TaskChoice(
   private static TaskChoice search(PluginRegistry registry, DataSummary read, OptionValues given) {
     List<String> reasons = new ArrayList<>();
     Contests contests = new Contests(registry, given);
-    BiFunction<DataSummary, Consumer<String>, DataSummary> split =
-        new SplitChoice(registry, given)::apply;
     // Under a certificate, no worker's rows may decide which inputs the others get
     DataSummary data =
         ChosenReading.isFree(given) && !RunConfig.isEnsemble(given)
-            ? TextChoice.choose(registry, read, contests, split, reasons::add)
-            : split.apply(read, reasons::add);
+            ? TextChoice.choose(registry, read, contests, reasons::add)
+            : ChosenReading.withChosenSplit(read, reasons::add);
     if (data.textColumns().size() > read.textColumns().size()
         && !fitsGivenModel(registry, data, given)) {
       reasons.clear();
       reasons.add("no inputs from text, since the given model does not take them");
-      data = split.apply(read, reasons::add);
+      data = ChosenReading.withChosenSplit(read, reasons::add);
     }
     return withModel(registry, data, given, contests, reasons);
   }
@@ -125,20 +116,9 @@ public record TaskChoice(
     Optional<ModelSearch.Choice> best =
         new ModelSearch(registry, given, contests, reasons::add).choose(data);
     OptionValues adapted = given;
-    Optional<LatestScore> latest = Optional.empty();
     if (best.isPresent()) {
       adapted = GivenRate.under(given, best.get().recipe(), reasons::add);
-      latest = LatestTrial.of(registry, given, data, best.get());
       data = best.get().data();
-    }
-    if (latest.filter(LatestScore::harmless).isPresent()) {
-      TableCache.of(registry).dropTimeWarning();
-    } else {
-      latest.ifPresent(
-          score ->
-              reasons.add(
-                  "a split that ignores time, although neighbours in time are alike; split:latest tests on the latest rows, and "
-                      + score.clause()));
     }
     Optional<Recipe> recipe = best.map(ModelSearch.Choice::recipe);
     adapted = PackingChoice.addTo(adapted, data, Optional.empty());
@@ -147,7 +127,6 @@ public record TaskChoice(
         new ChosenOptions(registry, adapted, labelled, recipe, Optional.empty()).all(),
         List.copyOf(reasons),
         Optional.empty(),
-        latest,
         registry,
         () -> withSourceInput(registry, labelled, given));
   }

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -31,43 +30,36 @@ final class TextChoice {
     return spec.set(TEXT, String.join("+", columns));
   }
 
-  /**
-   * Returns the split data with the columns of prose that clearly improve the score.
-   *
-   * @param split chooses the split of some data, and gives its reasons
-   */
+  /** Returns the split data with the columns of prose that clearly improve the score. */
   static DataSummary choose(
-      PluginRegistry registry,
-      DataSummary read,
-      Contests contests,
-      BiFunction<DataSummary, Consumer<String>, DataSummary> split,
-      Consumer<String> notes) {
+      PluginRegistry registry, DataSummary read, Contests contests, Consumer<String> notes) {
     List<String> prose = read.findings().map(TableFindings::prose).orElse(List.of());
     // This reading may not be the last, so its sources are not judged for a sample
     boolean tooFew =
         read.hasSources() ? read.allRows().size() < DataSummary.MIN_VALIDATED : !read.canValidate();
     if (prose.isEmpty() || tooFew) {
-      return split.apply(read, notes);
+      return ChosenReading.withChosenSplit(read, notes);
     } else if (prose.size() == 1 && !read.textColumns().isEmpty()) {
       notes.accept(onlyInput(prose.get(0)));
-      return split.apply(read, notes);
+      return ChosenReading.withChosenSplit(read, notes);
     }
     List<String> reasons = new ArrayList<>();
     Optional<DataSummary> all =
         Optional.of(withText(read.experiment(), prose))
             .filter(spec -> prose.size() <= MAX_COLUMNS)
             .flatMap(spec -> DataSummary.tryRead(registry, spec))
-            .map(data -> split.apply(data, reasons::add))
+            .map(data -> ChosenReading.withChosenSplit(data, reasons::add))
             .filter(contests::arePossible);
     if (all.isEmpty()) {
-      return split.apply(read, notes);
+      return ChosenReading.withChosenSplit(read, notes);
     }
     List<String> useful = eliminate(all.get(), contests, notes);
     if (useful.equals(prose)) {
       reasons.forEach(notes);
       return all.get();
     }
-    return split.apply(DataSummary.read(registry, withText(read.experiment(), useful)), notes);
+    return ChosenReading.withChosenSplit(
+        DataSummary.read(registry, withText(read.experiment(), useful)), notes);
   }
 
   /** Removes each text column in turn, unless the model is clearly worse without it. */

@@ -176,7 +176,9 @@ class ShortFormChoicesTest {
             RunFiles.words(
                 "--model jvm-logistic --batch-size 80 --partition all-examples --nb-workers 7 --f 1 --aggregator caf --worker-momentum 0.9 --optimizer adam,adam-beta1:0,opt-epsilon:1e-6,weight-decay:0.013 --lr exponential,initial-rate:0.07,decay-rate:0.5,decay-step:200 --validation-share 0.1 --validation-delta 200 --early-stopping 600 --keep-best --max-step 2",
                 "--dataset",
-                "csv,file:" + folder.resolve("t.csv") + ",label:y,missing:mean,identifiers:drop",
+                "csv,file:"
+                    + folder.resolve("t.csv")
+                    + ",label:y,missing:mean,identifiers:drop,split:random",
                 "--checkpoint-dir",
                 dir));
     assertEquals(0, earlier.status(), earlier.err());

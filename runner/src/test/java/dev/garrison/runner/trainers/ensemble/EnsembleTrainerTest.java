@@ -142,6 +142,7 @@ class EnsembleTrainerTest {
   /** The liar's table is the first, and alone decides the shared schema's scaling. */
   private String rehearsal(String label, int liarsRows, double liarsUnit) throws IOException {
     String liar = site(0, liarsRows, liarsUnit);
+    String accept = ",accept:age+dose";
     Schema schema =
         Experiment.create(
                 Stepper.REGISTRY,
@@ -155,9 +156,13 @@ class EnsembleTrainerTest {
         + " --site-data"
         + liar
         + site(1, 60, 1)
+        + accept
         + site(2, 70, 1)
+        + accept
         + site(3, 80, 1)
-        + site(4, 90, 1);
+        + accept
+        + site(4, 90, 1)
+        + accept;
   }
 
   @ParameterizedTest

@@ -1,0 +1,191 @@
+package dev.garrison.data.tables;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Sets;
+import dev.garrison.data.leaks.Subtotals;
+import dev.garrison.data.splits.HeldOut;
+import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.experiments.schema.Treatment;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Leaves out a table's rows of totals, and makes its placeholders missing values. Where no row may
+ * decide about another, it only warns of them. It changes the rows' values. Used once.
+ */
+final class Cleaning {
+  private final TableFile file;
+  private final TableRequest request;
+  private final TableOptions options;
+  private final Treatment recorded;
+  private final boolean keepsTotals;
+  private final Map<String, ImmutableList<Double>> placeholders;
+  private final List<Placeholders.Found> blanked = new ArrayList<>();
+  private Fields fields;
+  private Rows rows;
+  private int[] kept;
+
+  Cleaning(
+      TableFile file,
+      TableRequest request,
+      TableOptions options,
+      Treatment recorded,
+      Fields fields,
+      Rows rows) {
+    this.file = file;
+    this.request = request;
+    this.options = options;
+    this.recorded = recorded;
+    this.fields = fields;
+    this.rows = rows;
+    keepsTotals = recorded.keepsTotals() || options.totals() == TableOptions.Totals.KEEP;
+    placeholders = new LinkedHashMap<>(recorded.placeholders());
+    kept = IntStream.range(0, rows.size()).toArray();
+  }
+
+  /** Looks for totals, and leaves them out if the rows are the ones that will be trained on. */
+  Cleaning ofTotals(boolean droppable) {
+    Notes notes = file.notes();
+    Optional<Subtotals.Found> totals =
+        keepsTotals
+            ? Optional.empty()
+            : Subtotals.find(new TableReview(options, fields, Optional.empty(), notes).raw(rows));
+    if (totals.isPresent() && droppable && options.comparesRows()) {
+      notes.info(totals.get().text() + "; such rows are left out, and totals:keep keeps them");
+      if (totals.get().rows().get(rows.size() - 1)) {
+        file.totalsWarning().ifPresent(notes::withdraw);
+      }
+      leaveOut(totals.get().rows());
+    } else if (totals.isPresent()) {
+      notes.doubt(
+          totals.get().text()
+              + ", which distorts the model and its scores; delete such totals and subtotals");
+    }
+    return this;
+  }
+
+  /** Treats the placeholders. One that is gone may reveal the next, as -9999 hides -999. */
+  Cleaning ofPlaceholders(TableInputs.Missing missing) {
+    Set<Integer> listed =
+        Sets.union(
+            request.listed(Kind.NUMBER, file.names()), request.listed(Kind.DATE, file.names()));
+    boolean changed = true;
+    while (changed) {
+      int before = blanked.size();
+      for (Placeholders.Found found : Placeholders.find(fields, rows)) {
+        treat(found, listed.contains(found.field().position()));
+      }
+      changed = blanked.size() > before;
+      if (changed) {
+        blank(missing);
+      }
+    }
+    return this;
+  }
+
+  private void treat(Placeholders.Found found, boolean listed) {
+    Field field = found.field();
+    // What only a few sources write is evidence about them
+    boolean common =
+        rows.sources().stream().allMatch(all -> 2 * found.sources().size() > all.count());
+    if (options.acts() && (listed || recorded.keepsAll(field.name()))) {
+      placeholders.putIfAbsent(field.name(), ImmutableList.of());
+      file.notes().findings().addPlaceholder(field.name(), found.value());
+    } else if (options.comparesRows() && common) {
+      field.addPlaceholders(List.of(found.value()));
+      placeholders.put(field.name(), ImmutableList.copyOf(field.placeholders()));
+      blanked.add(found);
+      found.tell(file.notes());
+    } else {
+      found.warn(fields, file.notes());
+    }
+  }
+
+  private void blank(TableInputs.Missing missing) {
+    PlaceholderCells cells = new PlaceholderCells(fields);
+    BitSet lost = new BitSet();
+    for (int row = 0; row < rows.size(); row++) {
+      double[] raw = rows.values().get(row);
+      if (cells.blank(raw)) {
+        lost.set(row, missing == TableInputs.Missing.DROP || Double.isNaN(raw[raw.length - 1]));
+      }
+    }
+    if (lost.cardinality() == rows.size()) {
+      throw RawRows.none(file.notes());
+    }
+    leaveOut(lost);
+  }
+
+  /** Gives a mark to each input whose placeholders make enough missing cells for one. */
+  Cleaning withMarks() {
+    Set<String> names = new HashSet<>();
+    fields.all().forEach(field -> names.add(field.name()));
+    for (Placeholders.Found found : blanked) {
+      Field mark = found.field().mark();
+      int column = fields.inputs().indexOf(found.field());
+      if (column >= 0
+          && rows.size() - rows.present(column).length >= Inference.MARKED_FROM
+          && file.names().find(mark.name()).isEmpty()
+          && names.add(mark.name())) {
+        List<Field> all = new ArrayList<>(fields.all());
+        all.add(all.size() - 1, mark);
+        fields = new Fields(all, fields.ignored());
+        rows.values().replaceAll(raw -> withMark(raw, column));
+      }
+    }
+    return this;
+  }
+
+  private static double[] withMark(double[] raw, int column) {
+    double[] wider = Arrays.copyOf(raw, raw.length + 1);
+    wider[raw.length] = raw[raw.length - 1];
+    wider[raw.length - 1] = Double.isNaN(raw[column]) ? 0 : Double.NaN;
+    return wider;
+  }
+
+  private void leaveOut(BitSet lost) {
+    int[] others = HeldOut.exactly(rows.size(), lost).kept();
+    int[] before = kept;
+    kept = IntStream.of(others).map(row -> before[row]).toArray();
+    rows = rows.only(others);
+  }
+
+  Fields fields() {
+    return fields;
+  }
+
+  Rows rows() {
+    return rows;
+  }
+
+  /** Returns the position that each of the {@link #rows} had at first. */
+  int[] kept() {
+    return kept;
+  }
+
+  /** Returns the placeholders that have become missing values. */
+  List<Placeholders.Found> blanked() {
+    return blanked;
+  }
+
+  /** Returns what a schema is to record, with the split of the options. */
+  Treatment treatment() {
+    if (!options.acts()) {
+      return Treatment.of(placeholders);
+    }
+    return new Treatment(
+        ImmutableMap.copyOf(placeholders),
+        keepsTotals,
+        options.split().map(TableOptions.Method::argument),
+        options.splitBy());
+  }
+}

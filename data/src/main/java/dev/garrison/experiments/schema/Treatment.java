@@ -1,0 +1,45 @@
+package dev.garrison.experiments.schema;
+
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What was done about the findings in a training table, so that later readings do the same.
+ *
+ * @param placeholders the values that stand for a missing one, by column; a column with an empty
+ *     list keeps all its values
+ * @param keepsTotals whether rows that hold the sums of others are examples too
+ * @param split the argument {@code split}, if it was given or chosen
+ * @param splitBy the argument {@code split-by}, if it was given or chosen
+ */
+public record Treatment(
+    ImmutableMap<String, ImmutableList<Double>> placeholders,
+    boolean keepsTotals,
+    Optional<String> split,
+    Optional<String> splitBy) {
+  /** Records nothing. */
+  public static final Treatment NONE = of(Map.of());
+
+  /** Records only placeholders. */
+  public static Treatment of(Map<String, ImmutableList<Double>> placeholders) {
+    return new Treatment(
+        ImmutableMap.copyOf(placeholders), false, Optional.empty(), Optional.empty());
+  }
+
+  /** Returns a copy with another split. */
+  public Treatment withSplit(Optional<String> method, Optional<String> column) {
+    return new Treatment(placeholders, keepsTotals, method, column);
+  }
+
+  /** Returns whether a column's values all count, although one looks like a placeholder. */
+  public boolean keepsAll(String column) {
+    return placeholders.containsKey(column) && placeholders.get(column).isEmpty();
+  }
+
+  /** Returns the values that stand for a missing one in a column. */
+  public ImmutableList<Double> placeholdersOf(String column) {
+    return placeholders.getOrDefault(column, ImmutableList.of());
+  }
+}
