@@ -10,7 +10,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.Reason;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.text.Words;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.experiments.gradients.Edges;
 import dev.garrison.experiments.gradients.FiniteDifferences;
 import dev.garrison.experiments.tuning.GraphSession;
@@ -239,7 +239,7 @@ final class UserModelCheck {
   }
 
   private String names(List<Integer> indices) {
-    return Words.firstFew(indices, MAX_NAMED, k -> '"' + weights.get(k).name() + '"');
+    return Phrases.firstFew(indices, MAX_NAMED, k -> '"' + weights.get(k).name() + '"');
   }
 
   private void warn(String text) {

@@ -18,9 +18,9 @@ import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.cli.ResumeWords;
 import dev.garrison.runner.client.RemoteRun;
 import dev.garrison.runner.outcome.RunOutcome;
+import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.Libraries;
-import dev.garrison.runner.process.LogTimes;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.shortform.FallbackRun;
@@ -60,7 +60,7 @@ public final class Main extends ConsoleProgram {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    LogTimes.choose(Stream.of(words).anyMatch(word -> word.matches("--sites(=.*)?")));
+    ConsoleLog.chooseTimes(Stream.of(words).anyMatch(word -> word.matches("--sites(=.*)?")));
     exit(() -> run(StopSignal.install(), words));
   }
 

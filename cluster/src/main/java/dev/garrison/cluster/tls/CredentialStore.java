@@ -95,7 +95,7 @@ public final class CredentialStore {
       ClusterSpec cluster = ClusterSpec.parse(Files.readString(specification));
       return Optional.of(new CredentialStore(cluster, new PrivateFolder(folder)));
     } catch (IOException e) {
-      throw new UserException(specification + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(specification, e);
     } catch (UserException e) {
       throw new UserException(specification + ": " + e.getMessage(), e);
     }
@@ -121,7 +121,7 @@ public final class CredentialStore {
             .ifPresent(store -> found.add(new Deployed(store.lastIssued(), store)));
       }
     } catch (IOException e) {
-      throw new UserException(clusters + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(clusters, e);
     }
     return found.stream()
         .sorted(LAST_FIRST)
@@ -155,7 +155,7 @@ public final class CredentialStore {
                               + ": no such file; deploy the cluster first, or copy the file from"
                               + " where it was deployed"));
     } catch (IOException e) {
-      throw new UserException(file + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(file, e);
     }
     if (end(credentials).isBefore(Instant.now())) {
       throw new UserException(

@@ -4,7 +4,6 @@ import com.google.common.collect.ImmutableMap;
 import dev.garrison.compare.assessment.Assessment;
 import dev.garrison.compare.batch.Batch;
 import dev.garrison.compare.batch.BatchProgress;
-import dev.garrison.compare.batch.ProcessCost;
 import dev.garrison.compare.batch.RunWarnings;
 import dev.garrison.compare.redteam.Processes;
 import dev.garrison.compare.redteam.TrialProcess;
@@ -126,7 +125,7 @@ final class BudgetedRuns {
     int fitting =
         Processes.fitting(
             cores, runs, Machine.availableMemory(), Machine.peakMemory().orElse(1L << 30));
-    return ProcessCost.pays(runs * paceHere, fitting) ? fitting : 1;
+    return Processes.areFaster(runs * paceHere, fitting) ? fitting : 1;
   }
 
   private final class Collected<K> implements Batch.Listener {

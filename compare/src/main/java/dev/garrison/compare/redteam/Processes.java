@@ -12,6 +12,12 @@ public final class Processes {
   /** Assumed memory of a run if the machine does not report it. */
   private static final long UNKNOWN_NEED = GIB;
 
+  /** Seconds that a new process loses to loading its data and compiling. */
+  private static final double WARM_UP = 10;
+
+  /** About how many cores the threads of a single run keep busy. */
+  private static final double CORES_OF_A_RUN = 1.75;
+
   private Processes() {}
 
   /**
@@ -54,5 +60,15 @@ public final class Processes {
   public static int fitting(int cores, int runs, long available, long need) {
     long room = available / (need + need / 4);
     return (int) Math.max(1, Math.min(room, Math.min(cores, runs)));
+  }
+
+  /**
+   * Returns whether a batch ends sooner in new processes than in this one, which is warm.
+   *
+   * @param seconds what the runs would take here, one after the other
+   * @param processes how many cores, memory and runs allow
+   */
+  public static boolean areFaster(double seconds, int processes) {
+    return WARM_UP + seconds * CORES_OF_A_RUN / processes < seconds;
   }
 }

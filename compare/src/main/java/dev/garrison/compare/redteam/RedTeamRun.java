@@ -6,7 +6,6 @@ import com.google.common.collect.Lists;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.batch.Batch;
 import dev.garrison.compare.batch.BatchProgress;
-import dev.garrison.compare.batch.ProcessCost;
 import dev.garrison.compare.batch.RunWarnings;
 import dev.garrison.compare.sweep.store.Engine;
 import dev.garrison.compare.sweep.store.Manifest;
@@ -241,7 +240,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     int processes = fitting(config);
     double steps = ATTACKED * (double) request.steps() * missingTrials.size();
     return processes == 1
-        || preflight.hasStep(seconds -> !ProcessCost.pays(steps * seconds, processes));
+        || preflight.hasStep(seconds -> !Processes.areFaster(steps * seconds, processes));
   }
 
   /** The chosen triggers are a second batch, since they follow from the clean runs. */
@@ -330,7 +329,7 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     missing.forEach(trial -> open.add(new Job(trial.key(), false, Optional.of(control))));
     int processes = fitting(config);
     double seconds = missing.stream().mapToDouble(Trial::seconds).sum();
-    makeRuns(mayStayHere() && !ProcessCost.pays(seconds, processes) ? 1 : processes, 0, 0);
+    makeRuns(mayStayHere() && !Processes.areFaster(seconds, processes) ? 1 : processes, 0, 0);
   }
 
   private void leaveOutControl(Control control, String reason) {

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.garrison.compare.batch.ProcessCost;
 import org.junit.jupiter.api.Test;
 
 class ProcessesTest {
@@ -21,10 +20,10 @@ class ProcessesTest {
 
   @Test
   void newProcessesPayOnlyForLongBatchesAndSoonerOnManyCores() {
-    assertFalse(ProcessCost.pays(40, 2));
-    assertTrue(ProcessCost.pays(400, 2));
-    assertFalse(ProcessCost.pays(5, 16));
-    assertTrue(ProcessCost.pays(40, 16));
-    assertFalse(ProcessCost.pays(1e9, 1), "one new process is no faster than this one");
+    assertFalse(Processes.areFaster(40, 2));
+    assertTrue(Processes.areFaster(400, 2));
+    assertFalse(Processes.areFaster(5, 16));
+    assertTrue(Processes.areFaster(40, 16));
+    assertFalse(Processes.areFaster(1e9, 1), "one new process is no faster than this one");
   }
 }

@@ -1,6 +1,5 @@
 package dev.garrison.core.files;
 
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -49,7 +48,7 @@ public final class UncheckedIo {
     try {
       return source.get();
     } catch (IOException e) {
-      throw new UserException(place + ": cannot be read: " + Reason.of(e), e);
+      throw UserException.unreadable(place, e);
     }
   }
 }

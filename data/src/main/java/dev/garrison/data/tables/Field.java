@@ -2,6 +2,7 @@ package dev.garrison.data.tables;
 
 import com.google.common.collect.Iterables;
 import dev.garrison.core.text.Escape;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.ListArgument;
 import dev.garrison.data.notes.TableNote;
@@ -320,7 +321,7 @@ final class Field {
     if (emptyTexts > 0) {
       notes.add(
           TableNote.ofColumn(
-              Harm.NONE, name, "%s has no word in %s", this, Notes.count(emptyTexts, "row")));
+              Harm.NONE, name, "%s has no word in %s", this, Phrases.count(emptyTexts, "row")));
     }
     if (!firstRespelt.isEmpty()) {
       notes.add(
@@ -339,7 +340,7 @@ final class Field {
               name,
               "%s: %s with a category that the model does not know, such as %s; such cells count as none",
               this,
-              Notes.count(unknown, "row"),
+              Phrases.count(unknown, "row"),
               firstUnknown));
     }
   }

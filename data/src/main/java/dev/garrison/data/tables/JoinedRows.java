@@ -1,6 +1,7 @@
 package dev.garrison.data.tables;
 
 import com.google.common.base.CharMatcher;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
 import java.util.List;
@@ -97,7 +98,7 @@ final class JoinedRows {
                 "lines %d to %d look like rows, but quotation marks join them into one, so the file loses %s in all; if the mark in line %d is part of the text, remove it, or double it and put its cell in quotes",
                 firstLine,
                 lastLine,
-                Notes.count(lostRows, "row"),
+                Phrases.count(lostRows, "row"),
                 firstLine));
   }
 }

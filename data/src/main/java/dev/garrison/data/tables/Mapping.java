@@ -2,6 +2,7 @@ package dev.garrison.data.tables;
 
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.experiments.schema.Schema;
 import java.nio.file.Path;
@@ -181,7 +182,7 @@ final class Mapping {
     if (width != names.size()) {
       throw notes.refusal(
           "has %s, but the mapping's header names %d; correct one of them"
-              .formatted(Notes.count(width, "column"), header.size()));
+              .formatted(Phrases.count(width, "column"), header.size()));
     }
     return new Row(0, names);
   }

@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
@@ -287,7 +288,9 @@ final class Matching {
                     notes.refusal(
                         "has %s, but the training table had %d, or %d without the label; give it the same"
                             .formatted(
-                                Notes.count(names.size(), "column"), all.size(), all.size() - 1)));
+                                Phrases.count(names.size(), "column"),
+                                all.size(),
+                                all.size() - 1)));
     if (present.size() < all.size() && !table.ignored().isEmpty()) {
       notes.warn(
           "has no names to match; its columns are taken for those of the training table without the label"

@@ -5,7 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
-import dev.garrison.core.text.Words;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.NoteGroup;
 import dev.garrison.data.notes.ReaderArgument;
@@ -197,7 +197,7 @@ final class Notes {
   /** Names the first few of some sources, in sorted order. */
   static String sources(Collection<String> names) {
     return (names.size() == 1 ? "source " : "sources ")
-        + Words.firstFew(names.stream().sorted().toList(), LISTED, Notes::quoted);
+        + Phrases.firstFew(names.stream().sorted().toList(), LISTED, Notes::quoted);
   }
 
   static String number(double value) {
@@ -208,10 +208,6 @@ final class Notes {
   /** With six significant digits. */
   static String rounded(double value) {
     return number(new BigDecimal(value, new MathContext(6)).doubleValue());
-  }
-
-  static String count(long number, String noun) {
-    return number + " " + noun + (number == 1 ? "" : "s");
   }
 
   /** The first few, between commas. */

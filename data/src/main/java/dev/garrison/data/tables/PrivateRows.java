@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.ListArgument;
 import dev.garrison.data.notes.TableNote;
@@ -103,7 +104,7 @@ final class PrivateRows {
               TableNote.of(
                   Harm.LOST_ROWS,
                   "%s cannot be used, and under a privacy budget such rows count as zero; the first is %s",
-                  Notes.count(unusable, "row"),
+                  Phrases.count(unusable, "row"),
                   firstProblem));
     }
     if (entries.isEmpty()) {

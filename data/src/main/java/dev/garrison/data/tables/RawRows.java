@@ -5,6 +5,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.UserException;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.NoteGroup;
 import dev.garrison.data.notes.TableNote;
@@ -150,7 +151,7 @@ final class RawRows {
                       "%s has %s from %s, and %s: "
                           .formatted(
                               field,
-                              Notes.count(cells.sources().size(), "unreadable cell"),
+                              Phrases.count(cells.sources().size(), "unreadable cell"),
                               Notes.sources(cells.sources().elementSet()),
                               effect)));
         });

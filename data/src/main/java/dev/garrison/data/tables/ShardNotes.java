@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.notes.NoteGroup;
 import dev.garrison.data.notes.TableNote;
 import java.nio.file.Path;
@@ -63,6 +64,6 @@ public final class ShardNotes implements Executor {
     return others.isEmpty()
         ? ""
         : " (also in %s: %s)"
-            .formatted(Notes.count(others.size(), "other file"), Notes.some(others));
+            .formatted(Phrases.count(others.size(), "other file"), Notes.some(others));
   }
 }

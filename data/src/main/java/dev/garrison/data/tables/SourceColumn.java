@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Multiset;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.sources.SourceList;
 import dev.garrison.experiments.RowSources;
 import java.util.ArrayList;
@@ -154,14 +155,14 @@ public final class SourceColumn {
       warnOfSpellings();
     }
     if (!skipped.isEmpty()) {
-      file.notes().info("exclude-sources leaves out " + Notes.count(skipped.size(), "row"));
+      file.notes().info("exclude-sources leaves out " + Phrases.count(skipped.size(), "row"));
     }
     if (!rejected.isEmpty()) {
       file.notes()
           .warn(
               "most sources label with a few classes, so %s with other numbers are left out, from %s; task:regression or task:classification keeps them"
                   .formatted(
-                      Notes.count(rejected.size(), "row"),
+                      Phrases.count(rejected.size(), "row"),
                       Notes.some(ImmutableList.sortedCopyOf(rejected.elementSet()))));
     }
     return sources;
@@ -180,7 +181,7 @@ public final class SourceColumn {
     if (count < MIN_SOURCES && excluded.isEmpty()) {
       throw refusal(
           "has only %s, and it takes %d to outvote a bad one; name a finer column, or leave --source out%s"
-              .formatted(Notes.count(count, "source"), MIN_SOURCES, RESHAPE));
+              .formatted(Phrases.count(count, "source"), MIN_SOURCES, RESHAPE));
     } else if (count > MAX_SOURCES_PER_ROW * byRow.size()) {
       throw refusal(
           "has %d different values in %d rows, so it names rows and not their sources; give --source a column like the rater or the branch"

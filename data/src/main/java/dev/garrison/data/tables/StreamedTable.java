@@ -1,6 +1,7 @@
 package dev.garrison.data.tables;
 
 import dev.garrison.core.Batch;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.drift.InputDrift;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
@@ -88,7 +89,7 @@ public final class StreamedTable {
             TableNote.of(
                 Harm.LOST_ROWS,
                 "drops %s for missing cells: %s",
-                Notes.count(dropped, "row"),
+                Phrases.count(dropped, "row"),
                 fields.gaps()));
       }
       new Fields(fields.inputs(), fields.ignored())

@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import com.google.common.math.Stats;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.sparse.TextHashing;
 import dev.garrison.data.sparse.Tokenizer;
 import java.math.BigDecimal;
@@ -103,7 +104,7 @@ final class Summarizer {
                   field,
                   minCount,
                   rare.size() > MAX_LISTED_PHRASES && rare.stream().anyMatch(Tokenizer::isProse)
-                      ? Notes.count(rare.size(), "text")
+                      ? Phrases.count(rare.size(), "text")
                       : Notes.some(rare)));
     }
     rare.forEach(counts::remove);

@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.garrison.core.text.Escape;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.cells.RowNames;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.ListArgument;
@@ -443,7 +444,7 @@ final class TableFile implements AutoCloseable {
     if (skipped > 0) {
       notes.info(
           "skipped %s without data (the first in line %d)"
-              .formatted(Notes.count(skipped, "row"), firstSkipped));
+              .formatted(Phrases.count(skipped, "row"), firstSkipped));
     }
     totalsWarning().ifPresent(notes::add);
   }

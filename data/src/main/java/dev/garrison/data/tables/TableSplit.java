@@ -4,6 +4,7 @@ import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
 import dev.garrison.core.text.Escape;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.splits.InputKeys;
@@ -114,7 +115,7 @@ final class TableSplit {
     if (unknown > 0) {
       notes.warn(
           "%s has no time in %s; such rows count as the earliest"
-              .formatted(column, Notes.count(unknown, "row")));
+              .formatted(column, Phrases.count(unknown, "row")));
     }
     return ImmutableDoubleArray.copyOf(
         values.stream().map(time -> Double.isNaN(time) ? Double.NEGATIVE_INFINITY : time));

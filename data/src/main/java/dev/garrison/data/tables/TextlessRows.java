@@ -2,6 +2,7 @@ package dev.garrison.data.tables;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.experiments.schema.Column;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,12 +71,12 @@ final class TextlessRows {
     if (textless.omitsSource()) {
       if (emptyRows > 0 && textless.takesEmptyRows()) {
         notes.warn(
-            "in %s, it %s".formatted(Notes.count(emptyRows, "row"), textless.lackingClause()));
+            "in %s, it %s".formatted(Phrases.count(emptyRows, "row"), textless.lackingClause()));
       }
     } else if (emptyRows > 0 && textless.takesEmptyRows()) {
       notes.warn(
           "has no word in %s in %s, unlike the training table, so the model that was trained without text answers there; the run's scores do not hold for it"
-              .formatted(textless.omittedNames(), Notes.count(emptyRows, "row")));
+              .formatted(textless.omittedNames(), Phrases.count(emptyRows, "row")));
     } else if (emptyRows > 0 && emptyRows == rows) {
       notes.warn(
           "has no word in %s, from which the model draws conclusions; if the text is not known yet, leave its column out to get the model that was trained without text"

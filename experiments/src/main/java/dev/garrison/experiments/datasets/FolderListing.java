@@ -1,7 +1,7 @@
 package dev.garrison.experiments.datasets;
 
 import dev.garrison.core.Reason;
-import dev.garrison.core.text.Words;
+import dev.garrison.core.text.Phrases;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +21,7 @@ final class FolderListing {
     }
     try (Stream<Path> files = Files.list(folder)) {
       List<String> names = files.map(file -> file.getFileName().toString()).sorted().toList();
-      return names.isEmpty() ? "is empty" : "has " + Words.firstFew(names, NAMED, name -> name);
+      return names.isEmpty() ? "is empty" : "has " + Phrases.firstFew(names, NAMED, name -> name);
     } catch (IOException e) {
       return "cannot be read: " + Reason.of(e);
     }

@@ -1,7 +1,7 @@
 package dev.garrison.results.scores;
 
 import com.google.common.base.CharMatcher;
-import dev.garrison.core.text.Words;
+import dev.garrison.core.text.Phrases;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -140,7 +140,7 @@ final class Verdict {
         "the %s %s (%s of %s examples)"
             .formatted(
                 some.size() == 1 ? "class" : "classes",
-                Words.firstFew(some, NAMES_SHOWN, one -> quoted(one.name())),
+                Phrases.firstFew(some, NAMES_SHOWN, one -> quoted(one.name())),
                 some.stream().mapToLong(ClassScores.Score::examples).sum(),
                 scores.examples()));
   }

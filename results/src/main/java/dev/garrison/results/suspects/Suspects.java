@@ -4,7 +4,7 @@ import com.google.common.base.CaseFormat;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import com.google.gson.JsonObject;
-import dev.garrison.core.text.Words;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.results.records.ProposalStats;
 import dev.garrison.results.records.ProposalStatsFile;
 import dev.garrison.results.scores.Scorecard;
@@ -327,6 +327,6 @@ public final class Suspects {
   }
 
   static String listed(List<String> names) {
-    return Words.firstFew(names, MOST_NAMES, name -> name);
+    return Phrases.firstFew(names, MOST_NAMES, name -> name);
   }
 }

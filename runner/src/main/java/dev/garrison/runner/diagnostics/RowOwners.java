@@ -4,7 +4,7 @@ import com.google.gson.JsonObject;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.text.Escape;
-import dev.garrison.core.text.Words;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.sources.PackedSources;
 import dev.garrison.data.sources.SourceFinding;
 import dev.garrison.data.tables.TableFindings;
@@ -87,7 +87,7 @@ public final class RowOwners {
             .boxed()
             .sorted(Comparator.comparingLong(source -> -sizes[source]))
             .toList();
-    return Words.firstFew(bySize, MAX_NAMES, source -> Escape.excerpt(names.get(source)));
+    return Phrases.firstFew(bySize, MAX_NAMES, source -> Escape.excerpt(names.get(source)));
   }
 
   /**

@@ -4,7 +4,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.LinkedHashMultimap;
 import com.google.common.collect.SetMultimap;
 import dev.garrison.cluster.Assignments;
-import dev.garrison.core.text.Words;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.items.MajorityLabels;
 import dev.garrison.data.sources.PackedSources;
 import dev.garrison.data.sources.SourceAudit;
@@ -137,7 +137,7 @@ final class SourceProtection {
     int count = parts.config().population().workers();
     String text =
         "the run tolerates %s, with whole sources in %s workers"
-            .formatted(Words.count(tolerated(), "bad source"), count);
+            .formatted(Phrases.count(tolerated(), "bad source"), count);
     Optional<String> condition = parts.ensemble().flatMap(Ensemble::condition);
     text += condition.map(", but only if "::concat).orElse("");
     if (audit.suspects().size() > 1 && spoiltWorkers() == 1) {

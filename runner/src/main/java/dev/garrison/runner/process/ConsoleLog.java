@@ -24,4 +24,16 @@ public final class ConsoleLog {
       System.setProperty(PROPERTY, "classpath:garrison-log4j2.xml");
     }
   }
+
+  /**
+   * Gives the lines of a service's log their time, after the level with which all lines begin. A
+   * program's entry point calls this before anything logs.
+   *
+   * @param service the default, which {@code -Dgarrison.log.times=true} or {@code false} overrides
+   */
+  public static void chooseTimes(boolean service) {
+    if (Boolean.parseBoolean(System.getProperty("garrison.log.times", Boolean.toString(service)))) {
+      System.setProperty("garrison.log.prefix", "%d{yyyy-MM-dd'T'HH:mm:ss'Z'}{UTC} ");
+    }
+  }
 }

@@ -2,7 +2,7 @@ package dev.garrison.sites.member;
 
 import com.google.common.base.Suppliers;
 import dev.garrison.cluster.wire.PeerText;
-import dev.garrison.core.text.Words;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ProbabilityNote;
@@ -72,7 +72,8 @@ final class SiteBias {
       return Optional.empty();
     }
     String names =
-        Words.firstFew(spared, MAX_NAMES, k -> '"' + PeerText.clean(classes.names().get(k)) + '"');
+        Phrases.firstFew(
+            spared, MAX_NAMES, k -> '"' + PeerText.clean(classes.names().get(k)) + '"');
     return Optional.of(
         "this site has few or no training examples of %s; so that the model still finds such a class, its probability stays above its share here; garrison site report --personal chooses a model for this site's own mix"
             .formatted(names));

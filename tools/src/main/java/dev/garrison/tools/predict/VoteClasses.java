@@ -6,7 +6,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
-import dev.garrison.core.text.Words;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.tables.ClassNames;
 import dev.garrison.results.votes.Plurality;
 import java.util.Collection;
@@ -170,6 +170,6 @@ record VoteClasses(List<String> names, boolean inferred) {
 
   /** Formats untrusted names for a message. */
   static String quoted(List<String> names) {
-    return Words.firstFew(names, MAX_PRINTED_NAMES, name -> '"' + Escape.excerpt(name) + '"');
+    return Phrases.firstFew(names, MAX_PRINTED_NAMES, name -> '"' + Escape.excerpt(name) + '"');
   }
 }

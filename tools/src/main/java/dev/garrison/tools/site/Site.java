@@ -1,8 +1,8 @@
 package dev.garrison.tools.site;
 
 import dev.garrison.core.cli.Program;
+import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.ConsoleProgram;
-import dev.garrison.runner.process.LogTimes;
 import dev.garrison.runner.trainers.StopSignal;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -13,7 +13,7 @@ public final class Site extends ConsoleProgram {
 
   /** Runs the program and ends the process with its status. */
   public static void main(String[] words) throws InterruptedException {
-    LogTimes.choose(List.of(words).contains("join"));
+    ConsoleLog.chooseTimes(List.of(words).contains("join"));
     exit(() -> run(StopSignal.install(), words));
   }
 

@@ -3,7 +3,7 @@ package dev.garrison.runner.trainers.ensemble;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.core.text.Escape;
-import dev.garrison.core.text.Words;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.data.tables.SharedChoice;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
@@ -132,6 +132,7 @@ final class EnsembleConditions {
         ? Optional.empty()
         : Optional.of(
             "too few workers know these classes to protect them: %s; with f = %d, a class needs at least %d workers that have %d of its examples"
-                .formatted(Words.firstFew(few, NAMED_CLASSES, name -> name), f, 2 * f + 1, KNOWN));
+                .formatted(
+                    Phrases.firstFew(few, NAMED_CLASSES, name -> name), f, 2 * f + 1, KNOWN));
   }
 }

@@ -2,7 +2,7 @@ package dev.garrison.runner.trainers.peers;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.garrison.core.text.Words;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.runner.notes.Degradation;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,7 +38,7 @@ final class ExchangeTally {
   String line() {
     List<String> parts = new ArrayList<>();
     if (endedAlone()) {
-      parts.add("ended alone, after " + Words.count(alone, "round") + " without a neighbour");
+      parts.add("ended alone, after " + Phrases.count(alone, "round") + " without a neighbour");
     }
     if (!missed.isEmpty()) {
       parts.add(
@@ -49,7 +49,7 @@ final class ExchangeTally {
               .collect(joining(", ", "missed ", missed.size() > NAMED ? ", and more" : "")));
     }
     if (skipped > 0) {
-      parts.add("skipped " + Words.count(skipped, "round") + " to rejoin");
+      parts.add("skipped " + Phrases.count(skipped, "round") + " to rejoin");
     }
     return parts.isEmpty() ? "" : "exchanges: " + String.join("; ", parts) + "\n";
   }
@@ -76,7 +76,7 @@ final class ExchangeTally {
             new Degradation(
                 Degradation.Kind.ALONE,
                 "this peer ended alone, after %s on its own data only; use another peer's model"
-                    .formatted(Words.count(alone, "round"))))
+                    .formatted(Phrases.count(alone, "round"))))
         : Optional.empty();
   }
 }

@@ -4,9 +4,9 @@ import java.util.Collection;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Words counts and lists for messages. */
-public final class Words {
-  private Words() {}
+/** Puts counts and lists into words for messages. */
+public final class Phrases {
+  private Phrases() {}
 
   /** Returns a number with its regular noun, like {@code 1 row} or {@code 3 rows}. */
   public static String count(long number, String noun) {
