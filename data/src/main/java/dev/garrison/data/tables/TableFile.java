@@ -458,7 +458,7 @@ final class TableFile implements AutoCloseable {
     return Optional.of(
         TableNote.of(
             Harm.MISREAD,
-            "line %d begins with %s and is read as an example; if it holds totals, delete it",
+            "line %d begins with %s; if it holds totals, delete it",
             last.line(),
             Notes.quoted(first)));
   }

@@ -1,8 +1,11 @@
 package dev.garrison.data.tables;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.garrison.data.notes.NoteGroup;
+import dev.garrison.experiments.schema.Column;
+import dev.garrison.experiments.schema.TableInputs;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -35,7 +38,8 @@ class OneReadingOfCellsTest {
         "line 9: column x: expected a %s, got \"%s\"; correct it, or say category:x"
             .formatted(kind, stray),
         () -> Tables.read(file, ""));
-    assertEquals(6, Tables.read(file, "category:x").split().test().size());
+    TableInputs inputs = (TableInputs) Tables.read(file, "category:x").schema().inputs();
+    assertInstanceOf(Column.Categorical.class, inputs.columns().get(0));
   }
 
   @Test
@@ -60,6 +64,14 @@ class OneReadingOfCellsTest {
             .map(NoteGroup::text)
             .filter(line -> line.contains("are read as") && !line.contains("likewise"))
             .count());
+  }
+
+  @Test
+  void aTotalWithoutALabelIsNotSaidToBeAnExample() {
+    Path file = Tables.write(folder, "w,x,y~a,1,no~b,2,yes~a,4,no~b,5,yes~Total,12,");
+    Tables.assertSays(
+        "line 6 begins with \"Total\"; if it holds totals",
+        Tables.read(file, "missing:mean").notes());
   }
 
   @ParameterizedTest
