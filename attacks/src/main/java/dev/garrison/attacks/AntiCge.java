@@ -19,14 +19,19 @@ import java.util.Arrays;
  * have no norm and are not counted. The view is not modified. One call at a time; the same bits for
  * every number of threads. Cost: O(hd).
  *
- * <p>Paper: the rule is Gupta, Liu, Vaidya's, 2021, "Byzantine Fault-Tolerance in Distributed
- * Machine Learning with Norm-based Comparative Gradient Elimination".
+ * <p>Paper: the attack is {@code anticge} of LPD-EPFL's ByzantineMomentum. The rule is Gupta, Liu,
+ * Vaidya's, 2021, "Byzantine Fault-Tolerance in Distributed Machine Learning with Norm-based
+ * Comparative Gradient Elimination".
+ *
+ * <p>Differences: It opposes the mean of all honest rows. The authors' code opposes the sum of
+ * those that the rule keeps, takes the greatest length that is not cut, and sends NaN if the
+ * attackers are more than f.
  */
 @Plugin(
     name = "anti-cge",
     summary = "minus the honest mean, just shorter than what norm-based elimination cuts",
     paper =
-        "Gupta et al. 2021, Norm-based Comparative Gradient Elimination (the rule it is against)")
+        "Rouault 2021, anticge in the code of ByzantineMomentum; against Gupta et al. 2021, Norm-based Comparative Gradient Elimination")
 public final class AntiCge implements ColludingAttack {
   private final double factor;
   private final HonestSpread spread = new HonestSpread();

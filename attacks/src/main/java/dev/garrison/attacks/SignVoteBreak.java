@@ -21,13 +21,16 @@ import java.util.Arrays;
  * One call at a time; the same bits for every number of threads, and for packed signs as for the
  * floats they stand for. Cost: O((h + b)d).
  *
- * <p>Paper: the Byzantine strategy of a study of signSGD's fault tolerance; the vote is Bernstein
- * et al.'s, 2019, "signSGD with Majority Vote".
+ * <p>Paper: Akoun, Meyer, 2022, "SignSGD: Fault-Tolerance to Blind and Byzantine Adversaries",
+ * arXiv 2202.02085; the vote is Bernstein et al.'s, 2019, "signSGD with Majority Vote".
+ *
+ * <p>Differences: Where the others tie and the attackers are odd in number, the total is −1 here,
+ * and +1 in the authors' code.
  */
 @Plugin(
     name = "sign-vote-break",
     summary = "brings a majority vote of signs to a tie, or to the other side",
-    paper = "Bernstein et al. 2019, signSGD with Majority Vote, ICLR (the vote it is against)")
+    paper = "Akoun and Meyer 2022, SignSGD: Fault-Tolerance to Blind and Byzantine Adversaries")
 public final class SignVoteBreak implements ColludingAttack {
   private final SignVotes votes = new SignVotes();
 

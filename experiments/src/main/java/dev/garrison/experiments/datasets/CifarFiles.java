@@ -30,7 +30,7 @@ public final class CifarFiles {
   private final ImmutableList<URI> publishers;
 
   private CifarFiles(CifarKind kind) {
-    this(kind, UserFolders.ofThisMachine(), ImmutableList.of(kind.address().resolve(".")));
+    this(kind, UserFolders.ofThisMachine(), CifarKind.PUBLISHERS);
   }
 
   @VisibleForTesting

@@ -6,7 +6,7 @@ import java.util.stream.Stream;
 
 /** The CIFAR data sets (Krizhevsky 2009), and what their binary versions are like. */
 enum CifarKind {
-  // The address and the hashes agree with cifar10.txt and cifar100.txt in
+  // The first address and the hashes agree with cifar10.txt and cifar100.txt in
   // tensorflow_datasets/url_checksums of github.com/tensorflow/datasets.
 
   /** Ten classes. */
@@ -50,7 +50,11 @@ enum CifarKind {
       0,
       20);
 
-  private static final URI PUBLISHER = URI.create("https://www.cs.toronto.edu/~kriz/");
+  /** The publisher's two addresses, in the order in which a download tries them. */
+  static final ImmutableList<URI> PUBLISHERS =
+      ImmutableList.of(
+          URI.create("https://www.cs.toronto.edu/~kriz/"),
+          URI.create("https://cave.cs.toronto.edu/kriz/"));
 
   private final String experiment;
   private final String title;
@@ -106,7 +110,7 @@ enum CifarKind {
 
   /** Where the archive is published. */
   URI address() {
-    return PUBLISHER.resolve(archive());
+    return PUBLISHERS.get(0).resolve(archive());
   }
 
   /** SHA-256 of the archive, in hexadecimal. */
