@@ -13,12 +13,14 @@ import java.util.OptionalInt;
  * x_j‖² over j ≠ i; the output is the mean of the m rows of least s_i, summed from the least up.
  * One round of scores, as in AggregaThor; m = 1 is Krum.
  *
- * <p>Requirement: n ≥ 2f + 3, 1 ≤ m ≤ n − f − 2. At a step with k ≤ n rows n is k, and m is at most
- * k − f − 2. Ties: the lowest worker id. Rows with a non-finite entry are excluded and each spends
- * one of the f; distances that overflow a float are measured in double; differences below 1e-19
- * lose digits in their squares and below 1e-23 count as zero. Rows not among the m are excluded.
+ * <p>Requirement: n ≥ 2f + 3, 1 ≤ m ≤ n − f. At a step with k ≤ n rows n is k, and m is at most k −
+ * f − 2; an m of n − f − 1 or n − f falls by one for each missing row. Ties: the lowest worker id.
+ * Rows with a non-finite entry are excluded and each spends one of the f; distances that overflow a
+ * float are measured in double; differences below 1e-19 lose digits in their squares and below
+ * 1e-23 count as zero. Rows not among the m are excluded.
  *
- * <p>Guarantee: each averaged row is within Δ·√((n − f − 2)/(n − 2f − 1)) of an honest row.
+ * <p>Guarantee: each averaged row is within Δ·√((n − f − 2)/(n − 2f − 1)) of an honest row, for
+ * every m. AggregaThor proves convergence only for m ≤ n − f − 2.
  *
  * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: 3·d·n(n −
  * 1)/2 + m·d operations, one reading of n·d floats and one of m·d.
@@ -40,21 +42,29 @@ public final class MultiKrum implements Aggregator, DistanceRule {
   private final MeasuredRows rows;
   private final int m;
 
+  /** How many rows are left out at least, beside the f. */
+  private final int spare;
+
   /**
    * @param cohort n ≥ 2f + 3
-   * @param m 1 … n − f − 2, the greatest when empty
+   * @param m 1 … n − f; n − f − 2 when empty
    */
   public MultiKrum(
       Cohort cohort,
-      @Arg(name = "m", min = 1, help = "proposals that are averaged; n - f - 2 when not given")
+      @Arg(
+              name = "m",
+              min = 1,
+              help =
+                  "proposals that are averaged, at most n - f; the proof of convergence holds up to n - f - 2, the default")
           OptionalInt m) {
     this.rows = new MeasuredRows(MultiKrum.class, cohort);
-    int most = cohort.n() - cohort.f() - 2;
-    this.m = m.orElse(most);
+    int most = cohort.n() - cohort.f();
+    this.m = m.orElse(most - 2);
     if (this.m < 1 || this.m > most) {
       throw new IllegalArgumentException(
-          "multi-krum: needs 1 <= m <= n - f - 2 = " + most + ", got m=" + this.m);
+          "multi-krum: needs 1 <= m <= n - f = " + most + ", got m=" + this.m);
     }
+    this.spare = Math.min(2, most - this.m);
   }
 
   @Override
@@ -72,7 +82,7 @@ public final class MultiKrum implements Aggregator, DistanceRule {
     rows.measure(proposals);
     int neighbours = rows.count() - rows.f() - 2;
     double[] scores = KrumScores.of(rows.count(), rows::squaredDistance, neighbours);
-    int[] best = KrumScores.least(scores, Math.min(m, neighbours));
+    int[] best = KrumScores.least(scores, Math.min(m, rows.count() - rows.f() - spare));
     rows.keep(best);
     return best;
   }

@@ -4,6 +4,7 @@ import dev.garrison.aggregators.kernels.ColumnSorter;
 import dev.garrison.aggregators.kernels.RowMixtures;
 import dev.garrison.aggregators.kernels.WeightedSorter;
 import java.util.Arrays;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -13,6 +14,7 @@ import java.util.stream.IntStream;
 final class SortingStep {
   private final Requirement requirement;
   private final int f;
+  private final IntUnaryOperator trimmed;
   private final ColumnInfluence influence;
   private final ColumnSorter sorter;
   private final RowMixtures mixtures;
@@ -44,13 +46,29 @@ final class SortingStep {
       ColumnInfluence influence,
       Weights weights,
       WeightedSorter.Combiner weighted) {
+    this(rule, cohort, combiner, influence, weights, weighted, rows -> cohort.f());
+  }
+
+  /**
+   * @param trimmed gives the f that the combiners get at a step with that many rows
+   */
+  SortingStep(
+      Class<?> rule,
+      Cohort cohort,
+      ColumnSorter.Combiner combiner,
+      ColumnInfluence influence,
+      Weights weights,
+      WeightedSorter.Combiner weighted,
+      IntUnaryOperator trimmed) {
     this.requirement = Requirement.of(rule).check(cohort);
     this.f = cohort.f();
+    this.trimmed = trimmed;
     this.influence = influence;
     this.sorter = new ColumnSorter(combiner);
     this.mixtures = new RowMixtures(sorter);
     this.weights = weights;
-    this.limit = new WeightLimit(requirement.rule(), cohort, weights);
+    int most = Math.max(f, trimmed.applyAsInt(cohort.n()));
+    this.limit = new WeightLimit(requirement.rule(), new Cohort(cohort.n(), most), weights);
     this.weighted = new WeightedSorter(weighted);
   }
 
@@ -59,11 +77,13 @@ final class SortingStep {
     proposals.checkOutput(out);
     check(proposals.count());
     proposals.weigh(() -> influence(proposals));
+    int cut = trimmed.applyAsInt(proposals.count());
     if (weights.isEqual()) {
-      sorter.combine(proposals.rows(), f, out);
+      sorter.combine(proposals.rows(), cut, out);
     } else {
-      limit.checkStep(IntStream.range(0, proposals.count()).map(proposals::worker).toArray(), f);
-      weighted.combine(proposals.rows(), weights.ofRows(proposals), f, out);
+      limit.checkStep(
+          IntStream.range(0, proposals.count()).map(proposals::worker).toArray(), Math.max(f, cut));
+      weighted.combine(proposals.rows(), weights.ofRows(proposals), cut, out);
     }
   }
 
@@ -84,21 +104,26 @@ final class SortingStep {
    * @param finite whether all their rows are known to be finite
    */
   void aggregate(float[][] rows, float[][][] groups, boolean finite, float[] out) {
+    int cut = trimmed.applyAsInt(groups.length);
     if (finite) {
-      mixtures.combineFinite(rows, groups, f, out);
+      mixtures.combineFinite(rows, groups, cut, out);
     } else {
-      mixtures.combine(rows, groups, f, out);
+      mixtures.combine(rows, groups, cut, out);
     }
   }
 
   /** The weight of each row in the result. */
   double[] influence(Proposals proposals) {
     double[] widths = Arrays.stream(weights.ofRows(proposals)).asDoubleStream().toArray();
-    return influence.of(proposals.rows(), widths, f, proposals.step());
+    return influence.of(
+        proposals.rows(), widths, trimmed.applyAsInt(proposals.count()), proposals.step());
   }
 
   /** Notes the weight of each row in the result for the means of groups. */
   void weigh(Proposals proposals, float[][][] groups) {
-    proposals.weigh(() -> influence.ofMeans(proposals.rows(), groups, f, proposals.step()));
+    proposals.weigh(
+        () ->
+            influence.ofMeans(
+                proposals.rows(), groups, trimmed.applyAsInt(groups.length), proposals.step()));
   }
 }

@@ -62,11 +62,22 @@ class MultiKrumTest extends AggregatorContract {
   @Test
   void refusesMoreRowsThanCanBeTrusted() {
     Cohort cohort = new Cohort(12, 2);
-    for (int m : new int[] {0, 9}) {
+    for (int m : new int[] {0, 11}) {
       Exception e =
           assertThrows(
               IllegalArgumentException.class, () -> new MultiKrum(cohort, OptionalInt.of(m)));
-      assertEquals("multi-krum: needs 1 <= m <= n - f - 2 = 8, got m=" + m, e.getMessage());
+      assertEquals("multi-krum: needs 1 <= m <= n - f = 10, got m=" + m, e.getMessage());
     }
+  }
+
+  @Test
+  void keepsAllButFRows() {
+    float[][] rows = {{0}, {1}, {2}, {10}, {32}, {600}};
+    assertArrayEquals(new float[] {9}, aggregate(6, 1, 5, Proposals.of(rows)));
+    assertArrayEquals(new float[] {3.25f}, aggregate(6, 1, 4, Proposals.of(rows)));
+    // A missing row does not let the hostile one in.
+    assertArrayEquals(new float[] {9}, aggregate(7, 1, 6, Proposals.of(rows)));
+    rows[5][0] = Float.NaN;
+    assertArrayEquals(new float[] {9}, aggregate(6, 1, 5, Proposals.of(rows)));
   }
 }

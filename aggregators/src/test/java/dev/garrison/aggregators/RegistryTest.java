@@ -83,8 +83,8 @@ class RegistryTest {
   void mistakesAreExplained() {
     Exception tooSmall = assertThrows(UserException.class, () -> create("krum", 4, 1));
     assertEquals("krum: needs n >= 2f + 3, got n=4, f=1", tooSmall.getMessage());
-    Exception m = assertThrows(UserException.class, () -> create("multi-krum,m:9", 11, 2));
-    assertEquals("multi-krum: needs 1 <= m <= n - f - 2 = 7, got m=9", m.getMessage());
+    Exception m = assertThrows(UserException.class, () -> create("multi-krum,m:10", 11, 2));
+    assertEquals("multi-krum: needs 1 <= m <= n - f = 9, got m=10", m.getMessage());
     Exception variant = assertThrows(UserException.class, () -> create("bulyan,variant:x", 11, 2));
     assertEquals(
         "bulyan: argument variant (one of paper, multi-krum, default paper): got \"x\"",
