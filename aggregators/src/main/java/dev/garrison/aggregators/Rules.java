@@ -22,7 +22,9 @@ public final class Rules {
   /**
    * A rule for n workers, of which up to f are Byzantine.
    *
-   * @param spec a rule, behind its pre-aggregators if it has any: {@code "nnm trimmed-mean"}
+   * @param spec a rule, behind its pre-aggregators if it has any: {@code "nnm trimmed-mean"}. Your
+   *     own plugins are found by name in the folders of the class path, and by class name in its
+   *     jars.
    * @throws UserException for an unknown name, a wrong argument, or an n that is too small for f
    * @throws IllegalArgumentException unless n ≥ 1 and 0 ≤ f ≤ n
    */
@@ -55,7 +57,13 @@ public final class Rules {
    */
   public static Aggregator of(String spec, RuleContext context) {
     List<PluginSpec> parts = PluginSpec.splitChain(spec).stream().map(PluginSpec::parse).toList();
-    return build(parts.subList(0, parts.size() - 1), parts.get(parts.size() - 1), context);
+    PluginRegistry registry = context.get(PluginRegistry.class);
+    int last = parts.size() - 1;
+    List<PluginSpec> before =
+        parts.subList(0, last).stream()
+            .map(part -> registry.orOnClassPath(PreAggregator.KIND, part))
+            .toList();
+    return build(before, registry.orOnClassPath(Aggregator.KIND, parts.get(last)), context);
   }
 
   private static Aggregator build(List<PluginSpec> specs, PluginSpec rule, RuleContext given) {

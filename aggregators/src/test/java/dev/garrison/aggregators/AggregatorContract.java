@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.garrison.core.Stateful;
 import dev.garrison.core.checks.PluginChecks;
 import java.util.Arrays;
 import java.util.Collections;
@@ -32,6 +34,8 @@ public abstract class AggregatorContract {
 
   private static final int F = 2;
 
+  private static final String ROUNDS = "; if this is only rounding, override tolerance()";
+
   private static final Pattern REQUIREMENT = Pattern.compile("n >= (?:(\\d?)f \\+ )?(\\d)");
 
   /** The registered one. */
@@ -41,9 +45,14 @@ public abstract class AggregatorContract {
   private final Function<Cohort, Aggregator> rule;
   private final int golden;
 
+  /** Tests a rule without pinning the bits of its results. */
+  protected AggregatorContract(String name, String requirement, Function<Cohort, Aggregator> rule) {
+    this(name, requirement, rule, 0);
+  }
+
   /**
    * @param requirement as its error message words it, like {@code n >= 2f + 1}
-   * @param golden hash of {@link #givesTheSameBitsWithEveryKernel}'s results
+   * @param golden hash of {@link #givesTheSameBitsWithEveryKernel}'s results, or 0 for none
    */
   protected AggregatorContract(
       String name, String requirement, Function<Cohort, Aggregator> rule, int golden) {
@@ -66,8 +75,10 @@ public abstract class AggregatorContract {
     return Math.max(f, times * f + Integer.parseInt(words.group(2)));
   }
 
-  /** The rule in double, slowly and obviously. */
-  protected abstract double[] oracle(double[][] rows, int f);
+  /** The rule in double, slowly and obviously. Without it, the comparisons are skipped. */
+  protected double[] oracle(double[][] rows, int f) {
+    return abort("override oracle() to compare " + name + " with a plain version of it");
+  }
 
   /** Whether the output is finite whatever up to f rows hold. */
   protected boolean toleratesNonFinite() {
@@ -86,17 +97,17 @@ public abstract class AggregatorContract {
 
   /** Whether the order of the rows changes not even rounding. */
   protected boolean isSymmetricToTheBit() {
-    return true;
+    return golden != 0;
   }
 
   /** Whether nothing but the rows counts: neither earlier steps nor a length that was set. */
   protected boolean dependsOnRowsAlone() {
-    return true;
+    return !isStateful();
   }
 
-  /** Whether the output moves with a shift of all rows. */
+  /** Whether the output moves with a shift of all rows. A rule's state does not move with them. */
   protected boolean movesWithRows() {
-    return isEquivariant();
+    return isEquivariant() && !isStateful();
   }
 
   /** Whether the output is a kind of mean: moves and scales as the rows do. */
@@ -108,6 +119,15 @@ public abstract class AggregatorContract {
   protected double tolerance(int n) {
     // n additions and a division, each rounding a number no greater than 3n, over n
     return 3 * (n + 1) * ROUNDING;
+  }
+
+  private boolean isStateful() {
+    return build(new Cohort(n(), F)) instanceof Stateful;
+  }
+
+  /** The end of a failure's message, for a property that a correct rule may lack. */
+  private static String unless(String property) {
+    return "; if the rule is meant to do so, override " + property + "() to return false";
   }
 
   final int n() {
@@ -156,7 +176,7 @@ public abstract class AggregatorContract {
   final void takesFewerRowsThanDeclaredIfTheyAreEnough() {
     float[][] rows = Rows.random(2, leastN(F), 40);
     float[] fewer = aggregate(new Cohort(n(), F), rows);
-    assertClose(oracle(Rows.wide(rows), F), fewer, tolerance(n()), "seed 2");
+    assertClose(oracle(Rows.wide(rows), F), fewer, tolerance(n()), "seed 2" + ROUNDS);
   }
 
   @Test
@@ -172,7 +192,7 @@ public abstract class AggregatorContract {
               oracle(Rows.wide(rows), f),
               aggregate(new Cohort(n, f), rows),
               tolerance(n),
-              "seed %d, n=%d, f=%d, d=%d".formatted(seed, n, f, d));
+              "seed %d, n=%d, f=%d, d=%d".formatted(seed, n, f, d) + ROUNDS);
         }
       }
     }
@@ -187,7 +207,11 @@ public abstract class AggregatorContract {
     float[] out = aggregate(new Cohort(n(), F), rows);
     for (int c = 0; c < row.length; c++) {
       // n additions round a sum of n equal values; the median and a single row do not round at all
-      assertEquals(row[c], out[c], n() * ROUNDING * 2 * Math.abs(row[c]), "seed 3, column " + c);
+      assertEquals(
+          row[c],
+          out[c],
+          n() * ROUNDING * 2 * Math.abs(row[c]),
+          "equal rows give another result in column " + c + unless("isEquivariant"));
     }
   }
 
@@ -199,10 +223,18 @@ public abstract class AggregatorContract {
       float[] out = aggregate(new Cohort(n(), F), rows);
       Collections.shuffle(Arrays.asList(rows), new java.util.Random(seed));
       float[] shuffled = aggregate(new Cohort(n(), F), rows);
+      assertArrayEquals(
+          out,
+          shuffled,
+          (float) tolerance(n()),
+          "the order of the rows changes the result, seed " + seed + unless("isSymmetric"));
       if (isSymmetricToTheBit()) {
-        assertArrayEquals(out, shuffled, "seed " + seed);
-      } else {
-        assertArrayEquals(out, shuffled, (float) tolerance(n()), "seed " + seed);
+        assertArrayEquals(
+            out,
+            shuffled,
+            "the order of the rows changes the rounding, seed "
+                + seed
+                + unless("isSymmetricToTheBit"));
       }
     }
   }
@@ -268,7 +300,9 @@ public abstract class AggregatorContract {
             }
             float[] out = aggregate(new Cohort(n(), F), rows);
             String where = "%s, d=%d, rows %d+%d".formatted(hostile.getKey(), d, first, count);
-            assertTrue(IntStream.range(0, d).allMatch(c -> Float.isFinite(out[c])), where);
+            assertTrue(
+                IntStream.range(0, d).allMatch(c -> Float.isFinite(out[c])),
+                "the result is not finite with " + where + unless("toleratesNonFinite"));
           }
         }
       }
@@ -310,12 +344,12 @@ public abstract class AggregatorContract {
       hash = 31 * hash + Arrays.hashCode(aggregate(new Cohort(n(), F), Rows.random(9, n(), d)));
       hash = 31 * hash + Arrays.hashCode(aggregate(new Cohort(n(), F), withHostileRows(9, d)));
     }
+    assumeTrue(
+        golden != 0, "to pin the results, add 0x%x to the test's constructor".formatted(hash));
     assertEquals(
         Integer.toHexString(golden),
         Integer.toHexString(hash),
-        golden == 0
-            ? "put the hash 0x" + Integer.toHexString(hash) + " into the test's constructor"
-            : "seed 9; the rule, the kernels, the JVM or the machine changed a bit");
+        "seed 9; the rule, the kernels, the JVM or the machine changed a bit");
   }
 
   @Test
@@ -325,11 +359,18 @@ public abstract class AggregatorContract {
     float[][] rows = Rows.random(10, n(), 5000);
     float[] first = new float[5000];
     rule.aggregate(Proposals.of(rows), first);
-    rule.aggregate(Proposals.of(withHostileRows(11, 9000)), new float[9000]);
-    rule.aggregate(Proposals.of(Rows.random(12, leastN(F), 100)), new float[100]);
+    assertDoesNotThrow(
+        () -> {
+          rule.aggregate(Proposals.of(withHostileRows(11, 9000)), new float[9000]);
+          rule.aggregate(Proposals.of(Rows.random(12, leastN(F), 100)), new float[100]);
+        },
+        "the rule fails when the rows' length changes" + unless("dependsOnRowsAlone"));
     float[] again = new float[5000];
     rule.aggregate(Proposals.of(rows), again);
-    assertArrayEquals(first, again, "seeds 10, 11, 12");
+    assertArrayEquals(
+        first,
+        again,
+        "earlier steps change the result; a rule that remembers them implements Stateful");
   }
 
   @Property(tries = 25, seed = "20261120")
@@ -350,7 +391,10 @@ public abstract class AggregatorContract {
     float[] scaled = aggregate(new Cohort(n(), F), rows);
     for (int c = 0; c < out.length; c++) {
       // Powers of two do not round
-      assertEquals(out[c] * scale, scaled[c], "seed " + seed);
+      assertEquals(
+          out[c] * scale,
+          scaled[c],
+          "the result does not scale with the rows, seed " + seed + unless("isEquivariant"));
     }
   }
 
@@ -371,7 +415,10 @@ public abstract class AggregatorContract {
     for (int c = 0; c < out.length; c++) {
       // Shifting rounds numbers up to 6, and twice what the rule itself does
       assertEquals(
-          (double) out[c] + shift[c], moved[c], 6 * ROUNDING + 4 * tolerance(n()), "seed " + seed);
+          (double) out[c] + shift[c],
+          moved[c],
+          6 * ROUNDING + 4 * tolerance(n()),
+          "the result does not move with the rows, seed " + seed + unless("movesWithRows"));
     }
   }
 
@@ -403,7 +450,11 @@ public abstract class AggregatorContract {
     // such; a coordinate-wise rule strays by at most the range of the honest values at each
     assertTrue(
         Math.sqrt(Rows.squaredDistance(out, Rows.mean(honest))) <= n() * diameter,
-        "seed " + seed + ", factor " + factor);
+        "f rows take the result far away, seed "
+            + seed
+            + ", factor "
+            + factor
+            + unless("isRobust"));
   }
 
   /** Rows that hostile workers might send, by what is wrong with them. */

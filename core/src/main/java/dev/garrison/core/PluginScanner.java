@@ -1,7 +1,9 @@
 package dev.garrison.core;
 
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.reflect.ClassPath;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -12,6 +14,7 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -72,6 +75,36 @@ final class PluginScanner {
       }
     }
     return found.build();
+  }
+
+  /** Finds a plugin by its name or alias in the folders of the class path. It opens no jar. */
+  static Optional<Class<?>> inClassFolders(PluginKind<?> kind, String name, ClassLoader loader)
+      throws IOException {
+    List<URL> folders = new ArrayList<>();
+    for (String place :
+        Splitter.on(File.pathSeparator)
+            .omitEmptyStrings()
+            .split(System.getProperty("java.class.path"))) {
+      if (Files.isDirectory(Path.of(place))) {
+        folders.add(Path.of(place).toUri().toURL());
+      }
+    }
+    try (URLClassLoader only = new URLClassLoader(folders.toArray(URL[]::new), null)) {
+      for (ClassPath.ClassInfo info : classes(only)) {
+        String text = new String(bytes(info, only), StandardCharsets.ISO_8859_1);
+        if (!text.contains(ANNOTATION) || !text.contains(name)) {
+          continue;
+        }
+        Class<?> type = load(info.getName(), loader);
+        Plugin plugin = type.getAnnotation(Plugin.class);
+        if (plugin != null
+            && kind.type().isAssignableFrom(type)
+            && (plugin.name().equals(name) || List.of(plugin.aliases()).contains(name))) {
+          return Optional.of(type);
+        }
+      }
+    }
+    return Optional.empty();
   }
 
   /** The names of the classes in a loader's own places that mention a type of Garrison's. */
