@@ -14,6 +14,8 @@
       <directory>${project.basedir}/..</directory>
       <outputDirectory></outputDirectory>
       <includes>
+        <include>aggregators/src/test/java/dev/garrison/aggregators/AggregatorContract.java</include>
+        <include>aggregators/src/test/java/dev/garrison/aggregators/Rows.java</include>
         <include>bin/**</include>
         <include>docs/**</include>
         <include>examples/**</include>

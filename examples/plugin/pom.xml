@@ -26,7 +26,7 @@
   </dependencyManagement>
 
   <dependencies>
-    <!-- Rules without TensorFlow need only garrison-aggregators in its place -->
+    <!-- Garrison. Rules without TensorFlow need only garrison-aggregators in its place -->
     <dependency>
       <groupId>dev.garrison</groupId>
       <artifactId>garrison-runner</artifactId>
@@ -39,6 +39,7 @@
       <classifier>test-kit</classifier>
       <scope>test</scope>
     </dependency>
+    <!-- The libraries of the tests -->
     <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
@@ -72,6 +73,9 @@
         <version>3.5.4</version>
         <configuration>
           <failIfNoTests>true</failIfNoTests>
+          <systemPropertyVariables>
+            <jqwik.reporting.onlyfailures>true</jqwik.reporting.onlyfailures>
+          </systemPropertyVariables>
         </configuration>
       </plugin>
     </plugins>

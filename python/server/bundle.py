@@ -13,6 +13,11 @@ from hatchling.builders.hooks.plugin.interface import BuildHookInterface
 
 MODULES = ("tools", "deploy", "benchmarks", "cloud")
 SPARK = "spark/garrison-spark.jar"
+# garrison new copies these sources into each project.
+TEST_KIT = [
+    f"aggregators/src/test/java/dev/garrison/aggregators/{name}.java"
+    for name in ("AggregatorContract", "Rows")
+]
 
 
 def _build(home: Path) -> dict[str, Path]:
@@ -51,7 +56,8 @@ class Programs(BuildHookInterface):
         packed = {name: home / name for name in ("lib", SPARK)}
         parts = _build(home) if (home / "pom.xml").exists() else packed
         parts |= {
-            name: home / name for name in ("bin", "examples", "LICENSE", "components.cdx.json")
+            name: home / name
+            for name in ("bin", "examples", "LICENSE", "components.cdx.json", *TEST_KIT)
         }
         for name, source in parts.items():
             build_data["force_include"][str(source)] = f"garrison_server/{name}"

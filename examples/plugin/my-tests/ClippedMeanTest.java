@@ -1,15 +1,26 @@
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+
+import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.AggregatorContract;
+import dev.garrison.aggregators.Rules;
 import java.util.Arrays;
 import org.example.ClippedMean;
+import org.junit.jupiter.api.Test;
 
-/** The tests that every rule inherits, for the rule of docs/plugins.md. */
+/** The tests that every rule inherits, and one of its own. */
 class ClippedMeanTest extends AggregatorContract {
   ClippedMeanTest() {
-    // The last number is a hash of the rule's outputs. With 0, a test fails and names it.
-    super("clipped-mean", "n >= 2f + 1", cohort -> new ClippedMean(cohort, 1), 0x312f922f);
+    super("clipped-mean", "n >= 2f + 1", cohort -> new ClippedMean(cohort, 1));
   }
 
-  /** The rule in double precision, written as plainly as possible. */
+  @Test
+  void clipsALongRowToAMultipleOfTheMedianNorm() {
+    Aggregator rule = Rules.of("clipped-mean,factor:3", 3, 1);
+    float[][] rows = {{1, 0}, {2, 0}, {0, 900}};
+    assertArrayEquals(new float[] {1, 2}, rule.aggregate(rows), 1e-6f);
+  }
+
+  /** The rule in double precision, written as plainly as possible. You may delete this. */
   @Override
   protected double[] oracle(double[][] rows, int f) {
     double[] norms = Arrays.stream(rows).mapToDouble(ClippedMeanTest::norm).sorted().toArray();
@@ -29,12 +40,6 @@ class ClippedMeanTest extends AggregatorContract {
   /** Norms are measured from zero, so shifting all rows changes which are clipped. */
   @Override
   protected boolean movesWithRows() {
-    return false;
-  }
-
-  /** The rows are added in their order, which changes the rounding. */
-  @Override
-  protected boolean isSymmetricToTheBit() {
     return false;
   }
 }

@@ -29,6 +29,20 @@ class PluginExampleIT {
   }
 
   @Test
+  void aNewProjectPassesItsTestsAndIsNeverOverwritten() throws Exception {
+    Desk desk = new Desk(folder);
+    desk.run(0, "garrison new test");
+    String log = desk.run(0, "cd test && mvn -B test >&2").err();
+    assertTrue(log.matches("(?s).*Tests run: \\d\\d, Failures: 0, Errors: 0.*"), log);
+
+    Path pom = Files.writeString(folder.resolve("test/pom.xml"), "mine");
+    assertTrue(desk.run(2, "garrison new test").err().contains("exists already"));
+    assertEquals("mine", Files.readString(pom));
+    assertTrue(desk.run(2, "garrison new krum").err().contains("a bundled plugin"));
+    assertTrue(desk.run(2, "garrison new ../up").err().contains("no name for a rule"));
+  }
+
+  @Test
   @Timeout(600)
   void aShadedApplicationTrainsLoadsItsOwnResourceAndKeepsItsLog() throws Exception {
     Desk desk = new Desk(folder);
