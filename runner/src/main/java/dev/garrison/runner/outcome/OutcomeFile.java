@@ -53,6 +53,7 @@ record OutcomeFile(
     Optional<List<String>> suspects,
     List<?> workers,
     @Json.Default(value = "{}", written = false) Map<Integer, String> holdings,
+    @Json.Default(value = "{}", written = false) Map<Integer, String> nodes,
     @Json.Default(written = false) SourceReport sources) {
   private static final Json LAYOUT = Json.INDENTED_WITH_NULLS;
   private static final StoredJson<OutcomeFile> JSON =
@@ -113,6 +114,7 @@ record OutcomeFile(
         outcome.workers().isEmpty() ? Optional.empty() : Optional.of(suspects),
         outcome.workers().stream().map(OutcomeFile::worker).toList(),
         outcome.findings().map(Suspects::holdings).orElse(Map.of()),
+        outcome.findings().map(Suspects::nodes).orElse(Map.of()),
         outcome.sources().orElse(null));
   }
 
@@ -165,6 +167,7 @@ record OutcomeFile(
     stored.notes.forEach(facts::note);
     Optional.ofNullable(stored.sources).ifPresent(facts::sources);
     facts.holdings(stored.holdings);
+    facts.nodes(stored.nodes);
     Map<String, Double> scores =
         Maps.transformValues(stored.scores, score -> score.orElse(Double.NaN));
     stored.scoredStep.ifPresent(step -> facts.scores(step, ImmutableMap.copyOf(scores)));
