@@ -8,14 +8,14 @@ import java.util.Arrays;
  * Adaptive robust clipping: scales the rows of greatest norm down to the greatest norm of the
  * others.
  *
- * <p>Shapes: n rows of length d in, n out. Formula: k = ⌊2f(n − f)/n⌋, c the (k + 1)-th greatest
+ * <p>Shapes: n rows of length d in, up to n out. Formula: k = ⌊2f(n − f)/n⌋, c the (k + 1)-th greatest
  * norm; x_i · min(1, c / ‖x_i‖₂).
  *
  * <p>Requirement: n ≥ f + 1. Ties do not matter: a norm equal to c is not scaled. Non-finite
- * values: a row that has one stays as it is and spends one of the f; with g of them, k is that of n
+ * values: a row that has one is dropped and spends one of the f; with g of them, k is that of n
  * − g rows and max(0, f − g). Norms that overflow a float are computed in double.
  *
- * <p>Guarantee: if n ≥ 2f, no finite row ends longer than the longest honest row.
+ * <p>Guarantee: if n ≥ 2f, no row ends longer than the longest honest row.
  *
  * <p>Inputs are not modified: rows to scale are scaled into this object's own, valid until the next
  * call; the others may be passed on themselves. Parallel over blocks of columns, one call at a
@@ -34,7 +34,7 @@ import java.util.Arrays;
 @Requires(perF = 1, plus = 1)
 @RotationEquivariant
 @KeepsOutliers(onlyAtZeroF = true)
-public final class Arc implements PreAggregator, NormLimit {
+public final class Arc implements PreAggregator, NormLimit, DropsNonFinite {
   private final Requirement requirement = Requirement.of(Arc.class);
   private final int declaredF;
   private final ClippedRows rows = new ClippedRows();
@@ -49,6 +49,12 @@ public final class Arc implements PreAggregator, NormLimit {
 
   @Override
   public Proposals apply(Proposals proposals) {
+    return FiniteRows.only(applyToFinite(proposals));
+  }
+
+  @Internal
+  @Override
+  public Proposals applyToFinite(Proposals proposals) {
     return rows.clip(normLimit(proposals));
   }
 

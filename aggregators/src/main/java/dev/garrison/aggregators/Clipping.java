@@ -7,12 +7,12 @@ import dev.garrison.core.marks.Internal;
 /**
  * Scales rows of norm greater than a threshold down to it.
  *
- * <p>Shapes: n rows of length d in, n out. Formula: x_i · min(1, c / ‖x_i‖₂).
+ * <p>Shapes: n rows of length d in, up to n out. Formula: x_i · min(1, c / ‖x_i‖₂).
  *
- * <p>Requirement: none. Non-finite values: a row that has one stays as it is. Norms that overflow a
+ * <p>Requirement: none. Non-finite values: a row that has one is dropped. Norms that overflow a
  * float are computed in double.
  *
- * <p>Guarantee: no finite row ends longer than c. Directions are not bounded.
+ * <p>Guarantee: no row ends longer than c. Directions are not bounded.
  *
  * <p>Inputs are not modified: rows to scale are scaled into this object's own, valid until the next
  * call; the others may be passed on themselves. Parallel over blocks of columns, one call at a
@@ -26,7 +26,7 @@ import dev.garrison.core.marks.Internal;
 @RotationEquivariant
 @KeepsWeights
 @Traits(Traits.Trait.CLIPS_AT_FIXED_NORM)
-public final class Clipping implements PreAggregator, ClippingStep, NormLimit {
+public final class Clipping implements PreAggregator, ClippingStep, NormLimit, DropsNonFinite {
   private final double threshold;
   private final ClippedRows rows = new ClippedRows();
 
@@ -55,6 +55,12 @@ public final class Clipping implements PreAggregator, ClippingStep, NormLimit {
 
   @Override
   public Proposals apply(Proposals proposals) {
+    return FiniteRows.only(applyToFinite(proposals));
+  }
+
+  @Internal
+  @Override
+  public Proposals applyToFinite(Proposals proposals) {
     rows.measure(proposals);
     return rows.clip(threshold);
   }

@@ -171,6 +171,20 @@ final class FiniteRows {
     return finite;
   }
 
+  /**
+   * Returns the finite rows of a step, which are the given proposals if all are.
+   *
+   * @throws NotEnoughProposalsException if none is
+   */
+  static Proposals only(Proposals step) {
+    boolean[] finite = find(step);
+    int[] kept = IntStream.range(0, finite.length).filter(i -> finite[i]).toArray();
+    if (kept.length == 0) {
+      throw new NotEnoughProposalsException("needs a finite proposal, got none");
+    }
+    return kept.length == finite.length ? step : step.only(kept);
+  }
+
   /** Notes the weight of each finite row in the result. */
   void weigh(Influence influence) {
     proposals.weigh(

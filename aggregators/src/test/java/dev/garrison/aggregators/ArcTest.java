@@ -68,8 +68,8 @@ class ArcTest extends PreAggregatorContract {
     Proposals out =
         new Arc(new Cohort(4, 1))
             .apply(Proposals.of(infinite, longest, new float[] {1, 0}, new float[] {0, 1}));
-    assertSame(infinite, out.row(0));
-    assertSame(longest, out.row(1));
+    assertEquals(3, out.count());
+    assertSame(longest, out.row(0));
   }
 
   @Test

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
@@ -73,12 +75,30 @@ class ClippingTest extends PreAggregatorContract {
   }
 
   @Test
-  void leavesRowsThatAreNotFiniteAlone() {
+  void dropsRowsThatAreNotFinite() {
     for (float bad : new float[] {Float.NaN, Float.POSITIVE_INFINITY}) {
-      float[] row = Rows.filled(100, 50);
-      row[99] = bad;
-      assertSame(row, clipping.apply(Proposals.of(row)).row(0));
+      float[] row = {50, bad};
+      Proposals left = clipping.apply(Proposals.of(row, new float[] {6, 8}));
+      assertArrayEquals(new float[][] {{3, 4}}, left.rows());
+      assertEquals(1, left.worker(0));
+      assertThrows(NotEnoughProposalsException.class, () -> clipping.apply(Proposals.of(row)));
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "clipping average",
+        "arc average",
+"clipping average-nan",
+        "clipping winsorize average",
+        "clipping nnm average",
+        "clipping trimmed-mean",
+        "arc caf"
+      })
+  void aChainOfTheLeastSizeOutlastsARowThatIsNotFinite(String chain) {
+    float[][] rows = {{1, 0}, {Float.NaN, 1e9f}, {1, 0}};
+    assertArrayEquals(new float[] {1, 0}, Rules.of(chain, 3, 1).aggregate(rows));
   }
 
   @Test

@@ -3,6 +3,7 @@ package dev.garrison.runner.stored;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
+import dev.garrison.runner.defence.MissingF;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
@@ -151,6 +152,7 @@ public final class SavedRun {
           options = ServerRate.asIn(identity, OneDnnSetting.inherit(options, identity));
           options = new AddedArguments(registry).complete(options, identity);
           options = new RetiredForms(registry).removedFrom(options);
+          options = MissingF.answered(registry, options);
           return new StoredData(registry).migrate(options, this);
         });
   }

@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.runner.defence.MissingF;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.PreAggregator;
@@ -96,6 +97,9 @@ public final class EarlyCheck {
       config = UpgradedRun.config(registry, config);
     }
     checkArguments(registry, config);
+    if (UpgradedRun.saved(config).isEmpty()) {
+      MissingF.refuse(registry, config.options());
+    }
     // The run builds its own transport, which may read its credentials
     Transport unused =
         run -> {

@@ -1,5 +1,6 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.runner.defence.MissingF;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
@@ -49,6 +50,9 @@ final class PartsFactory {
   }
 
   TrainerParts parts(StopSignal stop, boolean quietly) {
+    if (UpgradedRun.saved(asked).isEmpty()) {
+      MissingF.refuse(registry, asked.options());
+    }
     boolean own = experiment.isPresent();
     Optional<Recommendation> recommended =
         DefenceSpec.isLeftOpen(asked.options())

@@ -113,7 +113,8 @@ final class UpgradedRun {
         .forEach(text -> LOG.warn("since this checkpoint: {}", text));
   }
 
-  private static Optional<SavedRun> saved(RunConfig config) {
+  /** Returns the stored run that a configuration resumes. */
+  static Optional<SavedRun> saved(RunConfig config) {
     return config.outputs().isNew() || config.resuming().overwrite()
         ? Optional.empty()
         : config.outputs().runDir().flatMap(SavedRun::findIntact);

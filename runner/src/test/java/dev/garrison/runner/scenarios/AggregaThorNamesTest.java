@@ -47,6 +47,7 @@ class AggregaThorNamesTest {
                 .optimizer(optimizer)
                 .learningRate(schedule)
                 .workers(3)
+.option("nb-decl-byz-workers", "0")
                 .steps(1)
                 .withoutFiles()
                 .quiet()

@@ -78,7 +78,7 @@ class SharedPartsTest {
   void mixingAllRowsTurnsAMedianIntoAMean(String trainer) {
     assertArrayEquals(
         Stepper.train(RUN + trainer.replace("median", "average").replace("robust", "gossip"), 3),
-        Stepper.train(RUN + trainer + " --pre-aggregators nnm", 3),
+        Stepper.train(RUN + trainer + " --f 0 --pre-aggregators nnm", 3),
         ROUNDING);
   }
 

@@ -139,7 +139,7 @@ class VerdictTest {
       textBlock =
           """
       --aggregator average --f 1 |
-      --aggregator trimmed-mean |
+      --aggregator trimmed-mean --f 0 |
       --trainer peer-to-peer,algorithm:(robust,rule:average) |
       --aggregator median --local-steps 5 --local-learning-rate fixed |
       --trainer peer-to-peer |

@@ -1,0 +1,46 @@
+package dev.garrison.runner.scenarios;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.testing.Outcome;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A defence that looks robust under its defaults is so, or is refused. */
+class RobustDefaultsTest {
+  private static final String RUN =
+      "--dataset blobs,features:8,classes:3,clusters:3 --model jvm-logistic --nb-workers 7 --max-step 60 --no-progress --checkpoint-dir - ";
+  private static final String ATTACK = " --lr 0.1 --f 1 --nb-real-byz-workers 1 --attack ";
+
+  private static Outcome run(String options) {
+    return Runs.run((RUN + options).split(" +"));
+  }
+
+  private static void assertLearns(String options) {
+    Outcome outcome = run(options);
+    assertEquals(0, outcome.status(), outcome.err());
+    assertTrue(outcome.result("top1-X-acc") > 0.8, outcome.out());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"clipping", "arc"})
+  void aClippedAverageOutlastsNan(String stage) {
+    assertLearns("--aggregator average --pre-aggregators " + stage + ATTACK + "nan");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"trimmed-mean", "median --pre-aggregators nnm", "in-parts,rule:caf"})
+  void aChainThatAveragesWithoutFAsksForIt(String chain) {
+    Outcome refused = run("--aggregator " + chain);
+    assertEquals(2, refused.status());
+    assertTrue(refused.err().contains("--f 0 for none"), refused.err());
+  }
+
+  @Test
+  void zeroIsAnAnswerAndTheMedianNeedsNone() {
+    assertLearns("--lr 0.1 --aggregator trimmed-mean --f 0");
+    assertLearns("--lr 0.1 --aggregator median");
+  }
+}
