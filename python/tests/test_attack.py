@@ -141,10 +141,10 @@ def test_every_restored_memory_continues_with_the_same_bits(kind):
 
 
 def test_a_state_of_the_first_format_loads_and_others_are_refused():
-    rule = Rule("centered-clipping", 3, 1)
+    rule = Rule("centered-clipping,tau:10", 3, 1)
     state = {
         "format": 1,
-        "of": "rule centered-clipping with n=3, f=1, seed=0",
+        "of": "rule centered-clipping,tau:10 with n=3, f=1, seed=0",
         "step": 1,
         "memory": {"part0/centre": b"\x00\x00 A"},
     }
@@ -152,7 +152,7 @@ def test_a_state_of_the_first_format_loads_and_others_are_refused():
     for change, message in ({"format": 2}, "later version"), ({"of": "rule krum"}, "got rule krum"):
         with pytest.raises(GarrisonError, match=message):
             rule.load_state_dict(state | change)
-    assert rule([[1e6]] * 3) == pytest.approx(2 * Rule("centered-clipping", 3, 1)([[1e6]] * 3))
+    assert rule([[1e6]] * 3) == pytest.approx(2 * Rule("centered-clipping,tau:10", 3, 1)([[1e6]] * 3))
 
 
 @pytest.mark.parametrize(

@@ -139,7 +139,7 @@ def test_an_interrupted_call_keeps_the_rules_memory(where, monkeypatch):
     def interrupt(*_):
         raise KeyboardInterrupt
 
-    rule, rows = Rule("centered-clipping", 3, 1), np.full((3, 1), 1e6)
+    rule, rows = Rule("centered-clipping,tau:10", 3, 1), np.full((3, 1), 1e6)
     radius = rule(rows)
     with monkeypatch.context() as patch, pytest.raises(KeyboardInterrupt):
         if where == "_accept":

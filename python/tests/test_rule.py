@@ -67,7 +67,7 @@ def test_names_the_workers_that_were_left_out():
 
 
 def test_memory_lasts_and_results_are_not_overwritten():
-    rule = Rule("centered-clipping", 3, 1)
+    rule = Rule("centered-clipping,tau:10", 3, 1)
     first, second = rule(np.full((3, 1), 1e6)), rule(np.full((3, 1), 1e6))
     assert 0 < 2 * first[0] == pytest.approx(second[0])
 

@@ -8,12 +8,12 @@ import java.util.Arrays;
  * Adaptive robust clipping: scales the rows of greatest norm down to the greatest norm of the
  * others.
  *
- * <p>Shapes: n rows of length d in, up to n out. Formula: k = ⌊2f(n − f)/n⌋, c the (k + 1)-th greatest
- * norm; x_i · min(1, c / ‖x_i‖₂).
+ * <p>Shapes: n rows of length d in, up to n out. Formula: k = ⌊2f(n − f)/n⌋, c the (k + 1)-th
+ * greatest norm; x_i · min(1, c / ‖x_i‖₂).
  *
  * <p>Requirement: n ≥ f + 1. Ties do not matter: a norm equal to c is not scaled. Non-finite
- * values: a row that has one is dropped and spends one of the f; with g of them, k is that of n
- * − g rows and max(0, f − g). Norms that overflow a float are computed in double.
+ * values: a row that has one is dropped and spends one of the f; with g of them, k is that of n − g
+ * rows and max(0, f − g). Norms that overflow a float are computed in double.
  *
  * <p>Guarantee: if n ≥ 2f, no row ends longer than the longest honest row.
  *

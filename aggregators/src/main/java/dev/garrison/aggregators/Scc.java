@@ -11,7 +11,6 @@ import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
-import dev.garrison.core.marks.Caution;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -40,11 +39,6 @@ import java.util.stream.IntStream;
     summary = "centered clipping, bucket after bucket",
     paper = "Özfatura et al. 2023, Byzantines Can Also Learn from History, IEEE TIFS")
 @Requires(perF = 2, plus = 1)
-@Caution(
-    unlessChanged = "tau",
-    value =
-        "The default tau of 1 is too large for small models, where the attack reverse can drive"
-            + " accuracy down to chance. Give tau:auto, or a smaller radius.")
 public final class Scc implements Aggregator, Stateful {
   private final FiniteRows rows;
   private final Seed seed;
@@ -60,7 +54,13 @@ public final class Scc implements Aggregator, Stateful {
   public Scc(
       Cohort cohort,
       Seed seed,
-      @Arg(name = "tau", value = "1", min = 1e-30, auto = true, help = ClippingRadius.HELP)
+      @Arg(
+              name = "tau",
+              value = "auto",
+              earlier = "1",
+              min = 1e-30,
+              auto = true,
+              help = ClippingRadius.HELP)
           double tau,
       @Arg(name = "size", value = "3", min = 1, help = "proposals in a bucket") int size,
       @Arg(

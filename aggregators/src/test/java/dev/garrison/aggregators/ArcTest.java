@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ArcTest extends PreAggregatorContract {
   ArcTest() {
-    super(Arc::new, 0xb1aee2b0);
+    super(Arc::new, 0x2d5265dd);
   }
 
   @Override

@@ -6,16 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import java.util.Arrays;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ClippingTest extends PreAggregatorContract {
   private final Clipping clipping = new Clipping(5);
 
   ClippingTest() {
-    super(cohort -> new Clipping(5), 0x457c4ceb);
+    super(cohort -> new Clipping(5), 0x562d6e1c);
   }
 
   @Override
@@ -90,7 +90,7 @@ class ClippingTest extends PreAggregatorContract {
       strings = {
         "clipping average",
         "arc average",
-"clipping average-nan",
+        "clipping average-nan",
         "clipping winsorize average",
         "clipping nnm average",
         "clipping trimmed-mean",

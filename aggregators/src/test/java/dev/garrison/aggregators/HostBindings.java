@@ -51,6 +51,10 @@ final class HostBindings {
 
   /** A plugin with the arguments that have no default. */
   static PluginSpec spec(String name) {
+    // The promises of these two rules are stated for a fixed radius
+    if (name.equals("centered-clipping") || name.equals("scc")) {
+      return PluginSpec.of(name).set("tau", name.equals("scc") ? "1" : "10");
+    }
     return PluginSpec.parse(name.equals("robust-learning-rate") ? name + ",theta:1" : name);
   }
 }

@@ -91,7 +91,7 @@ class SccTest extends AggregatorContract {
   void clipsTheMeanOfABucketIfAsked() {
     assertArrayEquals(
         new float[] {.6f, .8f},
-        Rules.of("scc,average:true", 3, 1).aggregate(Rows.parse("9 0; 0 12; 0 0")),
+        Rules.of("scc,tau:1,average:true", 3, 1).aggregate(Rows.parse("9 0; 0 12; 0 0")),
         1e-6f);
   }
 }

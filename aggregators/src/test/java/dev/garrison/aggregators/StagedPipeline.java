@@ -43,13 +43,19 @@ final class StagedPipeline {
     for (int i = 0; i < steps.size(); i++) {
       // Before it is applied: its rows are valid until it is applied again
       boolean[] good = StepPromises.good(steps.get(i), proposals, seen.isGood());
-      proposals = steps.get(i).apply(proposals);
+      proposals =
+          steps.get(i) instanceof DropsNonFinite clipping
+              ? clipping.applyToFinite(proposals)
+              : steps.get(i).apply(proposals);
       cohort = steps.get(i).after(cohort);
       SeenRows after = new SeenRows(proposals, good, cohort.f());
       String where = names.get(i) + " of " + names + ", " + scenario.name();
       assertKept(StepPromises.widened(seen, after), where);
       assertKept(stepPromises.get(i).broken(seen, after), where);
       seen = after;
+    }
+    if (rule instanceof AverageNan && steps.stream().anyMatch(DropsNonFinite.class::isInstance)) {
+      proposals = FiniteRows.only(proposals);
     }
     float[] out = Rows.filled(proposals.dimension(), Float.NaN);
     rule.aggregate(proposals, out);

@@ -25,8 +25,7 @@ public final class Cautions {
       return List.of();
     }
     Stream<String> ofDefaults =
-        Stream.of(config.aggregator(), config.trainer())
-            .flatMap(spec -> named(registry, spec, true));
+        Stream.of(config.aggregator(), config.trainer()).flatMap(spec -> named(registry, spec));
     return Stream.concat(ofDefaults, ofMissingSupport(registry, config)).distinct().toList();
   }
 
@@ -71,13 +70,9 @@ public final class Cautions {
         && DefenceProperties.has(registry.describe(kind, spec.name()).type(), trait);
   }
 
-  /**
-   * An argument does not say which kind of plugin it names, so all of that name are searched. But
-   * the peers' {@code algorithm} is never a rule, although both kinds have an {@code scc}.
-   */
-  private static Stream<String> named(PluginRegistry registry, PluginSpec spec, boolean mayBeRule) {
+  /** An argument does not say which kind of plugin it names, so all of that name are searched. */
+  private static Stream<String> named(PluginRegistry registry, PluginSpec spec) {
     return registry.kinds().stream()
-        .filter(kind -> mayBeRule || !kind.equals(Aggregator.KIND))
         .filter(kind -> registry.knows(kind, spec.name()))
         .flatMap(
             kind ->
@@ -95,12 +90,7 @@ public final class Cautions {
             .filter(argument -> argument.type().equals("plugin"))
             .map(argument -> argument.name())
             .filter(spec.args()::containsKey)
-            .flatMap(
-                name ->
-                    named(
-                        registry,
-                        PluginSpec.parse(spec.args().get(name)),
-                        !name.equals("algorithm"))));
+            .flatMap(name -> named(registry, PluginSpec.parse(spec.args().get(name)))));
   }
 
   private static boolean isChanged(PluginDescription plugin, PluginSpec spec, String name) {

@@ -3,7 +3,6 @@ package dev.garrison.runner.stored;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 
-import dev.garrison.runner.defence.MissingF;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParseException;
@@ -15,6 +14,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.runner.defence.MissingF;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -152,6 +152,7 @@ public final class SavedRun {
           options = ServerRate.asIn(identity, OneDnnSetting.inherit(options, identity));
           options = new AddedArguments(registry).complete(options, identity);
           options = new RetiredForms(registry).removedFrom(options);
+          options = EarlierDefaults.namedIn(options, this, registry);
           options = MissingF.answered(registry, options);
           return new StoredData(registry).migrate(options, this);
         });

@@ -1,6 +1,5 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.runner.defence.MissingF;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.PreAggregator;
@@ -18,6 +17,7 @@ import dev.garrison.experiments.StandardArguments;
 import dev.garrison.experiments.formats.DataFile;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.defence.MissingF;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;

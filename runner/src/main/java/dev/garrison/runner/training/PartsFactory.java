@@ -1,10 +1,10 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.runner.defence.MissingF;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.defence.MissingF;
 import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.trainers.StopSignal;

@@ -13,6 +13,7 @@ import dev.garrison.runner.provenance.Changes;
 import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.stored.AddedArguments;
 import dev.garrison.runner.stored.Corrections;
+import dev.garrison.runner.stored.EarlierDefaults;
 import dev.garrison.runner.stored.OneDnnSetting;
 import dev.garrison.runner.stored.PrivacyClaim;
 import dev.garrison.runner.stored.RetiredForms;
@@ -39,9 +40,13 @@ final class UpgradedRun {
    *
    * @throws dev.garrison.core.UserException if a later release wrote the folder
    */
-  static RunConfig config(PluginRegistry registry, RunConfig config) {
+  static RunConfig config(PluginRegistry registry, RunConfig asked) {
     AddedArguments added = new AddedArguments(registry);
-    Optional<SavedRun> saved = saved(config);
+    Optional<SavedRun> saved = saved(asked);
+    RunConfig config =
+        saved
+            .map(run -> withOptions(asked, EarlierDefaults.namedIn(asked.options(), run, registry)))
+            .orElse(asked);
     Set<String> inherited = saved.map(added::inheritedBy).orElse(Set.of());
     OptionValues options =
         saved

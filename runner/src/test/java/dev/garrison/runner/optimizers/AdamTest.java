@@ -11,10 +11,12 @@ class AdamTest extends OptimizerContract {
   List<Case> cases() {
     Map<String, Double> slots = Map.of("m", 0.0, "v", 0.0);
     return List.of(
-        new Case("adam", oracle(0.9, 0.999, 1), slots),
-        new Case("adam,weight-decay:0.5,undecayed:1000000", oracle(0.9, 0.999, 1), slots),
+        new Case("adam", oracle(0.9, 0.999, 1e-8), slots),
+        new Case("adam,opt-epsilon:1", oracle(0.9, 0.999, 1), slots),
         new Case(
-            "adam,weight-decay:0.5",
+            "adam,opt-epsilon:1,weight-decay:0.5,undecayed:1000000", oracle(0.9, 0.999, 1), slots),
+        new Case(
+            "adam,opt-epsilon:1,weight-decay:0.5",
             (x, a, rate, step, own) -> oracle(0.9, 0.999, 1).step(x, a + 0.5 * x, rate, step, own),
             slots),
         new Case(

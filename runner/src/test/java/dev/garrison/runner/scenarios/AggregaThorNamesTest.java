@@ -47,7 +47,7 @@ class AggregaThorNamesTest {
                 .optimizer(optimizer)
                 .learningRate(schedule)
                 .workers(3)
-.option("nb-decl-byz-workers", "0")
+                .option("nb-decl-byz-workers", "0")
                 .steps(1)
                 .withoutFiles()
                 .quiet()

@@ -69,28 +69,12 @@ class AttackLimitsTest {
       delimiter = '|',
       textBlock =
           """
-      centered-clipping | true
-      centered-clipping,tau:10 | true
-      in-parts,rule:centered-clipping | true
-      centered-clipping,tau:auto | false
+      median-of-means | true
+      in-parts,rule:median-of-means | true
+      median-of-means,buckets:5 | false
       """)
   void aDefaultThatDoesNotProtectIsWarnedOf(String rule, boolean warned) {
     String said = train("--aggregator " + rule).err();
-    assertEquals(warned, said.contains("warn: centered-clipping: The default tau"), said);
-  }
-
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-      --aggregator scc | true
-      --aggregator scc,tau:auto | false
-      --trainer peer-to-peer,graph:complete,algorithm:(robust,rule:scc) | true
-      --trainer peer-to-peer,graph:complete,algorithm:scc | false
-      """)
-  void theRuleSccIsWarnedOfButNotItsNamesakeAmongPeers(String options, boolean warned) {
-    String said = train(options).err();
-    assertEquals(warned, said.contains("warn: scc: The default tau"), said);
+    assertEquals(warned, said.contains("warn: median-of-means: With the default"), said);
   }
 }

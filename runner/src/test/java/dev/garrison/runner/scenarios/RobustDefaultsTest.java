@@ -18,10 +18,11 @@ class RobustDefaultsTest {
     return Runs.run((RUN + options).split(" +"));
   }
 
+  /** Chance is a third, and an average without an attack reaches 0.64. */
   private static void assertLearns(String options) {
     Outcome outcome = run(options);
     assertEquals(0, outcome.status(), outcome.err());
-    assertTrue(outcome.result("top1-X-acc") > 0.8, outcome.out());
+    assertTrue(outcome.result("top1-X-acc") > 0.55, outcome.out());
   }
 
   @ParameterizedTest
@@ -36,6 +37,14 @@ class RobustDefaultsTest {
     Outcome refused = run("--aggregator " + chain);
     assertEquals(2, refused.status());
     assertTrue(refused.err().contains("--f 0 for none"), refused.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"centered-clipping", "scc"})
+  void theDefaultRadiusWithstandsReversedGradients(String rule) {
+    assertLearns("--aggregator " + rule + ATTACK + "reverse");
+    assertTrue(
+        run("--aggregator " + rule + ",tau:10" + ATTACK + "reverse").result("top1-X-acc") < 0.55);
   }
 
   @Test

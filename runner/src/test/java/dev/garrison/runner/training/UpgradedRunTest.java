@@ -27,6 +27,7 @@ class UpgradedRunTest {
             .with("aggregator", rule)
             .with("nb-workers", 3)
             .with("learning-rate", 0.1)
+            .with("nb-decl-byz-workers", 0)
             .with("max-step", 1)
             .with("checkpoint-dir", dir);
     Training.fit(RunConfig.of(options), experiment).close();

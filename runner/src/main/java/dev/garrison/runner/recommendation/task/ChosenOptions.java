@@ -14,7 +14,6 @@ import dev.garrison.experiments.models.JvmLogistic;
 import dev.garrison.experiments.models.LinearRegression;
 import dev.garrison.experiments.models.Logistic;
 import dev.garrison.runner.defence.DefenceSpec;
-import dev.garrison.runner.optimizers.Adam;
 import dev.garrison.runner.optimizers.Distsgd;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.optimizers.Sgd;
@@ -226,7 +225,7 @@ final class ChosenOptions {
   }
 
   private boolean followsGradientSize(PluginSpec optimizer) {
-    return registry.isOneOf(optimizer, Sgd.class, Sgdw.class, Distsgd.class, Adam.class);
+    return registry.isOneOf(optimizer, Sgd.class, Sgdw.class, Distsgd.class);
   }
 
   /** Returns whether a model is one of the bundled linear ones. */
@@ -251,7 +250,7 @@ final class ChosenOptions {
     choose(Flags.OPTIMIZER, adam(weightDecay(linear)));
     double rate = Recipe.linear(data).rate() / (linear ? 1 : 5);
     if (!trainer.allows(Feature.SERVER_RULE) || own.filter(this::followsGradientSize).isPresent()) {
-      // These follow the gradient's size; so does adam with its default epsilon of 1
+      // These follow the gradient's size
       choose(
           Flags.LEARNING_RATE,
           "fixed,initial-rate:" + (data.shape().isClassification() && data.isFlat() ? 0.1 : 0.01));
