@@ -73,7 +73,7 @@ class GarrisonCommandTest {
     "garrison help tr, train",
     "garrison train --o, --of-runner",
     "garrison predict run --o, --of-tools",
-    "bin/deploy --o, --of-deploy",
+    "bin/deploy --o, --of-deploy --of-runner",
     "garrison completion z, zsh"
   })
   void completes(String typed, String offered) throws Exception {

@@ -47,7 +47,7 @@ final class Cleaning {
     this.recorded = recorded;
     this.fields = fields;
     this.rows = rows;
-    keepsTotals = recorded.keepsTotals() || options.totals() == TableOptions.Totals.KEEP;
+    keepsTotals = recorded.keepsTotals() || options.totals() == Treatment.Totals.KEEP;
     placeholders = new LinkedHashMap<>(recorded.placeholders());
     kept = IntStream.range(0, rows.size()).toArray();
   }
@@ -185,7 +185,7 @@ final class Cleaning {
     return new Treatment(
         ImmutableMap.copyOf(placeholders),
         keepsTotals,
-        options.split().map(TableOptions.Method::argument),
+        options.split().map(Treatment.Method::argument),
         options.splitBy());
   }
 }

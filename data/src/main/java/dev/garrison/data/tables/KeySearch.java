@@ -4,6 +4,7 @@ import com.google.common.base.Suppliers;
 import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.leaks.Dependence;
+import dev.garrison.experiments.schema.Treatment;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
@@ -99,10 +100,10 @@ final class KeySearch {
   }
 
   private static String replaced(TableOptions options) {
-    if (options.is(TableOptions.Method.LATEST)) {
+    if (options.is(Treatment.Method.LATEST)) {
       return ", in place of split:latest"
           + options.splitBy().map(name -> " and " + Notes.argument("split-by", name)).orElse("");
     }
-    return options.is(TableOptions.Method.RANDOM) ? ", in place of split:random" : "";
+    return options.is(Treatment.Method.RANDOM) ? ", in place of split:random" : "";
   }
 }

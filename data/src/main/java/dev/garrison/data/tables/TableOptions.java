@@ -6,8 +6,9 @@ import dev.garrison.core.UserException;
 import dev.garrison.data.sources.SourceList;
 import dev.garrison.data.sparse.TextHashing;
 import dev.garrison.experiments.schema.TableLimits;
+import dev.garrison.experiments.schema.Treatment.Method;
+import dev.garrison.experiments.schema.Treatment.Totals;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -124,28 +125,6 @@ public record TableOptions(
           NotationScope.BY_SOURCE,
           Totals.DROP,
           Findings.ACT);
-
-  /** How test rows are chosen. */
-  public enum Method {
-    RANDOM,
-    HASH,
-    INPUTS,
-    LATEST;
-
-    static Method of(String argument) {
-      return valueOf(argument.toUpperCase(Locale.ROOT));
-    }
-
-    String argument() {
-      return name().toLowerCase(Locale.ROOT);
-    }
-  }
-
-  /** What becomes of rows that hold the sums of other rows. */
-  public enum Totals {
-    DROP,
-    KEEP
-  }
 
   /** Whether the reader acts on totals, placeholders, keys, time series and the label's codes. */
   public enum Findings {

@@ -9,6 +9,7 @@ import dev.garrison.data.leaks.TestSplit;
 import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.data.splits.HeldOut;
+import dev.garrison.experiments.schema.Treatment;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +25,7 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
     TestSplit split =
         new TestSplit(
             division,
-            options.split().map(TableOptions.Method::argument),
+            options.split().map(Treatment.Method::argument),
             options.splitBy(),
             rows.keys());
     review().checkSplit(raw(rows), split, times, notes.findings().key().isPresent());

@@ -8,6 +8,7 @@ import dev.garrison.core.text.Phrases;
 import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.splits.InputKeys;
+import dev.garrison.experiments.schema.Treatment;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -36,7 +37,7 @@ final class TableSplit {
         isDefault && options.acts() && request.testFile().isEmpty()
             ? Optional.of(new RowKeys(fields, notes.findings()))
             : Optional.empty();
-    if (options.is(TableOptions.Method.LATEST) && options.splitBy().isPresent()) {
+    if (options.is(Treatment.Method.LATEST) && options.splitBy().isPresent()) {
       int position = SplitKeys.position(file, fields, options.splitBy().get());
       times = List.of(new TimeCells(file, fields, position));
     } else {
@@ -71,9 +72,9 @@ final class TableSplit {
   Rows keyed(Cleaning cleaned) {
     Rows rows = cleaned.rows();
     seen = cleaned.kept();
-    if (options.is(TableOptions.Method.LATEST)) {
+    if (options.is(Treatment.Method.LATEST)) {
       return rows.splitBy(ImmutableLongArray.of(), order(rows));
-    } else if (!options.is(TableOptions.Method.INPUTS)) {
+    } else if (!options.is(Treatment.Method.INPUTS)) {
       return rows;
     }
     if (options.groupedBy().isPresent()) {
@@ -126,14 +127,14 @@ final class TableSplit {
     int size = rows.size();
     if (size < 2) {
       throw notes.refusal("has one row, at least 2 are needed: one is for tests; add some");
-    } else if (options.is(TableOptions.Method.LATEST)) {
+    } else if (options.is(Treatment.Method.LATEST)) {
       return HeldOut.latest(rows.times().toArray(), request.testShare());
     }
     Seed seed = TableLoader.splitSeed(request);
     HeldOut division;
     if (rowKeys.isPresent()) {
       division = HeldOut.inBothParts(rowKeys.get().of(rows, seen), request.testShare(), seed);
-    } else if (options.hashes() || options.is(TableOptions.Method.INPUTS)) {
+    } else if (options.hashes() || options.is(Treatment.Method.INPUTS)) {
       division = HeldOut.byKey(size, rows.keys()::get, request.testShare(), seed);
     } else if (rows.sources().isPresent()) {
       division = HeldOut.perSource(rows.sources().get(), request.testShare(), seed);

@@ -2,6 +2,7 @@ package dev.garrison.experiments.schema;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -21,6 +22,30 @@ public record Treatment(
     Optional<String> splitBy) {
   /** Records nothing. */
   public static final Treatment NONE = of(Map.of());
+
+  /** How test rows are chosen. */
+  public enum Method {
+    RANDOM,
+    HASH,
+    INPUTS,
+    LATEST;
+
+    /** Parses the argument. */
+    public static Method of(String argument) {
+      return valueOf(argument.toUpperCase(Locale.ROOT));
+    }
+
+    /** Returns the argument. */
+    public String argument() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /** What becomes of rows that hold the sums of other rows. */
+  public enum Totals {
+    DROP,
+    KEEP
+  }
 
   /** Records only placeholders. */
   public static Treatment of(Map<String, ImmutableList<Double>> placeholders) {

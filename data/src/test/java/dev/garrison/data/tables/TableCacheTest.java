@@ -7,6 +7,7 @@ import com.google.common.collect.ImmutableMap;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.experiments.schema.Treatment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,7 @@ class TableCacheTest {
           Optional.empty(),
           OptionalInt.empty(),
           TableOptions.NotationScope.BY_SOURCE,
-          TableOptions.Totals.DROP,
+          Treatment.Totals.DROP,
           TableOptions.Findings.ACT);
 
   @TempDir private Path folder;

@@ -14,6 +14,7 @@ import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.CsvOptions;
 import dev.garrison.experiments.datasets.CsvTable;
 import dev.garrison.experiments.schema.Notation;
+import dev.garrison.experiments.schema.Treatment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ public final class Tables {
             text("schema").map(Path::of),
             constant("reading", CsvOptions.Reading.AUTO)),
         new TableOptions(
-            text("split").map(word -> constant("split", TableOptions.Method.RANDOM)),
+            text("split").map(word -> constant("split", Treatment.Method.RANDOM)),
             text("split-by"),
             text("calendar").map(Boolean::valueOf).orElse(false),
             constant("identifiers", TableOptions.Identifiers.KEEP),
@@ -77,7 +78,7 @@ public final class Tables {
             text("text"),
             text("text-buckets").stream().mapToInt(Integer::parseInt).findFirst(),
             constant("notation", TableOptions.NotationScope.BY_SOURCE),
-            constant("totals", TableOptions.Totals.DROP),
+            constant("totals", Treatment.Totals.DROP),
             constant("findings", TableOptions.Findings.ACT)),
         new TableCache());
   }
