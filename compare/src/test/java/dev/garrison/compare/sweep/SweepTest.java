@@ -230,7 +230,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
         sweep(
                 0,
                 words(
-                    "'max-step': 2, seeds: 2, tables: '--metric nodes', cases: [{trainer: 'peer-to-peer,spread:1', seeds: 1}, {trainer: 'peer-to-peer'}]",
+                    "'max-step': 2, seeds: 2, tables: '--metric nodes', cases: [{trainer: 'peer-to-peer,graph:complete,spread:1', seeds: 1}, {trainer: 'peer-to-peer,graph:complete'}]",
                     "--processes",
                     "1",
                     "--as",

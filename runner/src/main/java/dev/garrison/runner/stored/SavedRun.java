@@ -15,6 +15,7 @@ import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.runner.defence.MissingF;
+import dev.garrison.runner.defence.PeerDefaults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -153,7 +154,7 @@ public final class SavedRun {
           options = new AddedArguments(registry).complete(options, identity);
           options = new RetiredForms(registry).removedFrom(options);
           options = EarlierDefaults.namedIn(options, this, registry);
-          options = MissingF.answered(registry, options);
+          options = PeerDefaults.namedIn(MissingF.answered(registry, options));
           return new StoredData(registry).migrate(options, this);
         });
   }

@@ -5,6 +5,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.defence.MissingF;
+import dev.garrison.runner.defence.PeerDefaults;
 import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.trainers.StopSignal;
@@ -32,7 +33,10 @@ final class PartsFactory {
   /** Takes a Java program's own experiment, if there is one. */
   PartsFactory(PluginRegistry registry, RunConfig asked, Optional<Experiment> own) {
     this.registry = registry;
-    this.asked = UpgradedRun.withoutRetired(registry, asked);
+    RunConfig current = UpgradedRun.withoutRetired(registry, asked);
+    this.asked =
+        UpgradedRun.withOptions(
+            current, PeerDefaults.complete(registry, current, UpgradedRun.saved(current)));
     object = own;
     experiment = own.map(given -> ExperimentObject.withOptions(given, asked.options()));
   }

@@ -87,7 +87,8 @@ final class UpgradedRun {
     return withOptions(config, new StoredData(registry).migrate(options, saved.get()));
   }
 
-  private static RunConfig withOptions(RunConfig config, OptionValues options) {
+  /** Returns a configuration with other options, and its folder and length. */
+  static RunConfig withOptions(RunConfig config, OptionValues options) {
     if (options.equals(config.options())) {
       return config;
     }

@@ -55,9 +55,9 @@ class AttackLimitsTest {
       --aggregator median --experiment-args features:200 | optimal-little,columns:64 | searched on a sample
       --aggregator median --pre-aggregators reputation | optimal-empire | searched as if no worker were evicted
       --aggregator median --trainer asynchronous | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
-      --trainer peer-to-peer | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
+      --trainer peer-to-peer,graph:complete | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
       --aggregator cge | adaptive | tailored to the trimmed mean
-      --trainer peer-to-peer | optimal-little | could not search
+      --trainer peer-to-peer,graph:complete | optimal-little | could not search
       """)
   void theReportSaysWhatAnAttackCouldNotDo(String defence, String attack, String remark) {
     String out = train(defence + ATTACK + attack).out();

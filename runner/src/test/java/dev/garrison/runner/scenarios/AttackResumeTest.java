@@ -31,7 +31,7 @@ class AttackResumeTest {
         "--attack influence --aggregator median",
         "--attack drift --aggregator foolsgold",
         "--attack optimal-empire --aggregator foolsgold",
-        "--attack mimic " + PEERS,
+        "--attack mimic " + PEERS + ",algorithm:gossip",
         "--attack ascent " + PEERS + ",algorithm:(robust,rule:median)",
         "--attack mimic --aggregator median --trainer replicated-servers"
       })

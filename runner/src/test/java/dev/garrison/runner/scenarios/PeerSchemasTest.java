@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
 import dev.garrison.testing.FreePorts;
@@ -73,7 +74,7 @@ class PeerSchemasTest {
 
   @Test
   @Tag("gate")
-  void oneSchemaGivesOneModel() throws Exception {
+  void oneSchemaGivesOneModelOfAllRowsOfBothFiles() throws Exception {
     Path schema =
         Files.writeString(
             folder.resolve("schema.json"),
@@ -85,5 +86,14 @@ class PeerSchemasTest {
     for (Future<RunResult> node : train("schema:" + schema)) {
       assertEquals(1, node.get().evaluation().accuracy().getAsDouble());
     }
+    SavedRun stored = SavedRun.read(folder.resolve("run0"));
+    assertEquals(
+        "all-examples",
+        stored
+            .identity()
+            .getAsJsonObject("experiment")
+            .getAsJsonObject("args")
+            .get("partition")
+            .getAsString());
   }
 }

@@ -151,11 +151,11 @@ class PeerToPeerTest {
         EIGHT
             + " --max-step 5 --nb-decl-byz-workers 2 --nb-real-byz-workers 2 --byzantine-ids 1,4"
             + " --attack ";
-    Outcome noise = runSmall("noise", "graph:complete", faulty + "noise,std:10");
+    Outcome noise = runSmall("noise", "graph:complete,algorithm:gossip", faulty + "noise,std:10");
     assertEquals(0, noise.status(), noise.err());
     assertEquals(List.of("0", "2", "3", "5", "6", "7"), column("noise", "nodes.csv", 0));
 
-    Outcome silent = runSmall("silent", "graph:complete", faulty + "silent");
+    Outcome silent = runSmall("silent", "graph:complete,algorithm:gossip", faulty + "silent");
     assertEquals(0, silent.status(), silent.err());
     assertEquals(
         List.of("0", "5", "0", "0", "5", "0", "0", "0"), column("silent", "workers.csv", 3));
@@ -220,7 +220,9 @@ class PeerToPeerTest {
   void aGraphThatIsTooThinForTheLiarsIsNamed() {
     Outcome outcome =
         runSmall(
-            "thin", "graph:ring,algorithm:trim", EIGHT + " --nb-decl-byz-workers 1 --max-step 1");
+            "thin",
+            "graph:double-ring,algorithm:ios",
+            EIGHT + " --nb-decl-byz-workers 2 --max-step 1");
     assertTrue(
         outcome.err().contains("8 of 8 honest nodes stand fewer Byzantine neighbours"),
         outcome.err());

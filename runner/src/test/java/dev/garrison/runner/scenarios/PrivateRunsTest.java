@@ -100,7 +100,7 @@ class PrivateRunsTest {
         "--aggregator median --local-steps 2 --local-learning-rate 0.1 --participation 3 --codec bfloat16",
         "--aggregator median --trainer asynchronous --buffer 3",
         "--aggregator median --trainer replicated-servers",
-        "--trainer peer-to-peer"
+        "--trainer peer-to-peer,graph:complete"
       })
   @Tag("gate")
   void everyTrainerAddsTheNoiseAndResumesWithTheSameBits(String options) {
@@ -137,7 +137,7 @@ class PrivateRunsTest {
       --aggregator median --partition all-examples               | several times
       --aggregator fltrust                              | fltrust
       --trainer peer-to-peer,algorithm:mozi             | mozi
-      --trainer peer-to-peer,replay:2                   | replay
+      --trainer peer-to-peer,graph:complete,replay:2    | replay
       """)
   void whatTheAccountantDoesNotCoverIsRefusedByName(String options, String named) {
     String said =

@@ -48,6 +48,19 @@ class RobustDefaultsTest {
   }
 
   @Test
+  void fDefendsPeers() {
+    assertLearns("--trainer peer-to-peer,graph:complete" + ATTACK + "random,std:10");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"graph:ring", "graph:star", "graph:ring,algorithm:ios"})
+  void aGraphThatCannotBearFIsRefused(String trainer) {
+    Outcome refused = run("--f 1 --trainer peer-to-peer," + trainer);
+    assertEquals(2, refused.status());
+    assertTrue(refused.err().contains("graph:complete with at least 4 workers"), refused.err());
+  }
+
+  @Test
   void zeroIsAnAnswerAndTheMedianNeedsNone() {
     assertLearns("--lr 0.1 --aggregator trimmed-mean --f 0");
     assertLearns("--lr 0.1 --aggregator median");

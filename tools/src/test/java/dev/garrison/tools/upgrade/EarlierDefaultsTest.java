@@ -19,7 +19,7 @@ class EarlierDefaultsTest {
   @TempDir private Path folder;
 
   @ParameterizedTest
-  @CsvSource({"defaults", "nested-defaults"})
+  @CsvSource({"defaults", "nested-defaults", "peers"})
   @Tag("gate")
   void aStoredRunIsResumedAndRepeatedWithItsValues(String name) throws IOException {
     StoredFolder run = StoredFolder.copy("14c95fac/" + name, folder);
@@ -28,7 +28,7 @@ class EarlierDefaultsTest {
     run.again(0);
     run.again(0);
     assertEquals(List.of(), SavedRun.read(run.dir()).get(RunChange::all));
-    for (String option : List.of("aggregator", "optimizer")) {
+    for (String option : List.of("aggregator", "optimizer", "trainer")) {
       assertEquals(
           SavedRun.read(run.dir()).identity().get(option),
           SavedRun.read(repeated).identity().get(option));

@@ -42,7 +42,7 @@ class RetiredArgumentsTest {
           --aggregator caf%s | solver:auto | solver:full
           --aggregator in-parts,rule:dnc%s | solver:auto | solver:full
           --aggregator median --trainer asynchronous%s | fair:true | fair:false
-          --trainer peer-to-peer,spread:1%s | generator:portable | generator:jdk
+          --trainer peer-to-peer,graph:complete,spread:1%s | generator:portable | generator:jdk
           --aggregator median --nb-real-byz-workers 1 --attack gaussian%s | generator:portable | generator:jdk
           --aggregator median --nb-real-byz-workers 1 --attack ascent%s | clip:true | clip:false
           --aggregator median --nb-real-byz-workers 1 --attack mimic%s | retarget:false | retarget:true
