@@ -1,5 +1,6 @@
 package dev.garrison.data.sources;
 
+import com.google.common.primitives.Ints;
 import dev.garrison.data.sources.NumericColumns.Quantity;
 import dev.garrison.experiments.Dataset;
 import java.util.ArrayList;
@@ -63,7 +64,8 @@ final class SourceChecks {
     facts.putAll(columns.about(source));
     Optional<ErrorCheck.Jump> jump = jumps.get(source);
     Optional<Evidence> unit =
-        jump.flatMap(
+        jump.filter(part -> !restHasOtherUnit(source, part.rows()))
+            .flatMap(
                 part ->
                     unit(part.rows(), numbers.magnitudes(part.rows()), " " + part.where(), facts))
             .or(() -> unit(rows[source], numbers.of(source), "", facts));
@@ -87,6 +89,13 @@ final class SourceChecks {
     String text =
         all.stream().limit(MAX_FACTS).map(Evidence::text).collect(Collectors.joining("; "));
     return new Evidence(gravest.diagnosis(), gravest.strength(), text);
+  }
+
+  /** Errors may jump by chance among rows that all have another unit. */
+  private boolean restHasOtherUnit(int source, int[] part) {
+    Set<Integer> worse = Set.copyOf(Ints.asList(part));
+    int[] rest = IntStream.of(rows[source]).filter(row -> !worse.contains(row)).toArray();
+    return units.find(rest, numbers.magnitudes(rest)).isPresent();
   }
 
   /** Returns a confirmed unit, which replaces the fact about its column. */

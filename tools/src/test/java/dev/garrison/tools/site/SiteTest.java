@@ -68,7 +68,7 @@ class SiteTest extends SiteCommands {
     assertTrue(page.contains("Site b is opposed or oversized: proposals up to"));
     assertTrue(page.contains("excluded at 20 of 20 steps"));
     assertTrue(page.contains("Median of the sites") && !page.contains("Test accuracy"));
-    assertTrue(page.contains(" b present 1 1–20 0 0 20 28 "));
+    assertTrue(page.contains(" b present 1 1–20 0 0 20 27 "));
     for (Path file :
         MoreFiles.fileTraverser().breadthFirst(List.of(dir.resolve("real"), dir.resolve("fed")))) {
       assertFalse(
