@@ -72,6 +72,19 @@ def test_memory_lasts_and_results_are_not_overwritten():
     assert 0 < 2 * first[0] == pytest.approx(second[0])
 
 
+@pytest.mark.parametrize(
+    "spec, radius", [("centered-clipping", 10), ("nnm scc", 1), ("in-parts,rule:cclip", 10)]
+)
+def test_an_earlier_pickle_keeps_its_fixed_radius(spec, radius):
+    far = np.full((3, 1), 1e6)
+    fields, state, number = Rule(spec, 3, 0).__reduce__()[2]
+    earlier, current = object.__new__(Rule), object.__new__(Rule)
+    earlier.__setstate__((fields, state))
+    current.__setstate__((fields, state, number))
+    assert earlier(far)[0] == pytest.approx(radius)
+    assert current(far)[0] == pytest.approx(1e6)
+
+
 def test_draws_depend_on_the_seed_and_the_call():
     one, same, other = (Rule("bucketing median", 12, 1, seed=seed) for seed in (1, 1, 2))
     first = one(rows(12))

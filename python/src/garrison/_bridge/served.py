@@ -1,5 +1,6 @@
 """What rules, pre-aggregators and attacks share: an object in the JVM, Served.java."""
 
+import re
 import threading
 import weakref
 from collections.abc import Iterator, Mapping, Sequence
@@ -17,8 +18,24 @@ from garrison._bridge.rows import Rows, floats, unpack
 from garrison._errors import GarrisonError, NotEnoughRows
 
 _FORMAT = 1
+_PICKLE_FORMAT = 2
 # Makes a release that would ignore their states refuse them
 _WITH_OBJECTS = ", and Python objects"
+
+
+def _with_earlier_radius(spec: str) -> str:
+    """Spells out the fixed `tau` that was the default in pickles of the first format."""
+
+    def spelled(found: re.Match[str]) -> str:
+        nested, name = found.groups()
+        rule = f"{name},tau:{1 if name == 'scc' else 10}"
+        return f":({rule})" if nested else rule
+
+    if "tau:" in spec:
+        return spec
+    return re.sub(
+        r"(?:(?<![^ (])|(?<=rule)(:))(centered-clipping|cclip|scc)(?![^ ,)])", spelled, spec
+    )
 
 
 class Served:
@@ -118,13 +135,18 @@ class Served:
     def __reduce__(self) -> tuple[Any, ...]:
         local = "_jvm", "_lock", "_id", "_release"
         fields = {k: value for k, value in vars(self).items() if k not in local}
-        return object.__new__, (type(self),), (fields, self.state_dict())
+        return object.__new__, (type(self),), (fields, self.state_dict(), _PICKLE_FORMAT)
 
-    def __setstate__(self, state: tuple[dict[str, Any], dict[str, Any]]) -> None:
+    def __setstate__(self, state: tuple[Any, ...]) -> None:
         vars(self).update(state[0])
+        # The first format had no number
+        if len(state) == 2:
+            self.spec = _with_earlier_radius(self.spec)
+        elif state[2] > _PICKLE_FORMAT:
+            raise GarrisonError("pickle: a later version of Garrison saved it; upgrade")
         self._start()
         # The pickle has the objects themselves
-        self.load_state_dict(state[1] | {"objects": {}})
+        self.load_state_dict(state[1] | {"of": self._identity(), "objects": {}})
         for name in state[1].get("objects", ()):
             self._functions.part(name).has_changed = True
 
