@@ -319,6 +319,6 @@ class PeerToPeerTest {
         EIGHT
             + " --nb-decl-byz-workers 2 --nb-real-byz-workers 2 --attack neighbours-noise --max-step 150 --codec rand-k";
     assertTrue(run("nna", "graph:complete,algorithm:nna", liars).result("top1-X-acc") > 0.65);
-    assertTrue(run("gossip", "graph:complete", liars).result("top1-X-acc") < 0.3);
+    assertTrue(run("gossip", "graph:complete,algorithm:gossip", liars).result("top1-X-acc") < 0.3);
   }
 }
