@@ -95,7 +95,8 @@ final class PrivateRecords implements RowSource {
         format.encoding(),
         skipped,
         true,
-        format.sheet());
+        format.sheet(),
+        false);
   }
 
   private Row readHeader() {

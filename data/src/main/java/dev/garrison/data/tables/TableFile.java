@@ -49,7 +49,6 @@ final class TableFile implements AutoCloseable {
   private UnreachedColumns unreached = UnreachedColumns.NONE;
   private boolean narrow = true;
   private Row last;
-  private boolean rowNames;
   private boolean closed;
   private boolean reordered;
   private long skipped;
@@ -91,7 +90,6 @@ final class TableFile implements AutoCloseable {
       written =
           new ColumnNames(Optional.of(mapping.header(top.width(), notes)), top.width(), notes);
     } else if (lacksIndexName(top)) {
-      rowNames = true;
       notes.warn(
           "line %d has one name too few, so each row's first cell is taken for its name or number, as R writes it; otherwise add the name"
               .formatted(top.line()));

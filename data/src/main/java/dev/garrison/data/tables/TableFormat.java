@@ -34,31 +34,6 @@ public record TableFormat(
   /** Nothing is said. */
   public static final TableFormat AUTO = parse("");
 
-  /** Without a sheet. */
-  public TableFormat(
-      Optional<Character> separator,
-      Optional<Boolean> header,
-      Notation.Decimal decimal,
-      Notation.DateOrder dates,
-      Optional<Charset> encoding,
-      int skipLines,
-      boolean literal) {
-    this(separator, header, decimal, dates, encoding, skipLines, literal, Optional.empty());
-  }
-
-  /** With merged cells that give their value only to their first row. */
-  public TableFormat(
-      Optional<Character> separator,
-      Optional<Boolean> header,
-      Notation.Decimal decimal,
-      Notation.DateOrder dates,
-      Optional<Charset> encoding,
-      int skipLines,
-      boolean literal,
-      Optional<String> sheet) {
-    this(separator, header, decimal, dates, encoding, skipLines, literal, sheet, false);
-  }
-
   TableFormat fillingMerged(boolean fills) {
     return new TableFormat(
         separator, header, decimal, dates, encoding, skipLines, literal, sheet, fills);
@@ -116,7 +91,8 @@ public record TableFormat(
             Optional.ofNullable(given.remove("encoding")).map(UserText::encoding),
             Integer.parseInt(skip),
             false,
-            Optional.ofNullable(given.remove("sheet")));
+            Optional.ofNullable(given.remove("sheet")),
+            false);
     if (!given.isEmpty()) {
       throw new UserException(
           "unknown argument \"%s\"; known: separator, header, decimal, date-order, encoding, skip-lines, sheet, mapping"

@@ -83,8 +83,8 @@ final class TableLoader {
     return misfits;
   }
 
-  /** Reads the table. The annotations are those of an imposed schema. */
-  Table load(SchemaAnnotations annotations) {
+  /** Reads the table, and holds its notes back. The annotations are those of an imposed schema. */
+  UnloggedTable unlogged(SchemaAnnotations annotations) {
     if (atSite || options.choosesTestRows()) {
       checkRequest(request, options, notes);
     }
@@ -95,12 +95,7 @@ final class TableLoader {
     if (!options.readsBySource()) {
       notes.findings().addSharedChoice(SharedChoice.NOTATION, 0);
     }
-    return request.schema().isPresent() ? imposed(annotations) : learnt();
-  }
-
-  /** Like {@link #load}, with the notes that were held back. */
-  UnloggedTable unlogged(SchemaAnnotations annotations) {
-    Table table = load(annotations);
+    Table table = request.schema().isPresent() ? imposed(annotations) : learnt();
     return new UnloggedTable(table, loggingCalls());
   }
 

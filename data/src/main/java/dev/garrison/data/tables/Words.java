@@ -30,10 +30,6 @@ final class Words {
         : Normalizer.normalize(text, Normalizer.Form.NFC);
   }
 
-  static String trim(String cell) {
-    return PADDING.trimFrom(cell);
-  }
-
   /** Whether it is ASCII without blanks around it, as nearly all cells are. */
   private static boolean isPlain(String cell) {
     int length = cell.length();

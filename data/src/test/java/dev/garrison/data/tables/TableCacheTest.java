@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 
 import com.google.common.collect.ImmutableMap;
-import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.schema.Treatment;
@@ -67,15 +66,7 @@ class TableCacheTest {
     }
     return new TableRequest(
         Files.writeString(folder.resolve("table.csv"), text),
-        new TableFormat(
-            Optional.empty(),
-            Optional.empty(),
-            Notation.Decimal.AUTO,
-            Notation.DateOrder.AUTO,
-            Optional.empty(),
-            0,
-            false,
-            Optional.empty()),
+        TableFormat.AUTO,
         Optional.empty(),
         0.2,
         seed,
