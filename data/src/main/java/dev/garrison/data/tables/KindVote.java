@@ -44,14 +44,9 @@ final class KindVote {
     this.f = f;
     int last = names.size() - 1;
     label = names.resolve("label", request.label(), last);
-    request
-        .kinds()
-        .forEach(
-            (kind, list) ->
-                names
-                    .split(list)
-                    .forEach(
-                        name -> declared.put(names.resolve(kind.argument(), name, last), kind)));
+    for (Kind kind : request.kinds().keySet()) {
+      request.listed(kind, names).forEach(k -> declared.put(k, kind));
+    }
     request
         .classes()
         .ifPresent(classes -> declared.put(label, classes ? Kind.CATEGORY : Kind.NUMBER));

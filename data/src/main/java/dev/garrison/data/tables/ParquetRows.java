@@ -51,12 +51,7 @@ final class ParquetRows implements RowSource {
 
   @Override
   public Optional<Kind> kind(int position) {
-    return switch (types.get(position)) {
-      case NUMBER -> Optional.of(Kind.NUMBER);
-      case DATE -> Optional.of(Kind.DATE);
-      case TEXT -> Optional.of(Kind.CATEGORY);
-      case UNKNOWN, NESTED -> Optional.empty();
-    };
+    return TypedRows.kindOf(types.get(position));
   }
 
   @Override

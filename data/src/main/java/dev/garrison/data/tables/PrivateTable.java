@@ -1,6 +1,5 @@
 package dev.garrison.data.tables;
 
-import com.google.common.collect.Sets;
 import dev.garrison.core.UserException;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.splits.SamplingUnits;
@@ -168,10 +167,7 @@ public final class PrivateTable {
    * @param accept those that may be, like {@code a+b}
    */
   public void checkFit(Optional<String> accept) {
-    Set<String> accepted =
-        accept.map(list -> SiteTable.columns(list, schema, notes)).orElse(Set.of());
-    Optional<String> problem = SiteTable.problem(misfits.farOff(), accepted);
-    misfits.warnExceptOf(Sets.union(accepted, misfits.farOff().keySet()));
+    Optional<String> problem = SiteTable.problem(misfits, accept, schema, notes);
     if (!terms.ownSchema()) {
       problem.ifPresent(
           text ->

@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * A uniform sample of the rows of some files, in bounded memory. It also has the first row with
@@ -54,9 +53,7 @@ final class RowSample {
     names.forEach(name -> seen.add(new HashSet<>()));
     label = first.names().resolve("label", request.label(), names.size() - 1);
     codes.set(label);
-    Stream.ofNullable(request.kinds().get(Kind.CATEGORY))
-        .flatMap(list -> first.names().split(list).stream())
-        .forEach(name -> codes.set(first.names().resolve("category", name, names.size() - 1)));
+    request.listed(Kind.CATEGORY, first.names()).forEach(codes::set);
   }
 
   private static List<String> names(TableFile file) {

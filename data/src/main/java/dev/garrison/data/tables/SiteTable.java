@@ -60,13 +60,8 @@ public final class SiteTable {
     SiteTable site = new SiteTable(annotations, home.map(dir -> dir.resolve("split.json")));
     try {
       Table table = site.split(request, options);
-      Set<String> accepted =
-          accept
-              .map(list -> columns(list, table.schema(), new Notes(request.file())))
-              .orElse(Set.of());
-      ColumnMisfits misfits = site.loader.misfits();
-      misfits.warnExceptOf(Sets.union(accepted, misfits.farOff().keySet()));
-      Optional<String> problem = problem(misfits.farOff(), accepted);
+      Optional<String> problem =
+          problem(site.loader.misfits(), accept, table.schema(), new Notes(request.file()));
       if (stops && problem.isPresent()) {
         throw new UserException(problem.get());
       }
@@ -107,7 +102,12 @@ public final class SiteTable {
     return loader.unlogged(annotations);
   }
 
-  static Optional<String> problem(Map<String, String> misfits, Set<String> accepted) {
+  /** Warns of the columns that differ a little, and describes those that stop a site. */
+  static Optional<String> problem(
+      ColumnMisfits found, Optional<String> accept, Schema schema, Notes notes) {
+    Set<String> accepted = accept.map(list -> columns(list, schema, notes)).orElse(Set.of());
+    Map<String, String> misfits = found.farOff();
+    found.warnExceptOf(Sets.union(accepted, misfits.keySet()));
     Maps.filterKeys(misfits, accepted::contains)
         .values()
         .forEach(text -> LOG.info("{}; accepted", text));
@@ -162,7 +162,7 @@ public final class SiteTable {
     }
   }
 
-  static Set<String> columns(String list, Schema schema, Notes notes) {
+  private static Set<String> columns(String list, Schema schema, Notes notes) {
     List<String> all =
         Stream.concat(
                 Matching.table(schema, notes).names().stream(), Stream.of(schema.label().name()))

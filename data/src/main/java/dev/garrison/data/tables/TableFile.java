@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -300,22 +301,14 @@ final class TableFile implements AutoCloseable {
     List<String> sources = mapping.sources(expected);
     RowSource records =
         FileFormat.rows(file, format, new FileFormat.Expectation(sources, false), notes);
-    try {
-      return new TableFile(records, format, sources, numericNames, mapping, notes);
-    } catch (RuntimeException e) {
-      records.close();
-      throw e;
-    }
+    return closingOnFailure(
+        records, () -> new TableFile(records, format, sources, numericNames, mapping, notes));
   }
 
   /** Reads a source that states its header. */
   static TableFile of(RowSource rows, TableFormat format, Notes notes) {
-    try {
-      return new TableFile(rows, format, List.of(), false, Mapping.NONE, notes);
-    } catch (RuntimeException e) {
-      rows.close();
-      throw e;
-    }
+    return closingOnFailure(
+        rows, () -> new TableFile(rows, format, List.of(), false, Mapping.NONE, notes));
   }
 
   /** Reads rows whose layout is settled, and offers no {@link #sample} to guess from. */
@@ -326,8 +319,13 @@ final class TableFile implements AutoCloseable {
       TableFormat format,
       Mapping mapping,
       Notes notes) {
+    return closingOnFailure(
+        rows, () -> new TableFile(rows, header, apparent, format, mapping, notes));
+  }
+
+  private static TableFile closingOnFailure(RowSource rows, Supplier<TableFile> opener) {
     try {
-      return new TableFile(rows, header, apparent, format, mapping, notes);
+      return opener.get();
     } catch (RuntimeException e) {
       rows.close();
       throw e;

@@ -13,6 +13,15 @@ import java.util.function.Supplier;
  */
 public record TypedRows(
     String name, List<String> columns, List<ColumnType> types, Supplier<Object[]> cells) {
+  static Optional<Kind> kindOf(ColumnType type) {
+    return switch (type) {
+      case NUMBER -> Optional.of(Kind.NUMBER);
+      case DATE -> Optional.of(Kind.DATE);
+      case TEXT -> Optional.of(Kind.CATEGORY);
+      case UNKNOWN, NESTED -> Optional.empty();
+    };
+  }
+
   RowSource source() {
     Optional<Row> header = Optional.of(new Row(1, columns.stream().map(Words::tidy).toList()));
     return new RowSource() {
@@ -31,12 +40,7 @@ public record TypedRows(
 
       @Override
       public Optional<Kind> kind(int position) {
-        return switch (types.get(position)) {
-          case NUMBER -> Optional.of(Kind.NUMBER);
-          case DATE -> Optional.of(Kind.DATE);
-          case TEXT -> Optional.of(Kind.CATEGORY);
-          case UNKNOWN, NESTED -> Optional.empty();
-        };
+        return kindOf(types.get(position));
       }
 
       @Override
