@@ -80,35 +80,31 @@ final class ColumnAdvice {
     List<String> numbers = words.stream().filter(NUMBER_LIKE.asMatchPredicate()).toList();
     Optional<String> odd = words.stream().filter(word -> !Layout.isValue(word)).findFirst();
     if (numbers.size() > MANY && 2 * numbers.size() > words.size() && odd.isPresent()) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              field.name(),
-              "%s is read as %d %s, since %s is no number or date; if it holds quantities, %s%s",
-              field,
-              words.size(),
-              noun,
-              Notes.quoted(odd.get()),
-              Measures.commonUnit(words).isPresent()
-                  ? field.argument(Kind.NUMBER).within("write them without units, or say %s")
-                  : "write them without units and list other words in missing-values",
-              label ? "" : field.argument(Kind.DROP).within("; if it is an identifier, say %s")));
+      notes.warnOfColumn(
+          field.name(),
+          "%s is read as %d %s, since %s is no number or date; if it holds quantities, %s%s",
+          field,
+          words.size(),
+          noun,
+          Notes.quoted(odd.get()),
+          Measures.commonUnit(words).isPresent()
+              ? field.argument(Kind.NUMBER).within("write them without units, or say %s")
+              : "write them without units and list other words in missing-values",
+          label ? "" : field.argument(Kind.DROP).within("; if it is an identifier, say %s"));
     } else if (!label && !field.isComputed() && identifies(words.size(), rows)) {
       identifier(field, notes);
     }
     List<String> merged = field.vocabulary().merged();
     if (!merged.isEmpty()) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.NONE,
-              field.name(),
-              "%s: reads %s%s",
-              field,
-              Notes.some(merged),
-              field
-                  .argument(Kind.CATEGORY)
-                  .within("; %s keeps upper and lower case apart")
-                  .onlyIf(field.vocabulary().mergedCases())));
+      notes.infoOnColumn(
+          field.name(),
+          "%s: reads %s%s",
+          field,
+          Notes.some(merged),
+          field
+              .argument(Kind.CATEGORY)
+              .within("; %s keeps upper and lower case apart")
+              .onlyIf(field.vocabulary().mergedCases()));
     }
     List<String> pairs =
         words.stream()
@@ -128,39 +124,33 @@ final class ColumnAdvice {
             .map(group -> String.join(" and ", group))
             .toList();
     if (!pairs.isEmpty()) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              field.name(),
-              "%s: %s are different %s; if they mean the same, spell them alike, or keep one of each in a schema",
-              field,
-              Notes.some(pairs),
-              noun));
+      notes.warnOfColumn(
+          field.name(),
+          "%s: %s are different %s; if they mean the same, spell them alike, or keep one of each in a schema",
+          field,
+          Notes.some(pairs),
+          noun);
     }
     words.stream()
         .filter(label ? MissingValues::amongNumbers : MissingValues::amongWords)
         .findFirst()
         .ifPresent(
             word ->
-                notes.add(
-                    TableNote.ofColumn(
-                        Harm.NONE,
-                        field.name(),
-                        "%s: %s is one of the %s; if it stands for a missing value, say %s and missing:mean",
-                        field,
-                        Notes.quoted(word),
-                        noun,
-                        fields.missingValuesWith(word))));
+                notes.infoOnColumn(
+                    field.name(),
+                    "%s: %s is one of the %s; if it stands for a missing value, say %s and missing:mean",
+                    field,
+                    Notes.quoted(word),
+                    noun,
+                    fields.missingValuesWith(word)));
   }
 
   private static void identifier(Field field, Notes notes) {
-    notes.add(
-        TableNote.ofColumn(
-            Harm.MISREAD,
-            field.name(),
-            "%s looks like an identifier: nearly every row has a value of its own; leave it out with %s%s",
-            field,
-            field.argument(Kind.DROP),
-            textRemedy(field)));
+    notes.warnOfColumn(
+        field.name(),
+        "%s looks like an identifier: nearly every row has a value of its own; leave it out with %s%s",
+        field,
+        field.argument(Kind.DROP),
+        textRemedy(field));
   }
 }

@@ -319,29 +319,20 @@ final class Field {
 
   void tellUnknown(Notes notes) {
     if (emptyTexts > 0) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.NONE, name, "%s has no word in %s", this, Phrases.count(emptyTexts, "row")));
+      notes.infoOnColumn(name, "%s has no word in %s", this, Phrases.count(emptyTexts, "row"));
     }
     if (!firstRespelt.isEmpty()) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.NONE,
-              name,
-              "%s: other spellings are read as the schema's, like %s",
-              this,
-              firstRespelt));
+      notes.infoOnColumn(
+          name, "%s: other spellings are read as the schema's, like %s", this, firstRespelt);
     }
     boolean unused = (isComputed() && vocabulary.words().isEmpty()) || anyWord;
     if (unknown > 0 && !unused) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              name,
-              "%s: %s with a category that the model does not know, such as %s; such cells count as none",
-              this,
-              Phrases.count(unknown, "row"),
-              firstUnknown));
+      notes.warnOfColumn(
+          name,
+          "%s: %s with a category that the model does not know, such as %s; such cells count as none",
+          this,
+          Phrases.count(unknown, "row"),
+          firstUnknown);
     }
   }
 

@@ -222,14 +222,12 @@ final class Inference {
     }
     declared.put(k, Kind.CATEGORY);
     categories.put(k, flood.categories());
-    notes.add(
-        TableNote.ofColumn(
-            Harm.MISREAD,
-            names.get(k),
-            "column %s holds categories, except in %s, whose many other words count as none; correct them, or say %s if it holds free text",
-            names.get(k),
-            Notes.sources(flood.sources()),
-            ListArgument.of("text", names.get(k))));
+    notes.warnOfColumn(
+        names.get(k),
+        "column %s holds categories, except in %s, whose many other words count as none; correct them, or say %s if it holds free text",
+        names.get(k),
+        Notes.sources(flood.sources()),
+        ListArgument.of("text", names.get(k)));
   }
 
   /** Returns whether most sources have outvoted a row's kind of label. */
@@ -352,24 +350,20 @@ final class Inference {
   private void tellOfKey(int k) {
     String name = names.get(k);
     if (summarizes && !sharded) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              name,
-              "column %s looks like the key of a person or device, and stays out of the summary; if one has several rows, join with %s%s",
-              name,
-              Notes.argument("split-by", name),
-              keeping(k)));
+      notes.warnOfColumn(
+          name,
+          "column %s looks like the key of a person or device, and stays out of the summary; if one has several rows, join with %s%s",
+          name,
+          Notes.argument("split-by", name),
+          keeping(k));
       return;
     }
     notes.findings().leaveOut(name, "the key of a person or device");
-    notes.add(
-        TableNote.ofColumn(
-            Harm.NONE,
-            name,
-            "column %s looks like the key of a person or device, and is left out%s",
-            name,
-            origin == ShardOrigin.FILES ? keeping(k) : ""));
+    notes.infoOnColumn(
+        name,
+        "column %s looks like the key of a person or device, and is left out%s",
+        name,
+        origin == ShardOrigin.FILES ? keeping(k) : "");
   }
 
   /** How to keep a column that is left out, if that is possible. */
@@ -536,7 +530,7 @@ final class Inference {
     String name = names.get(k);
     String column = "column " + (names.isNameless(k) ? k : name);
     if (isSpare(k) || (survey.isEmpty() && request.missing() != TableInputs.Missing.REFUSE)) {
-      notes.add(TableNote.ofColumn(Harm.NONE, name, "%s is empty, and is left out", column));
+      notes.infoOnColumn(name, "%s is empty, and is left out", column);
       notes.findings().leaveOut(name, "empty");
       return Kind.DROP;
     } else if (isIndex(k)) {
@@ -544,43 +538,33 @@ final class Inference {
       notes.findings().leaveOut(name, "a row index");
       return Kind.DROP;
     } else if (survey.kind() == Kind.CATEGORY && survey.apparentKind() != Kind.CATEGORY) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              name,
-              "%1$s is stored as text, so it is read as categories; if it holds %2$ss, say %3$s",
-              column,
-              survey.apparentKind().argument(),
-              ListArgument.of(survey.apparentKind().argument(), name)));
+      notes.warnOfColumn(
+          name,
+          "%1$s is stored as text, so it is read as categories; if it holds %2$ss, say %3$s",
+          column,
+          survey.apparentKind().argument(),
+          ListArgument.of(survey.apparentKind().argument(), name));
     } else if (kind(k) != survey.kind()) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.NONE, name, "%s mixes numbers with codes, and is read as categories", column));
+      notes.infoOnColumn(name, "%s mixes numbers with codes, and is read as categories", column);
       return kind(k);
     } else if (survey.countsRows() && file.sample().size() >= ENOUGH) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              name,
-              "%s counts the rows, which gives the label away if they are sorted; %s leaves it out",
-              column,
-              ListArgument.of("drop", name)));
+      notes.warnOfColumn(
+          name,
+          "%s counts the rows, which gives the label away if they are sorted; %s leaves it out",
+          column,
+          ListArgument.of("drop", name));
     } else if (survey.holdsNumericCodes()) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              name,
-              "%s has leading zeros, but is read as quantities; if it holds codes, say %s",
-              column,
-              ListArgument.of("category", name)));
+      notes.warnOfColumn(
+          name,
+          "%s has leading zeros, but is read as quantities; if it holds codes, say %s",
+          column,
+          ListArgument.of("category", name));
     } else if (survey.kind() == Kind.DATE) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.NONE,
-              name,
-              "%s holds dates, which are read as days; %s makes each a category",
-              column,
-              ListArgument.of("category", name)));
+      notes.infoOnColumn(
+          name,
+          "%s holds dates, which are read as days; %s makes each a category",
+          column,
+          ListArgument.of("category", name));
     }
     return survey.kind();
   }
@@ -589,14 +573,12 @@ final class Inference {
     List<String> cells = firstWords(k);
     Optional<String> stray = DurationCell.stray(cells);
     if (cells.size() > ENOUGH && (stray.isPresent() || DurationCell.areNoTimesOfDay(cells))) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              names.get(k),
-              "column %s is read as words; if it holds durations, %ssay %s",
-              names.get(k),
-              stray.map(cell -> "correct cells like " + Notes.quoted(cell) + " and ").orElse(""),
-              ListArgument.of("number", names.get(k))));
+      notes.warnOfColumn(
+          names.get(k),
+          "column %s is read as words; if it holds durations, %ssay %s",
+          names.get(k),
+          stray.map(cell -> "correct cells like " + Notes.quoted(cell) + " and ").orElse(""),
+          ListArgument.of("number", names.get(k)));
     }
   }
 
@@ -605,42 +587,34 @@ final class Inference {
     List<String> cells = firstWords(k);
     if (Measures.prevail(cells)) {
       notes.findings().leaveOut(name, "numbers with units");
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              name,
-              "column %s is left out, since cells like %s have units; if it holds quantities, %s",
-              name,
-              Notes.quoted(cells.get(0)),
-              Measures.commonUnit(cells).isPresent()
-                  ? ListArgument.of("number", name).within("say %s")
-                  : "write them all in one unit and list other words in missing-values"));
+      notes.warnOfColumn(
+          name,
+          "column %s is left out, since cells like %s have units; if it holds quantities, %s",
+          name,
+          Notes.quoted(cells.get(0)),
+          Measures.commonUnit(cells).isPresent()
+              ? ListArgument.of("number", name).within("say %s")
+              : "write them all in one unit and list other words in missing-values");
     } else if (options.text().isPresent() && surveys.get(k).holdsProse()) {
       notes.findings().leaveOut(name, "free text");
-      notes.add(
-          TableNote.ofColumn(
-              Harm.NONE,
-              name,
-              "column %s holds free text, and is left out, since the argument text does not list it",
-              name));
+      notes.infoOnColumn(
+          name,
+          "column %s holds free text, and is left out, since the argument text does not list it",
+          name);
     } else if (isProse(k)) {
       notes.findings().leaveOut(name, "free text");
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              name,
-              "column %s holds free text, and is left out; to learn from its words, say %s",
-              name,
-              ListArgument.of("text", name)));
+      notes.warnOfColumn(
+          name,
+          "column %s holds free text, and is left out; to learn from its words, say %s",
+          name,
+          ListArgument.of("text", name));
     } else {
       notes.findings().leaveOut(name, "an identifier or free text");
-      notes.add(
-          TableNote.ofColumn(
-              Harm.NONE,
-              name,
-              "column %s looks like an identifier or free text, and is left out%s",
-              name,
-              keeping(k)));
+      notes.infoOnColumn(
+          name,
+          "column %s looks like an identifier or free text, and is left out%s",
+          name,
+          keeping(k));
     }
   }
 
@@ -750,13 +724,11 @@ final class Inference {
           .findFirst()
           .ifPresent(
               cell ->
-                  notes.add(
-                      TableNote.ofColumn(
-                          Harm.MISREAD,
-                          names.get(k),
-                          "column %s: the string %s counts as missing; if it is a real value, say 'missing-values:()'",
-                          names.get(k),
-                          Notes.quoted(cell))));
+                  notes.warnOfColumn(
+                      names.get(k),
+                      "column %s: the string %s counts as missing; if it is a real value, say 'missing-values:()'",
+                      names.get(k),
+                      Notes.quoted(cell)));
     }
     boolean ignoresCase =
         isLabel && options.acts() && !request.listed(Kind.CATEGORY, names).contains(k);

@@ -4,8 +4,6 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import dev.garrison.core.text.Phrases;
-import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.MissingMarks;
@@ -335,14 +333,12 @@ final class Matching {
           .findFirst()
           .ifPresent(
               word ->
-                  notes.add(
-                      TableNote.ofColumn(
-                          Harm.MISREAD,
-                          name,
-                          "column %s: under a privacy budget, %s counts as %s, since one row can change how a column is spelt; if they differ, rename one in the schema and with a mapping",
-                          name,
-                          Notes.quoted(word),
-                          Notes.quoted(known.get(vocabulary.find(word))))));
+                  notes.warnOfColumn(
+                      name,
+                      "column %s: under a privacy budget, %s counts as %s, since one row can change how a column is spelt; if they differ, rename one in the schema and with a mapping",
+                      name,
+                      Notes.quoted(word),
+                      Notes.quoted(known.get(vocabulary.find(word)))));
     }
     return Field.ofWords(
         positions.get(name),

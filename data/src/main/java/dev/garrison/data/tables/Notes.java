@@ -74,14 +74,24 @@ final class Notes {
     this.log = log;
   }
 
-  /** Informs about the whole file. A note about a column goes to {@link #add}. */
+  /** Informs about the whole file. */
   void info(String text) {
     add(TableNote.ofText(Harm.NONE, text));
   }
 
-  /** Warns about the whole file. A note about a column goes to {@link #add}. */
+  /** Warns about the whole file. */
   void warn(String text) {
     add(TableNote.ofText(Harm.MISREAD, text));
+  }
+
+  /** Informs about a column. The notes with one template share a line. */
+  void infoOnColumn(String column, String template, Object... values) {
+    add(TableNote.ofColumn(Harm.NONE, column, template, values));
+  }
+
+  /** Warns that a column may be misread. The notes with one template share a line. */
+  void warnOfColumn(String column, String template, Object... values) {
+    add(TableNote.ofColumn(Harm.MISREAD, column, template, values));
   }
 
   /** Warns that the scores may be too good. */

@@ -3,8 +3,6 @@ package dev.garrison.data.tables;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Range;
-import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.splits.HeldOut;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -64,20 +62,16 @@ final class Outliers {
       far.or(dropped);
       if (droppable.test(field) && canSpare(far, rows, fields)) {
         dropped = far;
-        notes.add(
-            TableNote.ofColumn(
-                Harm.MISREAD,
-                field.name(),
-                "%s; such rows are not trained on, so correct them, or keep them with %s",
-                finding,
-                field.argument(field.kind())));
+        notes.warnOfColumn(
+            field.name(),
+            "%s; such rows are not trained on, so correct them, or keep them with %s",
+            finding,
+            field.argument(field.kind()));
       } else if (!explained) {
-        notes.add(
-            TableNote.ofColumn(
-                Harm.MISREAD,
-                field.name(),
-                "%s; one such cell can spoil a model or its score, so correct it if it is mistyped",
-                finding));
+        notes.warnOfColumn(
+            field.name(),
+            "%s; one such cell can spoil a model or its score, so correct it if it is mistyped",
+            finding);
       }
     }
     return dropped.isEmpty() ? rows : rows.only(HeldOut.exactly(rows.size(), dropped).kept());

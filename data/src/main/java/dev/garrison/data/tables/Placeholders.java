@@ -1,8 +1,6 @@
 package dev.garrison.data.tables;
 
 import dev.garrison.core.text.Escape;
-import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.TableNote;
 import dev.garrison.experiments.schema.Treatment;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -34,24 +32,20 @@ final class Placeholders {
   record Found(
       Field field, double value, int count, List<String> sources, String listed, String evidence) {
     void tell(Notes notes) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.NONE,
-              field.name(),
-              "%s, so it counts as missing; %s keeps it",
-              evidence,
-              field.argument(field.kind())));
+      notes.infoOnColumn(
+          field.name(),
+          "%s, so it counts as missing; %s keeps it",
+          evidence,
+          field.argument(field.kind()));
     }
 
     void warn(Fields fields, Notes notes) {
       notes.findings().addPlaceholder(field.name(), value);
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              field.name(),
-              "%s; if it stands for a missing value, say %s and missing:mean",
-              evidence,
-              fields.missingValuesWith(listed)));
+      notes.warnOfColumn(
+          field.name(),
+          "%s; if it stands for a missing value, say %s and missing:mean",
+          evidence,
+          fields.missingValuesWith(listed));
     }
   }
 

@@ -54,27 +54,23 @@ final class PredictionAdvice {
         warnedOfRange.set(k);
         Field field = fields.all().get(k);
         file.notes()
-            .add(
-                TableNote.ofColumn(
-                    Harm.MISREAD,
-                    field.name(),
-                    "line %d: %s: %s is more than %d deviations from the training mean; check the column's units and notation",
-                    row.line(),
-                    field,
-                    Notes.quoted(field.cell(row)),
-                    FAR));
+            .warnOfColumn(
+                field.name(),
+                "line %d: %s: %s is more than %d deviations from the training mean; check the column's units and notation",
+                row.line(),
+                field,
+                Notes.quoted(field.cell(row)),
+                FAR);
       } else if (leavesConstant(columns.get(k), raw[k]) && !warnedOfRange.get(k)) {
         warnedOfRange.set(k);
         Field field = fields.all().get(k);
         file.notes()
-            .add(
-                TableNote.ofColumn(
-                    Harm.MISREAD,
-                    field.name(),
-                    "line %d: %s has a deviation of exactly 1 in the schema; if it was constant in training, %s spoils the prediction, so train again",
-                    row.line(),
-                    field,
-                    Notes.quoted(field.cell(row))));
+            .warnOfColumn(
+                field.name(),
+                "line %d: %s has a deviation of exactly 1 in the schema; if it was constant in training, %s spoils the prediction, so train again",
+                row.line(),
+                field,
+                Notes.quoted(field.cell(row)));
       }
     }
   }

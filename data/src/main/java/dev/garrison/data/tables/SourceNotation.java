@@ -2,8 +2,6 @@ package dev.garrison.data.tables;
 
 import com.google.common.base.Suppliers;
 import dev.garrison.core.text.Escape;
-import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.tables.NotationVote.Fit;
 import dev.garrison.data.tables.NotationVote.Presumption;
 import dev.garrison.experiments.schema.Scaling;
@@ -210,10 +208,7 @@ final class SourceNotation {
       }
     } else if (proven) {
       if (!decimalPoint && reported.add(Reason.OWN_CELLS)) {
-        file.notes()
-            .add(
-                TableNote.ofColumn(
-                    Harm.NONE, column, "%s, like the source's other cells", reading));
+        file.notes().infoOnColumn(column, "%s, like the source's other cells", reading);
       }
     } else if (disputed) {
       if (reported.add(Reason.DISPUTED)) {
@@ -252,6 +247,6 @@ final class SourceNotation {
   }
 
   private void warn(String template, Object... values) {
-    file.notes().add(TableNote.ofColumn(Harm.MISREAD, column, template, values));
+    file.notes().warnOfColumn(column, template, values);
   }
 }

@@ -177,14 +177,12 @@ final class TableFile implements AutoCloseable {
           if (!entry.replacements().isEmpty()
               && !replaced.contains(k)
               && (!sample.isEmpty() || last != null)) {
-            notes.add(
-                TableNote.ofColumn(
-                    Harm.MISREAD,
-                    entry.name(),
-                    "column %s: no cell matches the mapping's values (%s); if they are meant for cells like %s, correct the mapping",
-                    entry.name(),
-                    Notes.some(entry.cells().words()),
-                    Notes.quoted(Iterables.getFirst(sample, last).cell(k))));
+            notes.warnOfColumn(
+                entry.name(),
+                "column %s: no cell matches the mapping's values (%s); if they are meant for cells like %s, correct the mapping",
+                entry.name(),
+                Notes.some(entry.cells().words()),
+                Notes.quoted(Iterables.getFirst(sample, last).cell(k)));
           }
         });
   }
@@ -248,12 +246,8 @@ final class TableFile implements AutoCloseable {
     for (Field field : fields.all()) {
       // One row's list makes an otherwise empty column nested, and a refusal would reveal it
       if (isPrivate() && isNested(field.position())) {
-        notes.add(
-            TableNote.ofColumn(
-                Harm.MISREAD,
-                field.name(),
-                "%s is nested, so its cells count as missing; flatten it",
-                field));
+        notes.warnOfColumn(
+            field.name(), "%s is nested, so its cells count as missing; flatten it", field);
       }
       if (field.kind() != Kind.NUMBER && conversion(field.name()).isPresent()) {
         throw notes.refusal(

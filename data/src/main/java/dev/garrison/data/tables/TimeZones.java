@@ -1,8 +1,6 @@
 package dev.garrison.data.tables;
 
 import com.google.common.base.CharMatcher;
-import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.TableNote;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -59,27 +57,23 @@ final class TimeZones {
     if (offset.isEmpty() && OFFSET.matcher(trained).matches()) {
       warnOfBare(trained, "the training rows");
     } else if (!offset.isEmpty() && trained.isEmpty()) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              column,
-              "column %s: times with the zone %s are converted to UTC, but the schema records no zone; if the training rows had local times, leave the zone off",
-              column,
-              offset));
+      notes.warnOfColumn(
+          column,
+          "column %s: times with the zone %s are converted to UTC, but the schema records no zone; if the training rows had local times, leave the zone off",
+          column,
+          offset);
     }
   }
 
   private void warnOfBare(String zone, String others) {
     if (!bare.isEmpty() && !zone.isEmpty()) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MISREAD,
-              column,
-              "column %s: %s has no time zone and is read as UTC, but %s have %s; add the zone to every time",
-              column,
-              Notes.quoted(bare),
-              others,
-              zone));
+      notes.warnOfColumn(
+          column,
+          "column %s: %s has no time zone and is read as UTC, but %s have %s; add the zone to every time",
+          column,
+          Notes.quoted(bare),
+          others,
+          zone);
     }
   }
 }

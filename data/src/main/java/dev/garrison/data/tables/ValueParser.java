@@ -283,19 +283,14 @@ final class ValueParser {
       Convention other = chosen.opposite();
       String reading = about(row, cell, chosen.pick(readings));
       if (proven.isDecided()) {
-        file.notes()
-            .add(
-                TableNote.ofColumn(
-                    Harm.NONE, column, "%s, like the column's other cells", reading));
+        file.notes().infoOnColumn(column, "%s, like the column's other cells", reading);
       } else {
         file.notes()
-            .add(
-                TableNote.ofColumn(
-                    Harm.MISREAD,
-                    column,
-                    "%s; if it means %s, say " + other.argument(date),
-                    reading,
-                    show(date, other.pick(readings))));
+            .warnOfColumn(
+                column,
+                "%s; if it means %s, say " + other.argument(date),
+                reading,
+                show(date, other.pick(readings)));
       }
     }
     return chosen;
@@ -317,14 +312,12 @@ final class ValueParser {
           "has another unit than the " + usualUnit + " of most sources; convert the column to one");
     } else if (!unit.isEmpty() && mixesUnits) {
       file.notes()
-          .add(
-              TableNote.ofColumn(
-                  Harm.MISREAD,
-                  column,
-                  "column %s: has cells in both %s and %s; convert it to one unit",
-                  column,
-                  unit,
-                  found));
+          .warnOfColumn(
+              column,
+              "column %s: has cells in both %s and %s; convert it to one unit",
+              column,
+              unit,
+              found);
       return;
     } else if (!unit.isEmpty()) {
       throw mistake(
@@ -339,14 +332,11 @@ final class ValueParser {
     unit = found;
     ownerOfUnit = row.source().isBlank() ? "" : ", as in " + row.place();
     file.notes()
-        .add(
-            TableNote.ofColumn(
-                Harm.NONE,
-                column,
-                "column %s: cells like %s are read as "
-                    + (unit.equals("%") ? "hundredths" : "numbers"),
-                column,
-                Notes.quoted(cell)));
+        .infoOnColumn(
+            column,
+            "column %s: cells like %s are read as " + (unit.equals("%") ? "hundredths" : "numbers"),
+            column,
+            Notes.quoted(cell));
   }
 
   /** The unit of the cells so far, or their offset from UTC; empty if they have none. */
@@ -381,17 +371,13 @@ final class ValueParser {
       return;
     }
     file.notes()
-        .add(
-            TableNote.ofColumn(
-                Harm.MISREAD,
-                column,
-                "column %s: its cells have %s, but the schema has %s%s; write them as in training, or correct the column's \"unit\" in the schema",
-                column,
-                named(unit),
-                named(expected),
-                unit.equals("%") || expected.equals("%")
-                    ? " (90% is read as 0.9, but 90 as 90)"
-                    : ""));
+        .warnOfColumn(
+            column,
+            "column %s: its cells have %s, but the schema has %s%s; write them as in training, or correct the column's \"unit\" in the schema",
+            column,
+            named(unit),
+            named(expected),
+            unit.equals("%") || expected.equals("%") ? " (90% is read as 0.9, but 90 as 90)" : "");
   }
 
   private static String named(String unit) {
@@ -403,16 +389,14 @@ final class ValueParser {
     if (unitless && unit.equals("%") && !warnedOfPercent) {
       warnedOfPercent = true;
       file.notes()
-          .add(
-              TableNote.ofColumn(
-                  Harm.MISREAD,
-                  column,
-                  "column %s: only some cells have a percent sign%s; 5%% is read as 0.05, but 5 as 5",
-                  column,
-                  ownerOfUnit
-                      + (readings.unit().isEmpty() && !row.source().isBlank()
-                          ? ", and unlike " + row.place()
-                          : "")));
+          .warnOfColumn(
+              column,
+              "column %s: only some cells have a percent sign%s; 5%% is read as 0.05, but 5 as 5",
+              column,
+              ownerOfUnit
+                  + (readings.unit().isEmpty() && !row.source().isBlank()
+                      ? ", and unlike " + row.place()
+                      : ""));
     }
   }
 
@@ -420,13 +404,11 @@ final class ValueParser {
     if (date && !warnedOfYear && Dates.hasShortYear(cell)) {
       warnedOfYear = true;
       file.notes()
-          .add(
-              TableNote.ofColumn(
-                  Harm.MISREAD,
-                  column,
-                  "column %s: dates like %s are taken to end with a year from 1969 to 2068; otherwise write years with four digits",
-                  column,
-                  Notes.quoted(cell)));
+          .warnOfColumn(
+              column,
+              "column %s: dates like %s are taken to end with a year from 1969 to 2068; otherwise write years with four digits",
+              column,
+              Notes.quoted(cell));
     }
   }
 
