@@ -82,7 +82,7 @@ def test_every_earlier_name_of_a_module_leads_to_one():
     "file, before, after, named",
     [
         ("flower.py", "def aggregate_fit(", "def other(", "aggregate_fit"),
-        ("torch.py", "def save(", "def other(", "save"),
+        ("_sites/model/torch_file.py", "def save(", "def other(", "save"),
         ("_bridge/rule.py", "def __call__(", "def other(", "Rule.__call__"),
         ("_bridge/rule.py", "seed: int", "other: int", "seed"),
         ("_bridge/served.py", "def state_dict(", "def other(", "state_dict"),

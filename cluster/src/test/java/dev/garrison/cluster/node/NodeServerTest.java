@@ -356,7 +356,7 @@ class NodeServerTest {
             "toy has other data: 30 test examples here, 29 at the parameter server",
             TestRuns.toy().setData(data(120, 29))),
         Arguments.of(
-            "the run does not make sense: no fingerprint of data: null",
+            "the run does not make sense: no fingerprint of data: it is empty",
             TestRuns.toy().clearData()),
         Arguments.of(
             "model file: expected at most 1073741824 bytes, got 1073741825",

@@ -31,7 +31,9 @@ class RescalingTest {
     try (PluginRegistry registry =
         PluginRegistry.load(List.of(Experiment.KIND, Model.KIND, Partition.KIND), List.of())) {
       return Experiment.create(
-          registry, PluginSpec.parse("csv,label:y,task:regression,file:" + file), new Seed(0));
+          registry,
+          PluginSpec.parse("csv,label:y,task:regression,split:random,file:" + file),
+          new Seed(0));
     }
   }
 

@@ -115,7 +115,7 @@ class FigureTest {
             .words()
             .containsAll(
                 List.of("A title <above> all", "run number 0 of some & more", "Lines: means")));
-    String svg = new String(FigureFile.svg(figure), UTF_8);
+    String svg = new String(Formats.svg(figure), UTF_8);
     assertEquals(
         svg.split("font-family=").length, svg.split(", sans-serif\"").length, "other fonts");
   }
@@ -123,7 +123,7 @@ class FigureTest {
   @Test
   void thePngIsTwiceAsLargeAndHasTheColourOfEveryCurve() throws Exception {
     Figure figure = figure(2, 3, 7, 1);
-    BufferedImage image = ImageIO.read(new ByteArrayInputStream(FigureFile.png(figure)));
+    BufferedImage image = ImageIO.read(new ByteArrayInputStream(Formats.png(figure)));
     assertEquals(2 * 1224, image.getWidth());
     assertEquals(2 * figure.height(), image.getHeight());
     int[] pixels =
@@ -136,8 +136,8 @@ class FigureTest {
 
   @Test
   void theSameFigureHasTheSameBytes() {
-    assertArrayEquals(FigureFile.png(figure(2, 2, 3, 1)), FigureFile.png(figure(2, 2, 3, 1)));
-    assertArrayEquals(FigureFile.svg(figure(2, 2, 3, 1)), FigureFile.svg(figure(2, 2, 3, 1)));
+    assertArrayEquals(Formats.png(figure(2, 2, 3, 1)), Formats.png(figure(2, 2, 3, 1)));
+    assertArrayEquals(Formats.svg(figure(2, 2, 3, 1)), Formats.svg(figure(2, 2, 3, 1)));
   }
 
   @Test

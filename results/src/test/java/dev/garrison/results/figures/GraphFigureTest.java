@@ -37,7 +37,7 @@ class GraphFigureTest {
     List<String> words = SvgTexts.of(figure).words();
     assertTrue(
         words.containsAll(List.of("A ring", "0", "1", "2", "3", "a note")), words.toString());
-    BufferedImage image = ImageIO.read(new ByteArrayInputStream(FigureFile.png(figure)));
+    BufferedImage image = ImageIO.read(new ByteArrayInputStream(Formats.png(figure)));
     Viridis colours = Viridis.of(DoubleStream.of(20, 40, 90));
     long disc = pixels(image, colours.getPaint(40));
     assertTrue(disc > 500, "pixels of a node: " + disc);

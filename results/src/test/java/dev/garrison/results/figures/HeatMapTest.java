@@ -50,7 +50,7 @@ class HeatMapTest {
     assertTrue(
         words.containsAll(List.of("Accuracy", "one", "two", "a", "b", "40", "90", "–", "a note")),
         words.toString());
-    BufferedImage image = ImageIO.read(new ByteArrayInputStream(FigureFile.png(figure)));
+    BufferedImage image = ImageIO.read(new ByteArrayInputStream(Formats.png(figure)));
     Viridis colours = Viridis.of(DoubleStream.of(20, 40, 90, Double.NaN));
     long first = pixels(image, colours.getPaint(20));
     assertTrue(first > 10_000, "pixels of a cell: " + first);

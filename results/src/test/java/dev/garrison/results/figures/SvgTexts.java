@@ -20,7 +20,7 @@ record SvgTexts(Rectangle2D page, List<Text> all) {
     Element root =
         factory
             .newDocumentBuilder()
-            .parse(new ByteArrayInputStream(FigureFile.svg(figure)))
+            .parse(new ByteArrayInputStream(Formats.svg(figure)))
             .getDocumentElement();
     List<Text> all = new ArrayList<>();
     NodeList texts = root.getElementsByTagName("text");

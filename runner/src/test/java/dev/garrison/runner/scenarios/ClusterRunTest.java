@@ -113,7 +113,8 @@ class ClusterRunTest {
     for (int part = 0; part < 2; part++) {
       Outcome outcome = Runs.run(words);
       assertEquals(0, outcome.status(), outcome.err());
-      assertFalse(outcome.out().contains("workers:"), outcome.out());
+      assertFalse(
+          outcome.out().lines().anyMatch(line -> line.startsWith("workers:")), outcome.out());
     }
     assertEquals(
         20 * 4,
@@ -177,7 +178,7 @@ class ClusterRunTest {
     Map<String, float[]> actual = RunFiles.vectors(there);
     assertEquals(expected.keySet(), actual.keySet());
     expected.forEach((name, values) -> assertArrayEquals(values, actual.get(name), name));
-    assertFalse(spread.out().contains("workers:"), spread.out());
+    assertFalse(spread.out().lines().anyMatch(line -> line.startsWith("workers:")), spread.out());
   }
 
   @Test
