@@ -53,8 +53,8 @@ final class KeyColumn {
             .filter(cell -> !MissingValues.amongNumbers(cell))
             .toList();
     List<String> different = cells.stream().distinct().toList();
-    if (!different.isEmpty() && different.stream().allMatch(EMAIL.asMatchPredicate())) {
-      // Addresses name persons as plainly as a column's name can.
+    if (2 * different.stream().filter(EMAIL.asMatchPredicate()).count() > different.size()) {
+      // Addresses name persons as plainly as a column's name can, also beside a stray "unknown".
       return Optional.of(new KeyColumn(position, KeyName.CERTAIN, false, false));
     } else if (name == KeyName.CATEGORY || (name == KeyName.NONE && different.size() < FEW)) {
       return Optional.empty();

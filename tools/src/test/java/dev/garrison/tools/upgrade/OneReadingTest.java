@@ -101,6 +101,16 @@ class OneReadingTest {
     assertEquals(kept, Files.readString(file).contains(DOMAIN));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"Total", "unknown", "c1 at example.org"})
+  void addressesStayOutBesideACellThatIsNone(String stray) throws IOException {
+    Path csv = shards.resolve("0.csv");
+    Files.writeString(csv, Files.readString(csv) + stray + ",P1,70.00 kg,3,true\n");
+    Path file = folder.resolve("schema.json");
+    run(0, Data.class, table, "--write-schema", file);
+    assertReadWell(Schema.read(file));
+  }
+
   @Test
   void aNewSchemaHasTodaysEncodingOfText() throws IOException {
     Path file = folder.resolve("schema.json");
