@@ -71,7 +71,7 @@ public final class ResumeWords {
       return Optional.of(options.words());
     }
     if (!HostFlags.ADDRESS_BOOK.isGiven(given) && !answers(cluster.get())) {
-      throw new UserException(isDown(dir, cluster.get()));
+      throw new UserException(isDown(dir, cluster.get(), own.words()));
     }
     return Optional.of(options.with(HostFlags.SERVER.name(), cluster.get().canonical()).words());
   }
@@ -110,16 +110,19 @@ public final class ResumeWords {
         .filter(from -> !HostFlags.SERVER.isGiven(given) && !cluster.hasFreePorts())
         .flatMap(ConfigFile::runFolder)
         .filter(dir -> !answers(cluster))
-        .map(dir -> isDown(dir, cluster) + "; --server - leaves the cluster out of this command");
+        .map(
+            dir ->
+                isDown(dir, cluster, List.of())
+                    + "; --server - leaves the cluster out of this command");
   }
 
-  private static String isDown(Path dir, ClusterSpec cluster) {
-    String folder = ShellWords.quoted(dir.toString());
+  /** Both remedies repeat the given options, since the folder does not store where outputs go. */
+  private static String isDown(Path dir, ClusterSpec cluster, List<String> options) {
+    String run =
+        ShellWords.join(Stream.concat(Stream.of(dir.toString()), options.stream()).toList());
     return "the cluster in %s is down; deploy it again and resume with \"garrison deploy %s\", or go on in one process with \"garrison resume %s --local\""
         .formatted(
-            dir.resolve(SavedRun.FILE),
-            (cluster.hasFreePorts() ? "CLUSTER " : "") + folder,
-            folder);
+            dir.resolve(SavedRun.FILE), (cluster.hasFreePorts() ? "CLUSTER " : "") + run, run);
   }
 
   private static boolean answers(ClusterSpec cluster) {

@@ -111,6 +111,10 @@ class ResumeCommandTest {
     assertEquals(2, down.status());
     assertTrue(down.err().contains("\"garrison deploy " + dir + "\""), down.err());
     assertTrue(down.err().contains("\"garrison resume " + dir + " --local\""), down.err());
+    String exporting = dir + " --export-dir " + dir.resolveSibling("export");
+    String remedies = Runs.run(RunFiles.words(exporting)).err();
+    assertTrue(remedies.contains("\"garrison deploy " + exporting + "\""), remedies);
+    assertTrue(remedies.contains("\"garrison resume " + exporting + " --local\""), remedies);
     Files.writeString(
         dir.resolve(SavedRun.FILE),
         run.toString().replace("\"@deleted.json\"", new JsonPrimitive(nodes).toString()));
