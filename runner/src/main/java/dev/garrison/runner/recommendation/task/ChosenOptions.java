@@ -80,7 +80,9 @@ final class ChosenOptions {
     if (data.hasSources()) {
       chooseWorkersForSources();
     } else {
-      choose(Flags.PARTITION, trainer.declares(Feature.ENSEMBLE) ? "iid" : "all-examples");
+      // A vote and a privacy budget both hold only if each example has one worker
+      boolean disjoint = trainer.declares(Feature.ENSEMBLE) || Flags.PRIVACY.isGiven(given);
+      choose(Flags.PARTITION, disjoint ? "iid" : "all-examples");
       chooseWorkers();
     }
     // With local steps the server applies model deltas, which its defaults suit. An ensemble gets
@@ -171,6 +173,10 @@ final class ChosenOptions {
     if (trainer.declares(Feature.ENSEMBLE)) {
       // No worker's labels may affect another's batches
       return 32;
+    } else if (Flags.PRIVACY.isGiven(given)) {
+      // The rate decides a sample's size, and the batch size only divides its sum
+      int workers = data.hasSources() ? sourceWorkers(given, data).workers() : workers();
+      return (int) Math.ceil(Flags.PRIVACY.get(given).rate() * data.examples() / workers);
     }
     int least = data.hasSources() ? 64 : data.isFlat() ? 128 : 16;
     int wanted =
@@ -209,18 +215,25 @@ final class ChosenOptions {
     }
   }
 
-  /** Every rule works with n = 4f + 3. */
-  private void chooseWorkers() {
+  private int tolerated() {
     int attackers = Flags.NB_REAL_BYZ_WORKERS.get(given) + Flags.NB_LOCAL_BYZ_WORKERS.get(given);
-    int tolerated = Math.max(1, Flags.NB_DECL_BYZ_WORKERS.find(given).orElse(attackers));
-    int workers = Flags.NB_WORKERS.find(given).orElse(Ints.saturatedCast(4L * tolerated + 3));
+    return Math.max(1, Flags.NB_DECL_BYZ_WORKERS.find(given).orElse(attackers));
+  }
+
+  /** Every rule works with n = 4f + 3. */
+  private int workers() {
+    return Flags.NB_WORKERS.find(given).orElse(Ints.saturatedCast(4L * tolerated() + 3));
+  }
+
+  private void chooseWorkers() {
+    int workers = workers();
     if (!HostFlags.PEERS.isGiven(given)) {
       choose(Flags.NB_WORKERS, workers);
     }
     if (trainer.allows(Feature.SERVER_RULE) || trainer.declares(Feature.ENSEMBLE)) {
       choose(
           Flags.NB_DECL_BYZ_WORKERS,
-          Math.min((workers - 1) / 2, Math.max(tolerated, (workers - 3) / 4)));
+          Math.min((workers - 1) / 2, Math.max(tolerated(), (workers - 3) / 4)));
     }
   }
 

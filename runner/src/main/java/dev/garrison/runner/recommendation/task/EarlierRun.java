@@ -97,12 +97,15 @@ record EarlierRun(
     // These follow the findings about sources, which another release may have made otherwise
     boolean bySource =
         data().args().containsKey(Flags.SOURCE.name()) && !PooledTraining.isUsedBy(data());
-    return bySource
-        ? ImmutableList.<RunOption<?>>builder()
-            .addAll(OF_THE_METHOD)
-            .add(Flags.BATCH_SIZE, Flags.NB_WORKERS, Flags.NB_DECL_BYZ_WORKERS)
-            .build()
-        : OF_THE_METHOD;
+    ImmutableList.Builder<RunOption<?>> kept =
+        ImmutableList.<RunOption<?>>builder().addAll(OF_THE_METHOD);
+    if (bySource) {
+      kept.add(Flags.BATCH_SIZE, Flags.NB_WORKERS, Flags.NB_DECL_BYZ_WORKERS);
+    } else if (Flags.PRIVACY.isGiven(options)) {
+      // A private run's batch size scales its gradients, and so belongs to its method
+      kept.add(Flags.BATCH_SIZE);
+    }
+    return kept.build();
   }
 
   /** Whether it is resumed, and held no examples out. */

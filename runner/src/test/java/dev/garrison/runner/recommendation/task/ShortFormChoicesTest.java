@@ -84,6 +84,24 @@ class ShortFormChoicesTest {
   }
 
   @Test
+  void aPrivateRunDealsItsRowsOutAndDividesByTheSizeOfASample() throws IOException {
+    write("x,y", 700, k -> k + "." + k % 7 + "," + (k > 300));
+    Outcome outcome = train("--privacy", "rate:0.2,epsilon:3", "--max-step", "2");
+    assertHas(command(outcome), "--partition iid");
+    assertHas(outcome.lastLine(), "epsilon=");
+    assertFalse(outcome.err().contains("--batch-size"), outcome.err());
+  }
+
+  @Test
+  void aResumedPrivateRunKeepsItsBatchSize() throws IOException {
+    write("x,y", 100, k -> k % 10 + "," + (k % 10 > 4));
+    String words =
+        "--privacy rate:0.2,noise:2 --max-step 2 --checkpoint-dir " + folder.resolve("run");
+    train((words + " --batch-size 5").split(" "));
+    assertHas(command(train(words.split(" "))), "--batch-size 5 ");
+  }
+
+  @Test
   void topKGetsNoWinsorize() throws IOException {
     write("x,y", 100, k -> k % 10 + "," + (k % 10 > 4));
     assertFalse(
