@@ -247,11 +247,17 @@ public final class KeptSchema {
     } catch (UserException e) {
       return unreadable(source, e);
     }
-    LOG.warn(
-        "the model {}keeps its schema, {}, and ignores how that of these data differs: {}",
-        file.equals(source) ? "" : "otherwise ",
-        source,
-        String.join("; ", changes.lines()));
+    String keeps =
+        "the model %skeeps its schema, %s"
+            .formatted(file.equals(source) ? "" : "otherwise ", source);
+    if (changes.reach(SchemaChanges.Harm.SLIGHT)) {
+      LOG.warn(
+          "{}, and ignores how that of these data differs: {}",
+          keeps,
+          String.join("; ", changes.lines()));
+    } else {
+      LOG.info(keeps);
+    }
     return kept;
   }
 

@@ -31,7 +31,9 @@ public final class SchemaChanges {
     LAYOUT,
     INPUT_SCALE,
     LABEL_SCALE,
-    SLIGHT
+    SLIGHT,
+    /** A scaling has moved a little, as with any added row. */
+    DRIFT
   }
 
   private record Change(Harm harm, String text) {}
@@ -144,7 +146,7 @@ public final class SchemaChanges {
       double moved =
           Math.abs(now.mean() - before.mean()) + Math.abs(now.deviation() - before.deviation());
       add(
-          moved > SLIGHT * before.deviation() ? harm : Harm.SLIGHT,
+          moved > SLIGHT * before.deviation() ? harm : Harm.DRIFT,
           String.format(
               Locale.ROOT,
               "%s is scaled by %.6g ± %.4g instead of %.6g ± %.4g",
