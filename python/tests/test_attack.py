@@ -152,7 +152,8 @@ def test_a_state_of_the_first_format_loads_and_others_are_refused():
     for change, message in ({"format": 2}, "later version"), ({"of": "rule krum"}, "got rule krum"):
         with pytest.raises(GarrisonError, match=message):
             rule.load_state_dict(state | change)
-    assert rule([[1e6]] * 3) == pytest.approx(2 * Rule("centered-clipping,tau:10", 3, 1)([[1e6]] * 3))
+    fresh = Rule("centered-clipping,tau:10", 3, 1)
+    assert rule([[1e6]] * 3) == pytest.approx(2 * fresh([[1e6]] * 3))
 
 
 @pytest.mark.parametrize(

@@ -17,7 +17,7 @@ import java.util.Optional;
  * What must be the same at the parameter server and on all nodes of a run, besides Garrison itself.
  *
  * @param data of the experiment
- * @param plugins as returned by {@link #code} or {@link #plugins}, and the hashes of a user's model
+ * @param plugins as returned by {@link #plugins}, and the hashes of a user's model
  * @param modelFile contents of the file that the model comes from, if it comes from any; nodes get
  *     them from the parameter server
  */

@@ -70,7 +70,8 @@ class ChosenTriggersTest {
       }
       rows.append(',').append(2000 + random.nextInt(20)).append(i % 2 == 0 ? ",no\n" : ",yes :)\n");
     }
-    return "--dataset csv,label:y,file:" + Files.writeString(folder.resolve("t.csv"), rows);
+    return "--dataset csv,label:y,split:random,file:"
+        + Files.writeString(folder.resolve("t.csv"), rows);
   }
 
   @Test

@@ -5,7 +5,7 @@ import com.google.common.collect.ListMultimap;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Turns the placeholders among a row's raw values into missing values. One thread. */
+/** Turns the placeholders among a row's raw values into missing values. Not thread-safe. */
 final class PlaceholderCells {
   private final List<Field> fields;
   private final int[] columns;

@@ -12,7 +12,7 @@ import java.util.Locale;
  * The keys of the default split, on which stored runs depend. A row's key follows from its source
  * and from what its inputs mean, so it is the same in any notation, and with or without a schema.
  * Equal rows are numbered, or a table of a few categories would lose whole combinations to the test
- * set. One thread.
+ * set. Not thread-safe.
  */
 final class RowKeys {
   private final List<Field> inputs = new ArrayList<>();

@@ -25,7 +25,7 @@ import org.apache.logging.log4j.LogManager;
  */
 final class SplitChoice {
   /** With fewer groups, the test rows would be those of one or two. */
-  private static final int LEAST_GROUPS = 10;
+  private static final int MIN_GROUPS = 10;
 
   private final TableRequest request;
   private final TableOptions given;
@@ -125,7 +125,7 @@ final class SplitChoice {
   private Optional<Split> byKey(Split plain) {
     Optional<TableFindings.Key> key = plain.outline().findings().key();
     if (key.isEmpty()
-        || key.get().groups() < LEAST_GROUPS
+        || key.get().groups() < MIN_GROUPS
         || (!key.get().isNamed() && plain.outline().hasInput(key.get().column()))) {
       return Optional.empty();
     }
@@ -140,7 +140,7 @@ final class SplitChoice {
     Optional<Split> split =
         plain.review().itemKey().flatMap(this::byItemKey).or(() -> byText(plain));
     for (String key : keys) {
-      split = split.or(() -> byItemKey(key).filter(one -> one.outline().groupsMixSources()));
+      split = split.or(() -> byItemKey(key).filter(byItem -> byItem.outline().groupsMixSources()));
     }
     return split.map(this::withCopies);
   }

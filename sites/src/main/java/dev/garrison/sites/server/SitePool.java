@@ -217,7 +217,9 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
     log.remarksTo(listener);
   }
 
-  /** Hands over the text of {@code sites.json} now, every second, and after {@link #scores}. */
+  /**
+   * Hands over the text of {@code sites.json} now, every second, and after {@link #namedScores}.
+   */
   public void reportTo(Consumer<String> writer) {
     report = () -> writer.accept(seats.text());
     registry.thread().await(report);
