@@ -60,7 +60,7 @@ final class Cleaning {
             ? Optional.empty()
             : Subtotals.find(new TableReview(options, fields, Optional.empty(), notes).raw(rows));
     if (totals.isPresent() && droppable && options.comparesRows()) {
-      notes.info(totals.get().text() + "; such rows are left out, and totals:keep keeps them");
+      TotalLines.tell(totals.get(), notes);
       if (totals.get().rows().get(rows.size() - 1)) {
         file.totalsWarning().ifPresent(notes::withdraw);
       }

@@ -44,10 +44,11 @@ final class TableFile implements AutoCloseable {
   private final ColumnNames names;
   private final Map<Integer, Mapping.Entry> mapped;
   private final List<Row> sample;
-  private final Iterator<Row> ahead;
   private final Set<Integer> replaced = new HashSet<>();
   private final FileSources sources = new FileSources();
   private UnreachedColumns unreached = UnreachedColumns.NONE;
+  private Iterator<Row> ahead;
+  private Set<Long> leftOut = Set.of();
   private boolean narrow = true;
   private Row last;
   private boolean closed;
@@ -354,6 +355,16 @@ final class TableFile implements AutoCloseable {
     return header.isPresent() && spare ? usual : top.width();
   }
 
+  /** Passes over some lines as if the file lacked them. To be called before {@link #next}. */
+  TableFile without(Set<Long> lines) {
+    if (!lines.isEmpty()) {
+      leftOut = lines;
+      sample.removeIf(row -> lines.contains(row.line()));
+      ahead = sample.iterator();
+    }
+    return this;
+  }
+
   /** The next example, or null at the end. Its width is not checked. */
   Row next() {
     while (true) {
@@ -361,6 +372,8 @@ final class TableFile implements AutoCloseable {
       if (row == null) {
         tellAtEnd();
         return null;
+      } else if (leftOut.contains(row.line())) {
+        continue;
       } else if (!repeatsHeader(row)) {
         checkOrder(row);
         last = row;

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -39,6 +40,7 @@ final class TableLoader {
   private Optional<String> overview = Optional.empty();
   private Optional<Inference> guesses = Optional.empty();
   private Optional<SourceColumn> source = Optional.empty();
+  private Set<Long> totals = Set.of();
 
   /** The test rows are empty where they have their own file. */
   private record Parts(Rows train, Rows test) {}
@@ -118,6 +120,7 @@ final class TableLoader {
   /** Summarizes all rows of the file, which may be of one class. */
   TableSummary summary(int minCount) {
     checkFile(request, notes);
+    findTotals(file -> new Inference(file, request, options).ofSummary().fields());
     Inference inference;
     Fields fields;
     try (TableFile file = open()) {
@@ -139,7 +142,7 @@ final class TableLoader {
 
   private Table imposed(SchemaAnnotations given) {
     Schema schema = ImposedSchema.of(request, options, notes);
-    try (TableFile file = Matching.open(request.file(), format(given), schema, mapping, notes)) {
+    try (TableFile file = open(request.file(), schema, given, notes)) {
       source = SourceColumn.of(file, options, row -> false);
       SchemaAnnotations annotations = withSource(given);
       Fields fields = new Matching(file, schema, annotations).fields(true);
@@ -175,6 +178,7 @@ final class TableLoader {
   }
 
   private Table learnt() {
+    findTotals(file -> new Inference(file, request, options).fields());
     Fields fields;
     try (TableFile file = open()) {
       Inference inference = new Inference(file, request, options);
@@ -259,7 +263,40 @@ final class TableLoader {
     return request.format().fillingMerged(!options.isolated() || annotations.fillsMerged());
   }
 
+  private boolean leavesTotalsOut() {
+    return options.comparesRows() && options.totals() != Treatment.Totals.KEEP;
+  }
+
+  private void findTotals(Function<TableFile, Fields> columns) {
+    if (leavesTotalsOut()) {
+      totals = TotalLines.find(() -> open(unheard(request.file())), columns, options, notes);
+    }
+  }
+
+  private static Notes unheard(Path path) {
+    return new Notes(path, line -> {});
+  }
+
+  /** Opens a file that a schema describes. */
+  private TableFile open(Path path, Schema schema, SchemaAnnotations annotations, Notes told) {
+    TableFormat format = format(annotations);
+    Set<Long> lines = Set.of();
+    if (leavesTotalsOut() && !annotations.treatment().keepsTotals() && told.isAboutStoredFile()) {
+      lines =
+          TotalLines.find(
+              () -> Matching.open(path, format, schema, mapping, unheard(path)),
+              file -> new Matching(file, schema, annotations).fields(true),
+              options,
+              told);
+    }
+    return Matching.open(path, format, schema, mapping, told).without(lines);
+  }
+
   private TableFile open() {
+    return open(notes).without(totals);
+  }
+
+  private TableFile open(Notes told) {
     List<String> label =
         Stream.of(request.label())
             .filter(name -> request.format().literal() || !name.equals("last"))
@@ -270,7 +307,7 @@ final class TableLoader {
         label,
         !request.format().literal(),
         mapping,
-        notes);
+        told);
   }
 
   private Rows read(TableFile file, Fields fields, TableInputs.Missing missing) {
@@ -337,9 +374,7 @@ final class TableLoader {
     notes.findings().sourceInput().ifPresent(column -> checkOtherInputs(inputs, column));
     Rows test = parts.test();
     if (request.testFile().isPresent()) {
-      try (TableFile file =
-          Matching.open(
-              request.testFile().get(), format(annotations), schema, mapping, testNotes)) {
+      try (TableFile file = open(request.testFile().get(), schema, annotations, testNotes)) {
         Fields fields = new Matching(file, schema, annotations).fields(true);
         fields.allowAnyWord(annotations.constantWords());
         test =

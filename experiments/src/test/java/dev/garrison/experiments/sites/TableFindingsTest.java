@@ -199,6 +199,38 @@ class TableFindingsTest extends SiteTables {
     assertEquals(1, learn(file).notes().size(), learn(file).notes()::toString);
   }
 
+  @ParameterizedTest
+  @EnumSource(Way.class)
+  void totalsWithEmptyCellsDecideNothing(Way way) throws IOException {
+    List<String> lines = new ArrayList<>();
+    long costs = 0;
+    long revenues = 0;
+    for (int k = 0; k < 200; k++) {
+      int cost = random.nextInt(9000);
+      int revenue = cost + random.nextInt(20_000);
+      String region = random.nextBoolean() ? "east" : "west";
+      lines.add(region + "," + random.nextInt(999) + "," + cost + "," + revenue);
+      costs += cost;
+      revenues += revenue;
+    }
+    String header = "region,area,cost,revenue";
+    Path clean = table("clean.csv", header, 200, lines::get);
+    for (String last : List.of("Total,,," + revenues, ",,," + revenues, "Total,," + costs + ",")) {
+      Path file = table("summed.csv", header, 201, k -> k < 200 ? lines.get(k) : last);
+      for (String missing : List.of("data-seed:1", "missing:mean", "missing:drop")) {
+        Split expected = read(way, clean, missing);
+        Split split = read(way, file, missing);
+        assertEquals(rows(expected.train()), rows(split.train()), last);
+        assertEquals(rows(expected.test()), rows(split.test()), last);
+        CsvTable table = learn(file, missing);
+        assertEquals(learn(clean, missing).schema(), table.schema());
+        assertSaysOnce("line 202 holds the sums", table);
+        assertEquals(1, table.notes().size(), table.notes()::toString);
+      }
+      assertSaysOnce("missing", learn(file, "findings:ignore", "missing:drop"));
+    }
+  }
+
   @Test
   void anIsolatedReadingOnlyWarnsOfTotals() throws IOException {
     CsvTable table = learn(shops(), "isolated:true");

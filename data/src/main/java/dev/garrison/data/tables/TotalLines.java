@@ -1,0 +1,103 @@
+package dev.garrison.data.tables;
+
+import com.google.common.collect.ImmutableSet;
+import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.core.UserException;
+import dev.garrison.data.leaks.Subtotals;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/**
+ * Finds the totals of a table with empty cells before it is read, since the empty cells of totals
+ * must not be refused, dropped or counted. {@link Cleaning} finds those of other tables.
+ */
+final class TotalLines {
+  private TotalLines() {}
+
+  /**
+   * Returns the lines that are proved to be totals, and tells the notes of them.
+   *
+   * @param opener begins a pass whose notes nobody gets
+   * @param columns gives fields that serve no other pass, since they count what they read
+   */
+  static ImmutableSet<Long> find(
+      Supplier<TableFile> opener,
+      Function<TableFile, Fields> columns,
+      TableOptions options,
+      Notes notes) {
+    try {
+      if (!hasEmptyCell(opener)) {
+        return ImmutableSet.of();
+      }
+      Fields fields;
+      try (TableFile file = opener.get()) {
+        fields = columns.apply(file);
+      }
+      try (TableFile file = opener.get()) {
+        Rows rows = read(file, fields);
+        Optional<Subtotals.Found> totals =
+            Subtotals.find(
+                new TableReview(options, fields, Optional.empty(), file.notes()).raw(rows));
+        if (totals.isEmpty()) {
+          return ImmutableSet.of();
+        }
+        tell(totals.get(), notes);
+        return totals.get().rows().stream()
+            .mapToObj(rows.lines()::get)
+            .collect(ImmutableSet.toImmutableSet());
+      }
+    } catch (UserException refusedByTheReadingToo) {
+      // The reading that follows gives the refusal, with the notes that explain it
+      return ImmutableSet.of();
+    }
+  }
+
+  /** Says that the totals are left out. */
+  static void tell(Subtotals.Found totals, Notes notes) {
+    notes.info(totals.text() + "; such rows are left out, and totals:keep keeps them");
+  }
+
+  private static boolean hasEmptyCell(Supplier<TableFile> opener) {
+    try (TableFile file = opener.get()) {
+      for (Row row = file.next(); row != null; row = file.next()) {
+        if (row.filled() < row.width()) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
+
+  /** Reads all whole rows, also those without a label. */
+  private static Rows read(TableFile file, Fields fields) {
+    List<double[]> values = new ArrayList<>();
+    ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
+    for (Row row = file.next(); row != null; row = file.next()) {
+      if (row.width() == file.names().size()) {
+        double[] raw = new double[fields.all().size()];
+        for (int k = 0; k < raw.length; k++) {
+          raw[k] = value(fields.all().get(k), row);
+        }
+        values.add(raw);
+        lines.add(row.line());
+        RawRows.checkRoom(values.size(), raw.length, file.notes());
+      }
+    }
+    if (values.isEmpty()) {
+      throw RawRows.none(file.notes());
+    }
+    return new Rows(values, lines.build(), ImmutableLongArray.of());
+  }
+
+  private static double value(Field field, Row row) {
+    try {
+      return field.kind() == Kind.TEXT || field.lacks(row) ? Double.NaN : field.read(row);
+    } catch (Mistake unreadable) {
+      // The word "Total" may stand in a column of numbers or dates
+      return Double.NaN;
+    }
+  }
+}
