@@ -78,6 +78,29 @@ class ReadmeClusterIT {
     }
   }
 
+  @Test
+  void aStoppedDeploymentPrintsTheCommandThatResumesIt() throws Exception {
+    Path root = Path.of(System.getProperty("garrison.root")).toRealPath();
+    Files.createSymbolicLink(folder.resolve("bin"), root.resolve("bin"));
+    int[] ports = FreePorts.take(2);
+    Files.writeString(
+        folder.resolve("cluster.json"),
+        "{\"ps\":[\"127.0.0.1:%d\"],\"workers\":[\"127.0.0.1:%d\"]}".formatted(ports[0], ports[1]));
+    RunningProgram deploy =
+        run(
+            "garrison deploy cluster.json --install-dir nodes --dataset blobs --model logistic"
+                + " --aggregator average --nb-workers 2 --max-step 10000000 --checkpoint-dir run");
+    deploy.await("step ");
+    deploy.terminate();
+    assertEquals(143, deploy.status(), deploy::text);
+
+    String printed = between(deploy.text() + "\n", "resume: ", "\n");
+    RunningProgram resumed = run(printed + " --max-step 2 --install-dir nodes");
+
+    assertEquals(0, resumed.status(), resumed::text);
+    assertTrue(resumed.text().contains("result: step="), resumed::text);
+  }
+
   private RunningProgram run(String command) throws IOException {
     String quicker = command.replace("\"max-step\": 200", "\"max-step\": " + STEPS);
     // The shell becomes the program, and signals are the program's

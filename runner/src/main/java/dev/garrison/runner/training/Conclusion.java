@@ -129,7 +129,10 @@ final class Conclusion {
     OptionValues options = run.config.options();
     List<String> words = new ArrayList<>(List.of(folder.toString()));
     words.addAll(options.without(Sets.difference(options.given(), outputs)).words());
-    return "garrison resume " + ShellWords.join(words);
+    // The program that placed this run takes the cluster down with it
+    String command =
+        run.config.behaviour().endWithInput() ? "garrison deploy " : "garrison resume ";
+    return command + ShellWords.join(words);
   }
 
   /** Returns whether several workers train one model, and are real or under attack. */
