@@ -7,8 +7,8 @@ import dev.garrison.aggregators.Clipping;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.PluginTree;
 import dev.garrison.runner.recommendation.ServerClipping;
-import dev.garrison.runner.stored.PluginTree;
 import java.util.Optional;
 
 /** A simple rule that runs in place of the defence, to show what the defence adds. */

@@ -9,7 +9,7 @@ import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.stored.PluginTree;
+import dev.garrison.runner.options.PluginTree;
 import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;

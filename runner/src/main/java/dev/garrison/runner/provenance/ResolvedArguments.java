@@ -14,7 +14,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
 import dev.garrison.core.text.WholeNumbers;
-import dev.garrison.runner.stored.PluginTree;
+import dev.garrison.runner.options.PluginTree;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

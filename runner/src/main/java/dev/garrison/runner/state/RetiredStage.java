@@ -10,7 +10,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.Retired;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.runner.stored.PluginTree;
+import dev.garrison.runner.options.PluginTree;
 import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
 import java.util.ArrayList;

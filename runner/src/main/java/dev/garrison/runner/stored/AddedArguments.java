@@ -15,6 +15,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
 import dev.garrison.experiments.bundled.Csv;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.PluginTree;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Parameter;
 import java.util.LinkedHashMap;

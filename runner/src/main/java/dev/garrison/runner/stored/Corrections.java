@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.gson.JsonObject;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.runner.options.PluginTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,6 +6,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.PluginTree;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -9,6 +9,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.PluginTree;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;

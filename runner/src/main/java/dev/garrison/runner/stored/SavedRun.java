@@ -14,8 +14,9 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.StoredFormat;
-import dev.garrison.runner.defence.MissingF;
-import dev.garrison.runner.defence.PeerDefaults;
+import dev.garrison.runner.options.MissingF;
+import dev.garrison.runner.options.PeerAlgorithmOption;
+import dev.garrison.runner.options.PluginTree;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -154,7 +155,7 @@ public final class SavedRun {
           options = new AddedArguments(registry).complete(options, identity);
           options = new RetiredForms(registry).removedFrom(options);
           options = EarlierDefaults.namedIn(options, this, registry);
-          options = PeerDefaults.namedIn(MissingF.answered(registry, options));
+          options = PeerAlgorithmOption.namedIn(MissingF.answered(registry, options));
           return new StoredData(registry).migrate(options, this);
         });
   }

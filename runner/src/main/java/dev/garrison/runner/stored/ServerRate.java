@@ -6,6 +6,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.options.Abilities;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.PluginTree;
 
 /**
  * The server's rate under local steps. Workers then send differences of models, which plain SGD

@@ -12,6 +12,7 @@ import dev.garrison.experiments.bundled.Csv;
 import dev.garrison.experiments.bundled.Npz;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.options.PluginTree;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

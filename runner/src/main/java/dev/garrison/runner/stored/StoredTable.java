@@ -17,6 +17,7 @@ import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.runner.options.PluginTree;
 import dev.garrison.runner.process.Quietly;
 import java.nio.file.Files;
 import java.nio.file.Path;

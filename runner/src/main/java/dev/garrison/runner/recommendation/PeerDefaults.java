@@ -1,4 +1,7 @@
-package dev.garrison.runner.defence;
+package dev.garrison.runner.recommendation;
+
+import static dev.garrison.runner.options.PeerAlgorithmOption.ALGORITHM;
+import static dev.garrison.runner.options.PeerAlgorithmOption.ROBUST;
 
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.PeerAlgorithm;
@@ -13,6 +16,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.options.PeerAlgorithmOption;
 import dev.garrison.runner.stored.SavedRun;
 import java.util.IntSummaryStatistics;
 import java.util.Optional;
@@ -24,9 +28,6 @@ import java.util.stream.IntStream;
  * peer trains on all of its own file. The choices are ordinary options, which the run stores.
  */
 public final class PeerDefaults {
-  private static final String ALGORITHM = "algorithm";
-  private static final String PLAIN = "gossip";
-  private static final String ROBUST = "ios";
   private static final String WHOLE_FILE = "all-examples";
 
   private PeerDefaults() {}
@@ -40,7 +41,7 @@ public final class PeerDefaults {
   public static OptionValues complete(
       PluginRegistry registry, RunConfig config, Optional<SavedRun> saved) {
     OptionValues options = config.options();
-    if (!isPeerToPeer(config.trainer())) {
+    if (!PeerAlgorithmOption.appliesTo(config.trainer())) {
       return options;
     }
     if (saved.isEmpty()) {
@@ -51,40 +52,15 @@ public final class PeerDefaults {
       }
     }
     Optional<OptionValues> stored = saved.map(run -> run.options(registry));
-    if (leavesAlgorithmOpen(options) && stored.map(PeerDefaults::isRobust).orElse(true)) {
-      options = withAlgorithm(options, ROBUST);
+    if (PeerAlgorithmOption.isLeftOpen(options)
+        && stored.map(PeerAlgorithmOption::isRobust).orElse(true)) {
+      options = PeerAlgorithmOption.with(options, ROBUST);
     }
     if (hasOwnFile(config)
         && stored.map(run -> run.all(Flags.PARTITION.name()).contains(WHOLE_FILE)).orElse(true)) {
       options = options.with(Flags.PARTITION.name(), WHOLE_FILE);
     }
     return options;
-  }
-
-  /** Returns a stored run's options with its algorithm, which is gossip if they name none. */
-  public static OptionValues namedIn(OptionValues stored) {
-    return leavesAlgorithmOpen(stored) ? withAlgorithm(stored, PLAIN) : stored;
-  }
-
-  private static boolean isPeerToPeer(PluginSpec trainer) {
-    return trainer.name().equals("peer-to-peer");
-  }
-
-  private static boolean isRobust(OptionValues options) {
-    return ROBUST.equals(Flags.TRAINER.get(options).args().get(ALGORITHM));
-  }
-
-  private static boolean leavesAlgorithmOpen(OptionValues options) {
-    PluginSpec trainer = Flags.TRAINER.get(options);
-    return isPeerToPeer(trainer)
-        && !trainer.args().containsKey(ALGORITHM)
-        && Flags.NB_DECL_BYZ_WORKERS.get(options) > 0;
-  }
-
-  private static OptionValues withAlgorithm(OptionValues options, String algorithm) {
-    return options
-        .without(Set.of("trainer-args"))
-        .with(Flags.TRAINER.name(), Flags.TRAINER.get(options).set(ALGORITHM, algorithm));
   }
 
   /** Peers may hold copies of one file, and a privacy budget would be spent once for each. */

@@ -1,4 +1,4 @@
-package dev.garrison.runner.defence;
+package dev.garrison.runner.options;
 
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.KeepsOutliers;
@@ -6,7 +6,6 @@ import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.gossip.PeerAlgorithm;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.runner.stored.PluginTree;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

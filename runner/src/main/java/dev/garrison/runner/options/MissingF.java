@@ -1,12 +1,9 @@
-package dev.garrison.runner.defence;
+package dev.garrison.runner.options;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.options.Abilities;
-import dev.garrison.runner.options.Feature;
-import dev.garrison.runner.options.Flags;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

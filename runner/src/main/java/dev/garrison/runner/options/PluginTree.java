@@ -1,4 +1,4 @@
-package dev.garrison.runner.stored;
+package dev.garrison.runner.options;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
@@ -51,14 +51,14 @@ public record PluginTree(PluginRegistry registry) {
   }
 
   /** An identity marks optional arguments that were not given; a command leaves them out. */
-  static PluginSpec withoutUnset(PluginSpec spec) {
+  public static PluginSpec withoutUnset(PluginSpec spec) {
     return new PluginSpec(
         spec.name(),
         ImmutableMap.copyOf(Maps.filterValues(spec.args(), value -> !value.equals("unset"))));
   }
 
   /** Returns a copy of an identity in which all plugins are rewritten. */
-  JsonObject rewrite(JsonObject identity, Rewrite rewrite) {
+  public JsonObject rewrite(JsonObject identity, Rewrite rewrite) {
     JsonObject copy = identity.deepCopy();
     for (String option : copy.keySet()) {
       for (JsonObject plugin : plugins(copy.get(option))) {
@@ -71,7 +71,7 @@ public record PluginTree(PluginRegistry registry) {
   }
 
   /** Rewrites a plugin of an identity. */
-  PluginSpec rewrite(String option, JsonObject plugin, Rewrite rewrite) {
+  public PluginSpec rewrite(String option, JsonObject plugin, Rewrite rewrite) {
     PluginSpec spec = spec(plugin);
     boolean scanned = kind(option).filter(kind -> registry.knows(kind, spec.name())).isPresent();
     return rewrite(
