@@ -32,6 +32,7 @@ import dev.garrison.core.Plugin;
 @RotationEquivariant
 @KeepsOutliers
 @SkipsNan
+@Traits(Traits.Trait.PLAIN_MEAN)
 public final class AverageNan implements Aggregator {
   /**
    * @param cohort any

@@ -23,6 +23,8 @@ public @interface Traits {
      * them were stored.
      */
     REFUSES_SPARSE_ROWS,
+    /** It is a plain mean, which a row that is not finite can spoil. */
+    PLAIN_MEAN,
     /** It rejects many honest rows by design, so skipped steps are usual. */
     REJECTS_OFTEN,
     /** It takes a worker's last row for that of the previous step. */
