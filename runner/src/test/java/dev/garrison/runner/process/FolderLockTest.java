@@ -66,7 +66,6 @@ class FolderLockTest {
 
   @Test
   @Tag("process")
-  @Tag("gate")
   void aRefusalInThisProcessDoesNotLetAnotherIn() throws IOException, InterruptedException {
     try (FolderLock lock = FolderLock.tryLock(folder).orElseThrow()) {
       assertTrue(FolderLock.tryLock(folder).isEmpty());

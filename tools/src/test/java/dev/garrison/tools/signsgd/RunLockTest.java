@@ -35,7 +35,6 @@ class RunLockTest {
 
   @Test
   @Tag("process")
-  @Tag("gate")
   void anotherProcessKeepsItUntilItIsGone() throws Exception {
     Path folder = results.resolve("run");
     Process holder =
