@@ -29,7 +29,9 @@ public final class LocalAttacks {
   /** By name, so that a change to these attacks does not outdate every run of a sweep. */
   private static final ImmutableSet<String> READING_ROWS =
       ImmutableSet.of(
-          "dev.garrison.attacks.HiddenLabelFlip", "dev.garrison.attacks.HiddenBackdoor");
+          "dev.garrison.attacks.AbsentClass",
+          "dev.garrison.attacks.HiddenLabelFlip",
+          "dev.garrison.attacks.HiddenBackdoor");
 
   private LocalAttacks() {}
 

@@ -481,7 +481,7 @@ final class Preset {
   }
 
   private Optional<String> obstacle(String attack) {
-    return !classes && attack.equals("hidden-label-flip")
+    return !classes && StandardAttacks.NEEDING_CLASSES.contains(attack)
         ? Optional.of(attack + ": needs classes")
         : StandardAttacks.obstacle(registry, attack, RunConfig.hasOneServer(shared));
   }

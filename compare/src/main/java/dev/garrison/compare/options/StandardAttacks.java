@@ -1,6 +1,8 @@
 package dev.garrison.compare.options;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.Backdoor;
@@ -21,10 +23,13 @@ public final class StandardAttacks {
   /**
    * Rises whenever the list or the behaviour of a member changes, so that reports can be compared.
    */
-  public static final int VERSION = 5;
+  public static final int VERSION = 6;
+
+  /** The earliest version that can run. */
+  public static final int EARLIEST_VERSION = 5;
 
   /** How reports name the set. */
-  public static final String TITLE = "the standard set, version " + VERSION;
+  public static final String TITLE = title(VERSION);
 
   /** The attacks on the score; those that break most defences come first. */
   public static final ImmutableList<String> UNTARGETED =
@@ -34,6 +39,7 @@ public final class StandardAttacks {
           "hidden-label-flip",
           "huge",
           "influence",
+          "absent-class",
           "ascent",
           "shrink",
           "rewind",
@@ -50,6 +56,13 @@ public final class StandardAttacks {
   public static final ImmutableList<String> NAMES =
       ImmutableList.<String>builder().addAll(UNTARGETED).add(BACKDOOR).build();
 
+  /** The members that a regression leaves out. */
+  public static final ImmutableSet<String> NEEDING_CLASSES =
+      ImmutableSet.of("hidden-label-flip", "absent-class");
+
+  /** The version that each member joined, if it is later than the earliest. */
+  private static final ImmutableMap<String, Integer> SINCE = ImmutableMap.of("absent-class", 6);
+
   private static final ImmutableList<String> TRIGGER =
       ImmutableList.of("columns", "target", "source");
 
@@ -57,6 +70,18 @@ public final class StandardAttacks {
       ImmutableList.of("size", "spacing", "blend", "pattern", "invert");
 
   private StandardAttacks() {}
+
+  /** Returns how reports name a version of the set. */
+  public static String title(int version) {
+    return "the standard set, version " + version;
+  }
+
+  /** Returns the {@link #NAMES} of a version, from {@link #EARLIEST_VERSION} on. */
+  public static List<String> names(int version) {
+    return NAMES.stream()
+        .filter(name -> SINCE.getOrDefault(name, EARLIEST_VERSION) <= version)
+        .toList();
+  }
 
   /**
    * The attack that plants a chosen trigger: the hidden backdoor where it can run, or else the

@@ -1,6 +1,7 @@
 package dev.garrison.compare.redteam;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.cluster.attack.LocalAttacks;
@@ -25,17 +26,16 @@ import java.util.stream.Stream;
  *
  * @param attacks those of the sets first, beginning with the clean run
  * @param sets the names of the sets that were asked for
+ * @param version that of the standard set
  * @param obstacles why a standard attack is not among them, by its name
  */
-record AttackSelection(List<String> attacks, Set<String> sets, Map<String, String> obstacles) {
+record AttackSelection(
+    List<String> attacks, Set<String> sets, int version, Map<String, String> obstacles) {
   /** The clean run, and every attack that the list does not name. */
   static final String ALL = "all";
 
   /** The clean run and the {@link StandardAttacks}. */
   static final String STANDARD = "standard";
-
-  /** The standard set by its version, for commands that must fail once the set changes. */
-  private static final String PINNED = STANDARD + "-" + StandardAttacks.VERSION;
 
   /** If every step waits for all workers, this attack only costs time. */
   static final String SLOW = "slow";
@@ -49,7 +49,9 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
       RedTeamRequest request, PluginRegistry registry, BooleanSupplier endless) {
     List<String> named = new ArrayList<>(request.attacks().orElse(ImmutableList.of()));
     Set<String> sets = new HashSet<>(request.attacks().isEmpty() ? Set.of(ALL) : Set.of());
-    for (String set : List.of(ALL, STANDARD, PINNED)) {
+    Map<String, Integer> versions = versions();
+    int version = StandardAttacks.VERSION;
+    for (String set : Iterables.concat(List.of(ALL), versions.keySet())) {
       if (registry.knows(Attack.KIND, set)) {
         continue;
       }
@@ -60,7 +62,8 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
                 .formatted(set, set));
       }
       if (named.remove(set)) {
-        sets.add(set.equals(PINNED) ? STANDARD : set);
+        sets.add(set.equals(ALL) ? ALL : STANDARD);
+        version = versions.getOrDefault(set, version);
       }
     }
     for (String attack : named) {
@@ -69,12 +72,12 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
         throw UserException.option(
             "attacks",
             name,
-            "only version %d of the standard set can run; give %s"
-                .formatted(StandardAttacks.VERSION, STANDARD));
+            "only versions %d to %d of the standard set can run; give %s"
+                .formatted(StandardAttacks.EARLIEST_VERSION, StandardAttacks.VERSION, STANDARD));
       }
     }
     if (sets.isEmpty()) {
-      return new AttackSelection(named, sets, Map.of());
+      return new AttackSelection(named, sets, version, Map.of());
     }
     // In an ensemble, an attack follows its own model
     boolean oneServer =
@@ -87,7 +90,7 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
     }
     members.add(RedTeamRequest.NONE);
     Map<String, String> obstacles = new LinkedHashMap<>();
-    for (String name : StandardAttacks.NAMES) {
+    for (String name : StandardAttacks.names(version)) {
       StandardAttacks.obstacle(registry, name, oneServer)
           .ifPresent(why -> obstacles.put(name, why));
       if (sets.contains(STANDARD) && !obstacles.containsKey(name)) {
@@ -100,7 +103,18 @@ record AttackSelection(List<String> attacks, Set<String> sets, Map<String, Strin
             .filter(spec -> !specs.contains(spec))
             .distinct()
             .map(PluginSpec::toString);
-    return new AttackSelection(Stream.concat(added, named.stream()).toList(), sets, obstacles);
+    return new AttackSelection(
+        Stream.concat(added, named.stream()).toList(), sets, version, obstacles);
+  }
+
+  /** Returns the versions by their names, the latest last, since it contains the others. */
+  private static Map<String, Integer> versions() {
+    Map<String, Integer> versions = new LinkedHashMap<>();
+    for (int k = StandardAttacks.EARLIEST_VERSION; k <= StandardAttacks.VERSION; k++) {
+      versions.put(STANDARD + "-" + k, k);
+    }
+    versions.put(STANDARD, StandardAttacks.VERSION);
+    return versions;
   }
 
   /** Whether a set asks for every family of chosen triggers that fits the data. */

@@ -69,7 +69,7 @@ record Plan(
   private static boolean isEndless(RedTeamRequest request, PluginRegistry registry) {
     return new Plan(
             request,
-            new AttackSelection(List.of(NONE), Set.of(), Map.of()),
+            new AttackSelection(List.of(NONE), Set.of(), StandardAttacks.VERSION, Map.of()),
             Targets.NONE,
             Optional.empty(),
             registry)

@@ -56,9 +56,9 @@ record Targets(
     }
     Set<String> unnamed = new LinkedHashSet<>(attacks);
     // These are not targeted, but need classes or real inputs
-    plan.attacks().stream()
-        .filter(Set.of("label-flip", "hidden-label-flip", "input-corruption")::contains)
-        .forEach(unnamed::add);
+    Set<String> particular =
+        Sets.union(StandardAttacks.NEEDING_CLASSES, Set.of("label-flip", "input-corruption"));
+    plan.attacks().stream().filter(particular::contains).forEach(unnamed::add);
     plan.request().attacks().ifPresent(unnamed::removeAll);
     Map<String, String> unfit =
         new LinkedHashMap<>(unnamed.isEmpty() ? Map.of() : unfit(plan, registry, unnamed));

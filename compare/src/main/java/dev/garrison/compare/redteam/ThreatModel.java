@@ -68,13 +68,13 @@ final class ThreatModel {
           .forEach(attack -> missing.add(PluginSpec.parse(attack).name()));
       return "The attacks include %s%s."
           .formatted(
-              StandardAttacks.TITLE,
+              StandardAttacks.title(selection.version()),
               missing.isEmpty() ? "" : ", except " + String.join(", ", missing));
     }
     return selection.sets().isEmpty()
         ? "Only the named attacks were tried; --attacks standard tries those that usually harm most."
         : "The attacks are all that apply, from which %s, is drawn."
-            .formatted(StandardAttacks.TITLE);
+            .formatted(StandardAttacks.title(selection.version()));
   }
 
   /** That of the best informed attack. */

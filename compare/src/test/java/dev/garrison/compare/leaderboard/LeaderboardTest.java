@@ -95,7 +95,7 @@ class LeaderboardTest {
     Results shipped = Results.shipped();
     assertEquals(StoredFormat.LEADERBOARD.current(), shipped.format());
     assertEquals(Protocol.VERSION, shipped.benchmark());
-    assertEquals(5, StandardAttacks.VERSION, "other attacks need a new version of the leaderboard");
+    assertEquals(6, StandardAttacks.VERSION, "other attacks need a new measurement");
     Ranking ranking = Ranking.of(shipped);
     assertEquals(
         Set.copyOf(Entry.CURRENT),

@@ -35,11 +35,12 @@ class ShardedPlanTest {
                   OptionalDouble.empty())
               .targets()
               .notes();
-      assertEquals(3, notes.size(), notes.toString());
+      assertEquals(4, notes.size(), notes.toString());
       notes.forEach(
           note ->
               assertTrue(
-                  note.matches("did not apply: (hidden-|chosen triggers).*reads no shard.*"),
+                  note.matches(
+                      "did not apply: (hidden-|absent-class|chosen triggers).*reads no shard.*"),
                   note));
     }
   }

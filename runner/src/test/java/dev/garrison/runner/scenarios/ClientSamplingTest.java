@@ -60,6 +60,7 @@ class ClientSamplingTest {
             "bulyan-attack",
             "shrink",
             "hidden-label-flip",
+            "absent-class",
             "anti-cge")) {
       try (Stepper run =
           new Stepper(

@@ -38,6 +38,8 @@ class SteeredRunsTest {
         "late-resonance,period:3,steps:1",
         "shrink-ascent",
         "hidden-label-flip",
+        "absent-class",
+        "absent-class --participation 6",
         HIDDEN,
         HIDDEN + ",blind:true",
         HIDDEN + ",blind:true --local-steps 2 --local-learning-rate 0.1",
@@ -79,6 +81,7 @@ class SteeredRunsTest {
         "shrink",
         "shrink-ascent",
         "hidden-label-flip",
+        "absent-class",
         HIDDEN
       })
   @Tag("gate")
