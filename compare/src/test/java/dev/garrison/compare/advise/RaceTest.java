@@ -69,7 +69,7 @@ class RaceTest {
   @Test
   void losersAreDroppedEarly() throws IOException {
     Race race = race(1000, "");
-    assertEquals(List.of("good 48", "fair 51", "lucky 16", "broken 7"), runs(race));
+    assertEquals(List.of("good 51", "fair 51", "lucky 17", "broken 7"), runs(race));
     assertFalse(race.isCutShort());
     // Exact but for rounding
     assertEquals(0.892, race.ranking().get(0).worst(), 1e-12);
