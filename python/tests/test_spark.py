@@ -88,7 +88,7 @@ def test_the_defence_is_that_of_the_command_line(saved):
     """The counterpart of SameDefenceTest, which cannot start Spark."""
     options = json.loads(next(saved.rglob("run.json")).read_text())["options"]
     names = "class-weights", "aggregator", "worker-momentum"
-    assert [str(options[name]) for name in names] == ["balanced-training", "caf", "0.9"]
+    assert [str(options[name]) for name in names] == ["soft", "caf", "0.9"]
     assert "winsorize" in options["pre-aggregators"]
 
 

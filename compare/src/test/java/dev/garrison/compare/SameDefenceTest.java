@@ -106,7 +106,7 @@ class SameDefenceTest {
       delimiter = '|',
       textBlock =
           """
-          --partition dirichlet,alpha:3 | balanced-training winsorize caf | 0
+          --partition dirichlet,alpha:3 | soft winsorize caf | 0
           --codec top-k,ratio:0.5 | caf | 1
           --codec sign | majority-vote | 1
           --codec rand-k,ratio:0.5 | winsorize caf | 0

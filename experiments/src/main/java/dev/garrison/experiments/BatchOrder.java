@@ -15,5 +15,8 @@ public enum BatchOrder {
   CONSECUTIVE,
 
   /** Every class of the shard comes equally often, so the examples of a rare one are repeated. */
-  BALANCED
+  BALANCED,
+
+  /** As {@link #BALANCED}, but a class with few examples comes less often. */
+  SOFTLY_BALANCED
 }

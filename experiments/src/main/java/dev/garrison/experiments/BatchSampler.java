@@ -38,7 +38,7 @@ public final class BatchSampler implements AutoCloseable {
     checkArgument(shard.length > 0, "shard: expected at least 1 example, got none");
     Optional<ShardedDataset> sharded = ShardedDataset.of(data);
     if (sharded.isPresent()) {
-      this.stream = sharded.get().batches(shard, seed, order == BatchOrder.BALANCED);
+      this.stream = sharded.get().batches(shard, seed, order);
       return;
     }
     for (int index : shard) {
@@ -53,7 +53,7 @@ public final class BatchSampler implements AutoCloseable {
               case SHUFFLED, REPLAYED -> new Epochs(shard, seed, order == BatchOrder.SHUFFLED);
               case GIVEN -> new WholeBatches(shard, seed);
               case CONSECUTIVE -> new Stretches(shard, seed);
-              case BALANCED -> new BalancedBatches(data, shard, seed);
+              case BALANCED, SOFTLY_BALANCED -> new BalancedBatches(data, shard, seed, order);
             });
   }
 

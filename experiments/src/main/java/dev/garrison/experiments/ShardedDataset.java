@@ -43,10 +43,10 @@ public interface ShardedDataset extends Dataset {
   /**
    * Verifies a worker's shards, and opens their endless, shuffled batches.
    *
-   * @param balanced whether the classes in these shards come equally often
+   * @param order decides only whether the classes in these shards are balanced, and how
    * @throws dev.garrison.core.UserException naming a shard that is missing or not the expected one
    */
-  BatchStream batches(int[] shards, Seed seed, boolean balanced);
+  BatchStream batches(int[] shards, Seed seed, BatchOrder order);
 
   /**
    * How one worker's shards differ most from the median, if that is enough to mislead a robust

@@ -64,8 +64,10 @@ class OffsetGradientsTest {
                 IntStream.range(0, 40).filter(i -> data.target(i) == 0).limit(3),
                 IntStream.range(0, 40).filter(i -> data.target(i) == 2).limit(1)));
     // The logarithms of 3/4, 1/3000, 1/4 and 1/2, to two decimals
-    assertArrayEquals(new float[] {-0.29f, -8.01f, -1.39f}, counts.logShares(false), 0.01f);
-    assertArrayEquals(new float[] {-0.69f, -8.01f, -0.69f}, counts.logShares(true), 0.01f);
-    assertEquals(3, counts.distinctInBalancedBatch(5));
+    assertArrayEquals(
+        new float[] {-0.29f, -8.01f, -1.39f}, counts.logShares(BatchOrder.SHUFFLED), 0.01f);
+    assertArrayEquals(
+        new float[] {-0.69f, -8.01f, -0.69f}, counts.logShares(BatchOrder.BALANCED), 0.01f);
+    assertEquals(3, counts.distinctInBalancedBatch(5, BatchOrder.BALANCED));
   }
 }

@@ -195,7 +195,7 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
                     experiment.train(),
                     shard,
                     seed().derive("batches", id),
-                    experiment.partition().order()))
+                    run().update.order(experiment.partition().order())))
         .fill(number, batch);
     return batch;
   }

@@ -1,7 +1,6 @@
 package dev.garrison.cluster.update;
 
 import dev.garrison.core.Seed;
-import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.sites.ClassCounts;
@@ -39,9 +38,7 @@ public final class GradientSource implements AutoCloseable {
             .open(
                 () ->
                     new ClassCounts(experiment.train(), IntStream.of(shard))
-                        .logShares(
-                            spec.balancesClasses()
-                                || experiment.partition().order() == BatchOrder.BALANCED));
+                        .logShares(spec.order(experiment.partition().order())));
     samples = custody.samples(spec, experiment, shard, order);
     client =
         ComputedInPython.hasClient(experiment.model())

@@ -14,6 +14,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.ModelWithGradient;
 import java.util.ArrayList;
@@ -173,9 +174,17 @@ public final class UpdateSpec {
         : Optional.empty();
   }
 
-  /** Whether the sampling stage draws a worker's classes equally often. */
+  /** Whether the sampling stage balances a worker's classes, fully or softly. */
   public boolean balancesClasses() {
-    return sample() instanceof BalancedSample;
+    return sample() instanceof BalancedSample || sample() instanceof SoftSample;
+  }
+
+  /** Returns the order of a worker's batches, given that of its partition. */
+  public BatchOrder order(BatchOrder ofPartition) {
+    if (sample() instanceof SoftSample) {
+      return BatchOrder.SOFTLY_BALANCED;
+    }
+    return sample() instanceof BalancedSample ? BatchOrder.BALANCED : ofPartition;
   }
 
   /**
@@ -184,13 +193,13 @@ public final class UpdateSpec {
    */
   public void checkClasses(DataShape shape, Model model) {
     boolean offsets = gradient() instanceof OffsetGradient;
+    String option = offsets && !(sample() instanceof SoftSample) ? "logit-offset" : "class-weights";
     if ((offsets || balancesClasses()) && !(shape.isClassification() && shape.targets() == 1)) {
       throw UserException.option(
-          offsets ? "logit-offset" : "class-weights",
-          "needs one class per example, which these data lack; leave it out");
+          option, "needs one class per example, which these data lack; leave it out");
     } else if (offsets && model instanceof ModelWithGradient) {
       throw UserException.option(
-          "logit-offset",
+          option,
           "this model computes its own loss, so its logits cannot be shifted; use --class-weights balanced");
     }
   }

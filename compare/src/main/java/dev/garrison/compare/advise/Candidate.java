@@ -31,8 +31,8 @@ record Candidate(DefenceSpec spec, boolean recommended) {
    */
   static List<Candidate> shortList(int f, Set<String> prefixes) {
     return Stream.of(
+            "soft winsorize caf",
             "balanced-training winsorize caf",
-            "balanced-training offset winsorize caf",
             "offset winsorize caf",
             "winsorize caf",
             "balanced-training caf",

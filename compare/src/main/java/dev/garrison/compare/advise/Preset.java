@@ -272,7 +272,12 @@ final class Preset {
     }
     for (Map.Entry<String, RunOption<?>> prefix :
         ImmutableMap.<String, RunOption<?>>of(
-                Flags.BALANCED_TRAINING, Flags.CLASS_WEIGHTS, "offset", Flags.LOGIT_OFFSET)
+                Flags.SOFT_BALANCING,
+                Flags.CLASS_WEIGHTS,
+                Flags.BALANCED_TRAINING,
+                Flags.CLASS_WEIGHTS,
+                "offset",
+                Flags.LOGIT_OFFSET)
             .entrySet()) {
       if (classes && !prefix.getValue().isGiven(shared)) {
         try {

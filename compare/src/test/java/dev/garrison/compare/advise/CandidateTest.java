@@ -15,7 +15,7 @@ class CandidateTest {
   private static final int LENGTH = 20;
 
   static List<Candidate> shortList() {
-    return Candidate.shortList(1, Set.of("weighted", "balanced-training", "offset"));
+    return Candidate.shortList(1, Set.of("weighted", "soft", "balanced-training", "offset"));
   }
 
   /** A race may run out of time before the attack nan, so the list itself must withstand it. */
@@ -35,7 +35,7 @@ class CandidateTest {
 
       float[] update =
           Rules.of(
-                  defence.toString().replaceAll("(weighted|balanced-training|offset) ", ""),
+                  defence.toString().replaceAll("(weighted|soft|balanced-training|offset) ", ""),
                   WORKERS,
                   1)
               .aggregate(rows);

@@ -2,9 +2,11 @@ package dev.garrison.experiments.calibration;
 
 import com.google.common.primitives.Doubles;
 import dev.garrison.data.votes.ClaimedCounts;
+import dev.garrison.experiments.SoftBalance;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.LongUnaryOperator;
+import java.util.function.Function;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -25,15 +27,14 @@ public final class PriorShift {
    *     as the logit offset makes it do
    */
   public static double[] of(List<int[]> counts, int f, boolean uniform) {
-    int liars = Math.min(f, (counts.size() - 1) / 2);
+    int liars = liars(counts, f);
     long[] sizes = counts.stream().mapToLong(PriorShift::total).toArray();
     long cap = ClaimedCounts.cap(sizes, liars);
-    double[] actual = shares(counts, size -> Math.min(size, cap), liars);
+    long[] weights = LongStream.of(sizes).map(size -> Math.min(size, cap)).toArray();
+    double[] actual = shares(counts.stream().map(PriorShift::toDoubles).toList(), weights, liars);
     double[] drawn =
-        shares(
-            counts.stream().map(own -> IntStream.of(own).map(Integer::signum).toArray()).toList(),
-            size -> 1,
-            liars);
+        equallyWeighted(
+            counts, own -> IntStream.of(own).mapToDouble(Integer::signum).toArray(), liars);
     return IntStream.range(0, actual.length)
         .mapToDouble(
             k ->
@@ -44,6 +45,25 @@ public final class PriorShift {
   }
 
   /**
+   * Returns the same for soft balancing. Its offsets make all classes equally common, but they
+   * credit a worker with a small share of each class that it lacks. The model takes such a class to
+   * be rarer by the ratio of its share in the batches to that in the offsets.
+   */
+  public static double[] ofSoft(List<int[]> counts, int f) {
+    int liars = liars(counts, f);
+    double[] drawn =
+        equallyWeighted(counts, own -> toDoubles(SoftBalance.turns(own, own.length)), liars);
+    double[] credited = equallyWeighted(counts, SoftBalance::offsetShares, liars);
+    double[] shift = of(counts, f, true);
+    for (int k = 0; k < shift.length; k++) {
+      if (drawn[k] > 0) {
+        shift[k] += StrictMath.log(credited[k] / drawn[k]);
+      }
+    }
+    return shift;
+  }
+
+  /**
    * Returns the shift to the shares of a trusted sample. Each class gets one more example, since it
    * may lack some.
    */
@@ -51,16 +71,31 @@ public final class PriorShift {
     return of(List.of(IntStream.of(counts).map(count -> count + 1).toArray()), 0, true);
   }
 
-  private static double[] shares(List<int[]> counts, LongUnaryOperator weightOfSize, int f) {
-    long[] sizes = counts.stream().mapToLong(PriorShift::total).toArray();
-    long[] weights = LongStream.of(sizes).map(weightOfSize).toArray();
+  private static int liars(List<int[]> counts, int f) {
+    return Math.min(f, (counts.size() - 1) / 2);
+  }
+
+  private static double[] toDoubles(int[] counts) {
+    return IntStream.of(counts).asDoubleStream().toArray();
+  }
+
+  private static double[] equallyWeighted(
+      List<int[]> counts, Function<int[], double[]> amounts, int f) {
+    long[] weights = new long[counts.size()];
+    Arrays.fill(weights, 1);
+    return shares(counts.stream().map(amounts).toList(), weights, f);
+  }
+
+  private static double[] shares(List<double[]> amounts, long[] weights, int f) {
+    double[] sizes =
+        amounts.stream().mapToDouble(own -> Math.max(1, DoubleStream.of(own).sum())).toArray();
     long totalWeight = LongStream.of(weights).sum();
-    double[] shares = new double[counts.get(0).length];
+    double[] shares = new double[amounts.get(0).length];
     double[] own = new double[sizes.length];
     for (int k = 0; k < shares.length; k++) {
       double mean = 0;
       for (int worker = 0; worker < own.length; worker++) {
-        own[worker] = (double) counts.get(worker)[k] / sizes[worker];
+        own[worker] = amounts.get(worker)[k] / sizes[worker];
         mean += own[worker] * weights[worker] / totalWeight;
       }
       Arrays.sort(own);

@@ -14,6 +14,7 @@ import dev.garrison.core.text.Escape;
 import dev.garrison.data.sources.PackedSources;
 import dev.garrison.data.votes.ClaimedCounts;
 import dev.garrison.data.votes.Vote;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
@@ -140,11 +141,11 @@ public final class ShardedExamples implements ShardedDataset, PackedSources.Hold
   }
 
   @Override
-  public BatchStream batches(int[] shards, Seed seed, boolean balanced) {
+  public BatchStream batches(int[] shards, Seed seed, BatchOrder order) {
     WorkerRows rows =
         new WorkerRows(entries(shards).stream().map(shard -> store.open(shard, false)).toList());
-    return balanced
-        ? BalancedRows.batches(manifest.format(), rows, seed)
+    return order == BatchOrder.BALANCED || order == BatchOrder.SOFTLY_BALANCED
+        ? BalancedRows.batches(manifest.format(), rows, seed, order, shape().classes())
         : manifest.format().batches(rows, seed);
   }
 

@@ -1,8 +1,12 @@
 package dev.garrison.experiments.sites;
 
+import com.google.common.primitives.Floats;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ShardedDataset;
+import dev.garrison.experiments.SoftBalance;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
 /** How many examples of each class one worker has. Immutable. */
@@ -32,12 +36,16 @@ public final class ClassCounts {
   }
 
   /**
-   * The logarithm of each class's share of the worker's batches.
-   *
-   * @param balanced whether the worker draws the classes that it has equally often
+   * Returns the logit offsets: the logarithm of each class's share of the worker's batches, which
+   * has a floor under soft balancing.
    */
-  public float[] logShares(boolean balanced) {
-    int[] drawn = balanced ? IntStream.of(counts).map(Integer::signum).toArray() : counts;
+  public float[] logShares(BatchOrder order) {
+    if (order == BatchOrder.SOFTLY_BALANCED) {
+      return Floats.toArray(
+          DoubleStream.of(SoftBalance.offsetShares(counts)).map(StrictMath::log).boxed().toList());
+    }
+    int[] drawn =
+        order == BatchOrder.BALANCED ? IntStream.of(counts).map(Integer::signum).toArray() : counts;
     double total = IntStream.of(drawn).sum();
     float[] logs = new float[drawn.length];
     for (int k = 0; k < logs.length; k++) {
@@ -52,7 +60,16 @@ public final class ClassCounts {
   }
 
   /** The size of a balanced batch, less the repetitions that its small classes force. */
-  public int distinctInBalancedBatch(int size) {
+  public int distinctInBalancedBatch(int size, BatchOrder order) {
+    if (order == BatchOrder.SOFTLY_BALANCED) {
+      int[] turns = SoftBalance.turns(counts, counts.length);
+      double rounds = (double) size / IntStream.of(turns).sum();
+      int repeated =
+          IntStream.range(0, counts.length)
+              .map(k -> Math.max(0, (int) Math.ceil(rounds * turns[k]) - counts[k]))
+              .sum();
+      return Math.max(1, size - repeated);
+    }
     int[] present = IntStream.of(counts).filter(count -> count > 0).sorted().toArray();
     // At worst, the smallest classes get the slots that remain
     return IntStream.range(0, present.length)

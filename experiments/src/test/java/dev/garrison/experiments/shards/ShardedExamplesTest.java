@@ -303,7 +303,7 @@ class ShardedExamplesTest {
       all.fill(0, expected);
       own.fill(1, streamed);
       assertEquals(labels(expected), labels(streamed));
-      try (BatchStream balanced = data.batches(new int[] {0}, new Seed(1), true)) {
+      try (BatchStream balanced = data.batches(new int[] {0}, new Seed(1), BatchOrder.BALANCED)) {
         balanced.read(2, streamed);
         assertEquals(labels(expected), labels(streamed));
       }

@@ -45,13 +45,12 @@ final class PartitionOptions {
               ValidationSplit.class,
               PluginSpec.of("validation-split").set("share", share.get().toString()));
     }
-    boolean balanced = Flags.CLASS_WEIGHTS.unusual(options).isPresent();
-    if (balanced && spec.name().equals(Tensors.NAME)) {
+    if (Flags.CLASS_WEIGHTS.unusual(options).isPresent() && spec.name().equals(Tensors.NAME)) {
       throw Flags.CLASS_WEIGHTS.refusal(
           "each site draws its own batches; leave it out, and use garrison.torch.balanced_sampler there");
     }
     // Sites have no partition, and get a stage instead
-    return balanced && !spec.name().equals("sites")
+    return Flags.balancesFully(options) && !spec.name().equals("sites")
         ? wrap(spec, ClassBalanced.class, PluginSpec.of("class-balanced"))
         : spec;
   }

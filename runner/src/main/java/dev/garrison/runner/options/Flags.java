@@ -75,6 +75,9 @@ public final class Flags {
   /** The value of {@link #CLASS_WEIGHTS} whose balancing is undone in the model's probabilities. */
   public static final String BALANCED_TRAINING = "balanced-training";
 
+  /** The value that balances softly, adds a bounded logit offset, and undoes both. */
+  public static final String SOFT_BALANCING = "soft";
+
   public static final RunOption<String> SOURCE =
       METHOD
           .text(
@@ -87,8 +90,8 @@ public final class Flags {
       METHOD
           .choice(
               "class-weights",
-              "balanced|balanced-training|none",
-              "balanced: all classes count the same, since each worker draws them equally often; balanced-training: the same, but undone in scores, predictions and exports")
+              "soft|balanced|balanced-training|none",
+              "balanced: all classes count the same, since each worker draws them equally often; balanced-training: the same, but undone in scores, predictions and exports; soft: like balanced-training, but a class of few examples is drawn less, and a bounded logit offset makes up for it")
           .orElse("none")
           .in(Scope.RESOLVED)
           // Other experiments have the balancing itself in their partition
@@ -97,7 +100,7 @@ public final class Flags {
                   Flags.SCHEMA.isGiven(run.given)
                           || EXPERIMENT.get(run.given).name().equals("sites")
                       ? option.unusual(run.given)
-                      : option.unusual(run.given).filter(BALANCED_TRAINING::equals))
+                      : option.unusual(run.given).filter(mode -> !mode.equals("balanced")))
           .refusedWith(Circumstance.PRIVACY, "draws rare examples more often");
 
   public static final RunOption<Boolean> LOGIT_OFFSET =
@@ -693,7 +696,17 @@ public final class Flags {
 
   /** Returns whether a run balances its classes only for training. */
   public static boolean undoesBalancing(OptionValues options) {
-    return CLASS_WEIGHTS.get(options).equals(BALANCED_TRAINING);
+    return CLASS_WEIGHTS.get(options).equals(BALANCED_TRAINING) || balancesSoftly(options);
+  }
+
+  /** Returns whether a run balances softly, which stages do and no partition. */
+  public static boolean balancesSoftly(OptionValues options) {
+    return CLASS_WEIGHTS.get(options).equals(SOFT_BALANCING);
+  }
+
+  /** Returns whether a run's options make each worker draw its classes equally often. */
+  public static boolean balancesFully(OptionValues options) {
+    return CLASS_WEIGHTS.unusual(options).isPresent() && !balancesSoftly(options);
   }
 
   /** In the order of the help. */

@@ -2,15 +2,16 @@ package dev.garrison.runner.recommendation;
 
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.DataShape;
-import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.Model;
 import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.StandardArguments;
+import dev.garrison.experiments.objectives.CrossEntropy;
 import dev.garrison.experiments.partitions.AllExamples;
 import dev.garrison.experiments.partitions.ClassBalanced;
 import dev.garrison.experiments.partitions.Holdout;
@@ -20,8 +21,6 @@ import dev.garrison.experiments.partitions.ValidationSplit;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.experiments.tensors.Tensors;
 import dev.garrison.experiments.traits.Graphless;
-import dev.garrison.runner.config.WorkerRoles;
-import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.Flags;
 import java.util.List;
 import java.util.Optional;
@@ -76,12 +75,14 @@ final class ClassChoice {
     } else if (experiment instanceof Federated
         || (partition.isPresent()
             && (order == BatchOrder.SHUFFLED || order == BatchOrder.BALANCED))) {
-      run.choose(Flags.CLASS_WEIGHTS, Flags.BALANCED_TRAINING);
-      allowForMissingClasses(run);
+      run.choose(
+          Flags.CLASS_WEIGHTS,
+          suitsSoftBalancing(run) ? Flags.SOFT_BALANCING : Flags.BALANCED_TRAINING);
+      warnOfWorkersWithFewClasses(run);
       run.notes.add(
           run.isOpen(Flags.CLASS_WEIGHTS) || Flags.undoesBalancing(run.given)
               ? "the workers' data may differ, so their classes are balanced in training, and the probabilities are corrected to the true class shares; --class-weights balanced favours rare classes in predictions too, and none turns balancing off"
-              : "with --class-weights balanced, predicted probabilities are those of equally common classes; balanced-training corrects them");
+              : "with --class-weights balanced, predicted probabilities are those of equally common classes; soft corrects them");
     } else if (order != BatchOrder.BALANCED) {
       run.warnings.add(
           "this experiment draws its own batches, so "
@@ -128,29 +129,29 @@ final class ClassChoice {
         && (inner == null || isEven(PluginSpec.parse(inner)));
   }
 
-  /** The offset makes a worker tell only its own classes apart, which harms if it has very few. */
-  private static void allowForMissingClasses(Choices run) {
+  /** Soft balancing brings its own offset, so it must not replace a user's offset or order. */
+  private static boolean suitsSoftBalancing(Choices run) {
+    Experiment experiment = run.experiment();
+    Model model = experiment.model();
+    return !Flags.LOGIT_OFFSET.isGiven(run.given)
+        && experiment.partition().order() == BatchOrder.SHUFFLED
+        && !(model instanceof ModelWithGradient)
+        && model.objective(experiment.train().shape()) instanceof CrossEntropy;
+  }
+
+  private static void warnOfWorkersWithFewClasses(Choices run) {
     Dataset data = run.experiment().train();
-    WorkerRoles roles = run.config.population();
-    List<Long> classes =
+    int workers = run.config.population().workers();
+    int few = Math.min(2, data.shape().classes() - 1);
+    long narrow =
         run.shares(data).orElse(List.of()).stream()
-            .map(shard -> IntStream.of(shard).mapToDouble(data::target).distinct().count())
-            .toList();
-    long lacking = classes.stream().filter(count -> count < data.shape().classes()).count();
-    if (lacking > roles.workers() / 2) {
-      run.notes.add(
-          "%d of the %d workers lack a class; under such skew, balancing can cost several points of accuracy even without an attack, but the rule loses far more without it; a run with --aggregator average and a tuned --lr shows the price"
-              .formatted(lacking, roles.workers()));
-    }
-    if (lacking <= roles.declared()) {
-      return;
-    }
-    if (classes.stream().filter(count -> count < 3).count() > roles.workers() / 2) {
+            .filter(
+                shard -> IntStream.of(shard).mapToDouble(data::target).distinct().count() <= few)
+            .count();
+    if (narrow > workers / 2) {
       run.warnings.add(
-          "%d of the %d workers lack a class, and most have only one or two, so no defence is known to be both safe and accurate; mix their data, or compare defences with garrison advise"
-              .formatted(lacking, roles.workers()));
-    } else if (!(run.experiment().model() instanceof ModelWithGradient)) {
-      run.choose(new DefenceSpec(OptionValues.none().with(Flags.LOGIT_OFFSET.name(), List.of())));
+          "%d of the %d workers lack a class and have only one or two, so no defence is known to be both safe and accurate; mix their data, or compare defences with garrison advise"
+              .formatted(narrow, workers));
     }
   }
 }

@@ -14,6 +14,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Weight;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trials.TrialRun;
 import dev.garrison.runner.weights.StartingPoint;
@@ -75,7 +76,9 @@ final class GradientProbe implements AutoCloseable {
     heldOut = samplers(data, order, count, row -> row % HOLD_OUT_EVERY == 1);
     List<int[]> kept =
         all.stream().map(share -> select(share, row -> row % HOLD_OUT_EVERY != 1)).toList();
-    training = new TrialData(start.experiment(), data, kept, order);
+    // Soft balancing comes with the trial's options
+    boolean soft = Flags.balancesSoftly(run.given.with(run.chosen()));
+    training = new TrialData(start.experiment(), data, kept, soft ? BatchOrder.SHUFFLED : order);
     batch = new Batch(data.shape(), start.experiment().batchSize());
     computer = start.replica().lane(batch.size());
     gradient = new float[start.replica().dimension()];

@@ -2,6 +2,7 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.Assignment;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
@@ -39,8 +40,9 @@ import java.util.stream.IntStream;
 import org.apache.logging.log4j.LogManager;
 
 /**
- * Decides how a run undoes {@code --class-weights balanced-training}. Training never sees the
- * shift, which is added to each model that is scored, exported or delivered. Not thread-safe.
+ * Decides how a run undoes {@code --class-weights soft} or {@code balanced-training}. Training
+ * never sees the shift, which is added to each model that is scored, exported or delivered. Not
+ * thread-safe.
  */
 final class ClassCorrection {
   /**
@@ -121,7 +123,7 @@ final class ClassCorrection {
     int liars = isDealt(parts) ? 0 : parts.config().population().declared();
     return corrected(
         parts,
-        bias.get().shift(PriorShift.of(counts, liars, hasOffset(parts))),
+        bias.get().shift(ClassBalance.priorShift(parts.config().options(), counts, liars)),
         "corrected to the class shares of the workers' training examples");
   }
 
@@ -168,7 +170,9 @@ final class ClassCorrection {
                   new OutputBias(PackedModels.start(id, values) + bias.start(), bias.size());
               byStart.putAll(
                   packed
-                      .shift(PriorShift.of(List.of(counts(parts, own)), 0, hasOffset(parts)))
+                      .shift(
+                          ClassBalance.priorShift(
+                              parts.config().options(), List.of(counts(parts, own)), 0))
                       .byStart());
             });
     return corrected(
@@ -185,10 +189,6 @@ final class ClassCorrection {
 
   private static int[] counts(TrainerParts parts, Assignment worker) {
     return new ClassCounts(parts.experiment().train(), IntStream.of(worker.shard())).toArray();
-  }
-
-  private static boolean hasOffset(TrainerParts parts) {
-    return Flags.LOGIT_OFFSET.isGiven(parts.config().options());
   }
 
   /**
@@ -215,29 +215,28 @@ final class ClassCorrection {
    *
    * @param claims of each seat's holder; empty for one that has not returned since a resume
    * @param liars the number of sites whose claims may be false
-   * @param offset whether the run trains with the logit offset
    */
   private record SiteShares(
       Supplier<List<Optional<int[]>>> claims,
       OutputBias bias,
       int classes,
       int liars,
-      boolean offset) {
+      OptionValues options) {
 
     /** Counts the examples of rehearsed sites, and has real ones tell their counts as they join. */
     static SiteShares of(TrainerParts parts, Federated sites, OutputBias bias) {
       int classes = sites.schema().shape().classes();
       int liars = parts.config().population().declared();
-      boolean offset = Flags.LOGIT_OFFSET.isGiven(parts.config().options());
+      OptionValues options = parts.config().options();
       if (parts.transport() instanceof SiteTransport real) {
         real.requireClassCounts();
-        return new SiteShares(real::classCounts, bias, classes, liars, offset);
+        return new SiteShares(real::classCounts, bias, classes, liars, options);
       }
       List<Optional<int[]>> counts =
           sites.rehearsed().stream()
               .map(site -> Optional.of(ClassCounts.of(site.train()).toArray()))
               .toList();
-      return new SiteShares(() -> counts, bias, classes, liars, offset);
+      return new SiteShares(() -> counts, bias, classes, liars, options);
     }
 
     /**
@@ -249,7 +248,7 @@ final class ClassCorrection {
       if (counts.isEmpty() || (!earlier.isEmpty() && all.stream().anyMatch(Optional::isEmpty))) {
         return earlier;
       }
-      return bias.shift(PriorShift.of(counts, liars, offset));
+      return bias.shift(ClassBalance.priorShift(options, counts, liars));
     }
 
     private boolean isPossible(int[] counts) {

@@ -65,8 +65,7 @@ public final class ExperimentObject implements Experiment {
             .unusual(options)
             .map(share -> ValidationSplit.around(own, share))
             .orElse(own);
-    Partition partition =
-        Flags.CLASS_WEIGHTS.unusual(options).isPresent() ? ClassBalanced.around(split) : split;
+    Partition partition = Flags.balancesFully(options) ? ClassBalanced.around(split) : split;
     return partition.equals(own)
         ? experiment
         : new RebatchedExperiment(experiment, experiment.batchSize(), partition);

@@ -163,8 +163,7 @@ public final class SourceTrials {
   /** Leaves out any partition for validation, since the trial holds its own rows out. */
   private static Partition partition(Task task) {
     Partition rows = task.pooled() ? new Unsuspected() : new BySource(false, task.checked());
-    boolean balanced = Flags.CLASS_WEIGHTS.unusual(task.run().options()).isPresent();
-    return balanced ? ClassBalanced.around(rows) : rows;
+    return Flags.balancesFully(task.run().options()) ? ClassBalanced.around(rows) : rows;
   }
 
   private Answers answers(Task task, Experiment whole) {

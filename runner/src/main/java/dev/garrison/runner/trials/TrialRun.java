@@ -20,7 +20,6 @@ import dev.garrison.experiments.ModelFailure;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.experiments.calibration.OutputBias;
-import dev.garrison.experiments.calibration.PriorShift;
 import dev.garrison.experiments.sites.ClassCounts;
 import dev.garrison.experiments.validation.Answers;
 import dev.garrison.results.scores.Scores;
@@ -38,6 +37,7 @@ import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.parts.ClassBalance;
 import dev.garrison.runner.trainers.server.AsynchronousTrainer;
 import dev.garrison.runner.trainers.server.ParameterServerTrainer;
 import dev.garrison.runner.transport.InProcess;
@@ -339,8 +339,7 @@ public record TrialRun(OptionValues options) {
             .map(own -> new ClassCounts(train, IntStream.of(own.shard())).toArray())
             .toList();
     int f = parts.config().population().declared();
-    double[] logits =
-        PriorShift.of(counts, f, Flags.LOGIT_OFFSET.isGiven(parts.config().options()));
+    double[] logits = ClassBalance.priorShift(parts.config().options(), counts, f);
     return OutputBias.find(parts.experiment(), parts.replica())
         .map(bias -> bias.shift(logits))
         .orElse(BiasShift.NONE);

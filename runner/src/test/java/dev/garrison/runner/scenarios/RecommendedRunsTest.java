@@ -81,8 +81,9 @@ class RecommendedRunsTest {
       textBlock =
           """
       --seed 1 | --pre-aggregators clipping,threshold:0.23 winsorize --aggregator caf --worker-momentum 0.9 --look-ahead auto --optimizer sgdw,weight-decay:0.0012,undecayed:10 --learning-rate polynomial,initial-rate:7.7,end-rate:0,decay-step:60 | class-weights
-      --partition dirichlet,alpha:5 | --class-weights balanced-training | offset
-      --partition dirichlet,alpha:0.2 | --logit-offset | warn
+      --partition dirichlet,alpha:5 | --class-weights soft | offset
+      --partition dirichlet,alpha:0.2 | --class-weights soft | warn
+      --partition dirichlet,alpha:5 --logit-offset | --class-weights balanced-training | weights soft
       --partition dirichlet,alpha:5 --class-weights none | caf | balanced
       --validation-share 0.1 | caf | balanced
       --pre-aggregators nnm --worker-momentum 0.5 | --worker-clip 1 | winsorize
@@ -151,10 +152,12 @@ class RecommendedRunsTest {
   }
 
   @Test
-  void onlyStrongSkewGetsANoteOnThePriceOfBalancing() {
-    String command = DIGITS + "--max-step 1 --partition dirichlet,alpha:";
-    assertTrue(train(command + "0.1", "-").out().contains("balancing can cost"));
-    assertFalse(train(command + "5", "-").out().contains("balancing can cost"));
+  void aRunThatBalancedFullyResumesSo() throws IOException {
+    String command = BLOBS + "--partition dirichlet,alpha:1 --lr fixed,initial-rate:0.1 ";
+    String full = command + "--class-weights balanced-training --logit-offset ";
+    train(full + "--max-step 4", "run");
+    assertEquals(
+        checksum(full + "--max-step 9", "whole"), checksum(command + "--until-step 9", "run"));
   }
 
   @Test

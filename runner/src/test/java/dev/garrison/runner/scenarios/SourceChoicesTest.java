@@ -424,6 +424,6 @@ class SourceChoicesTest {
           double b = Math.sin(0.9 * y) + 0.2 * random.nextGaussian();
           return String.format(Locale.ROOT, "s%d,%.3f,%.3f,c%d", row % 7, a, b, y);
         });
-    assertHas(choices(CLASSES + " --f 2"), "--class-weights balanced-training");
+    assertHas(choices(CLASSES + " --f 2"), "--class-weights soft");
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.io.Closer;
 import dev.garrison.cluster.update.Privacy;
 import dev.garrison.cluster.wire.proto.Work;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.privacy.ClassWeights;
 import dev.garrison.experiments.privacy.PrivacyBudget;
@@ -181,7 +182,9 @@ final class Consent {
    */
   void checkBalancing(OfferedTask offer, Dataset train) {
     if (offer.update().balancesClasses() && !onlyEvaluates()) {
-      int distinct = ClassCounts.of(train).distinctInBalancedBatch(offer.task().getBatchSize());
+      BatchOrder order = offer.update().order(BatchOrder.SHUFFLED);
+      int distinct =
+          ClassCounts.of(train).distinctInBalancedBatch(offer.task().getBatchSize(), order);
       if (distinct < limits.get(Limit.MIN_BATCH)) {
         throw new UserException(
             "a batch with balanced classes has only %s different examples, and this site demands --min-batch %s; ask for a larger --batch-size or for --logit-offset instead, or lower the limit"

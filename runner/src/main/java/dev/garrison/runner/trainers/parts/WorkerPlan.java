@@ -20,6 +20,7 @@ import dev.garrison.cluster.LogicalWorker;
 import dev.garrison.cluster.LogicalWorkers;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.attack.LocalAttacks;
+import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.core.Bindings;
@@ -400,15 +401,20 @@ public final class WorkerPlan implements StepsPerEpoch {
    * Builds workers that each compute at a model of their own, in this process.
    *
    * @param how {@link #settings}, or a variation of them, which gets only the stages that it
-   *     describes
+   *     describes, and those that balance classes
    * @param here selects the workers
    * @param replay number of steps after which they start again with step 0; empty for never
    */
   @SuppressWarnings("ReferenceEquality") // A variation may happen to equal the settings
   public LocalTraining training(WorkerSettings how, IntPredicate here, OptionalInt replay) {
+    UpdateSpec stages =
+        how == settings
+            ? update
+            : UpdateSpec.of(how.clip(), how.momentum(), ChosenCodec.FLOAT32.spec())
+                .with(ClassBalance.stages(parts));
     return training(
         LogicalWorkers.build(
-            how == settings ? update.providedBy(parts.registry()) : parts.registry(),
+            stages.providedBy(parts.registry()),
             parts.experiment(),
             how,
             parts.replica().dimension(),
