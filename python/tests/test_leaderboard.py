@@ -41,6 +41,8 @@ def test_a_median_that_sees_the_server_scores_like_the_bundled_one():
     garrison.leaderboard("median", results="bundled", quick=True)
 
     assert row["defence"] == "by_layer (trusted data)"
+    assert set(row["broken"].split()) <= {"skewed", "mixed", "table", "crowd"}
+    assert isinstance(row["skewed"], float)
     assert {"dense1/kernel": (784, 10), "dense1/bias": (10,)} in layouts
     for own, bundled in zip(measurements("own"), measurements("bundled"), strict=True):
         assert own["rate"] == bundled["rate"]

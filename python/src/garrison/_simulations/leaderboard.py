@@ -33,7 +33,8 @@ def leaderboard(
 ) -> list[dict[str, Any]]:
     """Ranks a rule, or tries an attack on the leaders, as `garrison reproduce leaderboard` does.
 
-    It prints the table, and returns its rows. A ranking has the best first. It needs no PyTorch.
+    It prints the table, and returns its rows. A ranking has the best first, and its column
+    `broken` names the settings in which no rate beats a constant answer. It needs no PyTorch.
 
     Args:
         aggregator: A function or object, or a list of pre-aggregators and a rule, as for `Rule`.
@@ -63,7 +64,7 @@ def leaderboard(
         Program(words).run(partial(_answer, functions))
     ranking = "quick.csv" if quick else "leaderboard.csv"
     table = ranking if attack is None else "attack.csv"
-    return csv_rows(folder / table, texts=("defence", "ranks"))
+    return csv_rows(folder / table, texts=("defence", "ranks", "broken"))
 
 
 def _rule_words(aggregator: Any, functions: Functions) -> list[str]:

@@ -2,6 +2,8 @@ package dev.garrison.compare.leaderboard;
 
 import static java.util.Comparator.comparingDouble;
 
+import dev.garrison.compare.leaderboard.Measurement.Constant;
+import dev.garrison.compare.leaderboard.Measurement.Unattacked;
 import dev.garrison.compare.leaderboard.RateSearch.Candidate;
 import dev.garrison.compare.options.HeldOut;
 import dev.garrison.compare.options.StandardAttacks;
@@ -11,6 +13,8 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.results.scores.Metric;
+import dev.garrison.results.scores.Scores;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Training;
@@ -20,15 +24,30 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /**
- * Makes the runs of one defence in one setting, in this process. It tunes the rate on validation
- * examples. Then the first seed meets every attack, and the others meet the worst ones so far.
+ * Makes the runs of one defence in one setting, in this process. It tunes two rates on validation
+ * examples: one for the worst attack, and one for no attack. Then the first seed meets every
+ * attack, and the others meet the worst ones so far.
  */
-record CellRuns(CellJob job, PluginRegistry registry, StopSignal stop) {
+final class CellRuns {
   private static final int REPEATED_ATTACKS = 3;
   private static final String VALIDATION_SHARE = "0.1";
+
+  private final CellJob job;
+  private final PluginRegistry registry;
+  private final StopSignal stop;
+
+  /** The greatest accuracies of a constant answer that the runs have reported. */
+  private double testConstant;
+
+  private double tuningConstant;
+
+  CellRuns(CellJob job, PluginRegistry registry, StopSignal stop) {
+    this.job = job;
+    this.registry = registry;
+    this.stop = stop;
+  }
 
   /**
    * Returns a measurement for each seed, or the reason why the defence refuses the setting.
@@ -44,19 +63,29 @@ record CellRuns(CellJob job, PluginRegistry registry, StopSignal stop) {
           new Results.Refusal(job.defence(), job.setting(), refused.getMessage());
       return Results.measuredHere(Protocol.VERSION, List.of(), List.of(refusal));
     }
-    Optional<Candidate> tuned =
-        job.rates().size() > 1
-            ? Optional.of(new RateSearch(job.attacks(), this::validate).best(job.rates()))
-            : Optional.empty();
+    Optional<Candidate> tuned = Optional.empty();
+    Optional<Double> cleanRate = Optional.empty();
+    if (job.rates().size() > 1) {
+      RateSearch search = new RateSearch(job.attacks(), this::validate);
+      tuned = Optional.of(search.best(job.rates()));
+      cleanRate = Optional.of(search.bestWithoutAttack(job.rates()));
+    }
     Optional<Double> rate = tuned.map(Candidate::rate).or(() -> anyRate);
     List<Measurement> measurements = new ArrayList<>();
     List<String> attacks = job.attacks();
     for (long seed : job.seeds()) {
-      List<Measurement.Run> runs =
-          Stream.concat(Stream.of(Measurement.CLEAN), attacks.stream())
-              .flatMap(attack -> test(rate, attack, seed).stream())
-              .toList();
-      Measurement measured = Measurement.of(job, rate, tuned.map(Candidate::worst), seed, runs);
+      Measurement.Run clean = test(rate, Measurement.CLEAN, seed).orElseThrow();
+      List<Measurement.Run> runs = new ArrayList<>(List.of(clean));
+      attacks.forEach(attack -> test(rate, attack, seed).ifPresent(runs::add));
+      Optional<Unattacked> unattacked = Optional.empty();
+      if (cleanRate.isPresent()) {
+        Measurement.Run best =
+            cleanRate.equals(rate) ? clean : test(cleanRate, Measurement.CLEAN, seed).orElseThrow();
+        unattacked = Optional.of(new Unattacked(cleanRate.get(), best.accuracy()));
+      }
+      Constant constant = new Constant(testConstant, tuningConstant);
+      Measurement measured =
+          Measurement.of(job, rate, tuned.map(Candidate::worst), seed, runs, unattacked, constant);
       measurements.add(measured);
       attacks = worstAttacks(measured, tuned);
     }
@@ -106,6 +135,10 @@ record CellRuns(CellJob job, PluginRegistry registry, StopSignal stop) {
     Map<String, Double> scores;
     try (Training training = prepare(run)) {
       scores = SweepWorker.score(training).scores();
+      if (!scores.isEmpty() && !stop.isAsked()) {
+        testConstant = Math.max(testConstant, constant(training.scorecard().test()));
+        tuningConstant = Math.max(tuningConstant, constant(training.scorecard().validation()));
+      }
     }
     if (stop.isAsked()) {
       throw new CancellationException();
@@ -113,6 +146,10 @@ record CellRuns(CellJob job, PluginRegistry registry, StopSignal stop) {
     boolean silenced =
         attack.equals(Protocol.SILENT) && scores.containsKey(StoredRun.Result.SKIPPED_MOST);
     return silenced ? Optional.empty() : Optional.of(scores);
+  }
+
+  private static double constant(Optional<Scores> scores) {
+    return scores.isPresent() ? scores.get().baseline(Metric.ACCURACY).orElse(0) : 0;
   }
 
   private Training prepare(OptionValues run) {

@@ -22,7 +22,8 @@ final class LeaderboardCommand {
       "The column worst is the mean of the settings' accuracies under their worst attacks, in"
           + " percent, and sd is its standard deviation over the seeds. A row's ranks reach as far"
           + " as a paired test leaves open. The scores are upper bounds, since another attack may"
-          + " do more harm.";
+          + " do more harm. In a broken cell, no rate beats a constant answer. The column clean is"
+          + " measured at the rates that are best without an attack.";
 
   private static final String CHALLENGE_LEGEND =
       "The columns standard and yours are the mean accuracies, in percent, under the worst"
@@ -72,9 +73,8 @@ final class LeaderboardCommand {
       }
     }
     notes.add("Each attack's accuracy is in %s.".formatted(options.folder().resolve(Results.FILE)));
-    TextTable table = RankingTable.of(ranking);
-    output.print(table, notes);
-    output.write(table, LeaderboardFigure.of(ranking));
+    output.print(RankingTable.of(ranking), notes);
+    output.write(RankingTable.numbers(ranking), LeaderboardFigure.of(ranking));
   }
 
   /** Sets the user's attack against the leading defences. The quick form takes only the first. */

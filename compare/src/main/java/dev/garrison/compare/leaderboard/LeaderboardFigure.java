@@ -19,6 +19,7 @@ import org.jfree.chart.plot.PlotOrientation;
 import org.jfree.chart.renderer.category.LineAndShapeRenderer;
 import org.jfree.chart.ui.Layer;
 import org.jfree.chart.ui.RectangleInsets;
+import org.jfree.chart.util.ShapeUtils;
 import org.jfree.data.category.DefaultCategoryDataset;
 
 /** Draws a ranking as a dot plot, with a panel for each setting. */
@@ -35,6 +36,7 @@ record LeaderboardFigure(List<Standing> ranking, List<String> settings) {
 
   private static final String CLEAN = "without an attack";
   private static final String WORST = "under the worst attack";
+  private static final String BROKEN = "broken: no rate beats a constant answer";
 
   static LeaderboardFigure of(Ranking ranking) {
     return new LeaderboardFigure(ranking.rows(), ranking.settings());
@@ -69,11 +71,14 @@ record LeaderboardFigure(List<Standing> ranking, List<String> settings) {
         ranking.stream().filter(row -> row.settings().contains(setting)).toList();
     DefaultCategoryDataset dots = new DefaultCategoryDataset();
     // A row that refuses the setting keeps its place, and has no dots
-    ranking.forEach(row -> dots.addValue(null, CLEAN, RankingTable.name(row)));
+    for (String series : List.of(CLEAN, WORST, BROKEN)) {
+      ranking.forEach(row -> dots.addValue(null, series, RankingTable.name(row)));
+    }
     for (Standing row : measured) {
       String name = RankingTable.name(row);
       dots.addValue(100 * row.in(setting).clean(), CLEAN, name);
-      dots.addValue(100 * row.in(setting).worst(), WORST, name);
+      String series = row.broken().contains(setting) ? BROKEN : WORST;
+      dots.addValue(100 * row.in(setting).worst(), series, name);
     }
     NumberAxis axis = new NumberAxis(setting);
     axis.setLabelFont(TEXT.deriveFont(Font.BOLD, 13));
@@ -107,6 +112,8 @@ record LeaderboardFigure(List<Standing> ranking, List<String> settings) {
     renderer.setSeriesShapesFilled(0, false);
     renderer.setSeriesShape(1, DOT);
     renderer.setSeriesPaint(1, Look.colour(0));
+    renderer.setSeriesShape(2, ShapeUtils.createDiagonalCross(3, 0.7f));
+    renderer.setSeriesPaint(2, Look.colour(1));
     return renderer;
   }
 }

@@ -20,6 +20,8 @@ import java.util.TreeMap;
  * @param accuracy the final test accuracy under each attack; 0 if the model diverged
  * @param success that of each backdoor, which only stored results of version 1 have
  * @param millis the defence's time per step, in its fastest run with all proposals; 0 if unknown
+ * @param unattacked null without tuning, and before format 3
+ * @param constant null before format 3
  */
 record Measurement(
     String defence,
@@ -30,7 +32,9 @@ record Measurement(
     long seed,
     Map<String, Double> accuracy,
     Map<String, Double> success,
-    double millis) {
+    double millis,
+    @Json.Default Unattacked unattacked,
+    @Json.Default Constant constant) {
   static final String CLEAN = "none";
 
   /** These attacks leave a rule fewer proposals, and so less work. */
@@ -44,9 +48,34 @@ record Measurement(
    */
   record Run(String attack, double accuracy, double millis) {}
 
+  /** The rate that tuning found best without an attack, and the clean run's test accuracy there. */
+  record Unattacked(double rate, double accuracy) {
+    Unattacked {
+      accuracy = rounded(accuracy);
+    }
+  }
+
+  /**
+   * The accuracies of the best constant answer; 0 where no run was scored.
+   *
+   * @param tuning that on the validation examples
+   */
+  record Constant(double test, double tuning) {
+    Constant {
+      test = rounded(test);
+      tuning = rounded(tuning);
+    }
+  }
+
   /** Summarizes the runs of one seed. */
   static Measurement of(
-      CellJob job, Optional<Double> rate, Optional<Double> tuned, long seed, List<Run> runs) {
+      CellJob job,
+      Optional<Double> rate,
+      Optional<Double> tuned,
+      long seed,
+      List<Run> runs,
+      Optional<Unattacked> unattacked,
+      Constant constant) {
     SortedMap<String, Double> accuracy = new TreeMap<>();
     for (Run run : runs) {
       accuracy.put(run.attack(), rounded(run.accuracy()));
@@ -67,7 +96,9 @@ record Measurement(
         seed,
         accuracy,
         Map.of(),
-        rounded(millis));
+        rounded(millis),
+        unattacked.orElse(null),
+        constant);
   }
 
   private static double rounded(double value) {
@@ -78,7 +109,8 @@ record Measurement(
     return Collections.min(accuracy.values());
   }
 
+  /** Returns the accuracy without an attack, at the rate that is best for that if it is known. */
   double clean() {
-    return accuracy.get(CLEAN);
+    return unattacked == null ? accuracy.get(CLEAN) : unattacked.accuracy();
   }
 }

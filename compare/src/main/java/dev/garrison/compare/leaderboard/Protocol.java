@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * The runs by which the leaderboard judges every defence. Any change to {@link #standard} or to the
- * standard attacks needs a new version, since results are then unrelated.
+ * The runs by which the leaderboard judges every defence. Any change to its settings needs a new
+ * version, since results are then unrelated. New standard attacks need only a new measurement.
  *
  * @param attacks those on the accuracy; the most harmful should come first, which shortens tuning
  * @param rates the peak learning rates that tuning chooses from

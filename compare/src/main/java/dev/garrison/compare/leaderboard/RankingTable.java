@@ -11,14 +11,43 @@ final class RankingTable {
   private static final double TUNING_GAP = 0.05;
 
   private static final String NONE = "";
+  private static final String BROKEN = "broken";
 
   private RankingTable() {}
 
+  /** Returns the table for readers, in which a broken cell says so. */
   static TextTable of(Ranking ranking) {
+    List<List<String>> rows = new ArrayList<>();
+    List<String> columns = columns(ranking);
+    for (Standing row : ranking.rows()) {
+      List<String> cells = row(ranking, row);
+      for (String setting : row.broken()) {
+        int column = columns.indexOf(setting);
+        cells.set(column, cells.get(column) + " " + BROKEN);
+      }
+      rows.add(cells);
+    }
+    return new TextTable(columns, rows);
+  }
+
+  /** Returns the table for programs, whose last column names a row's broken settings. */
+  static TextTable numbers(Ranking ranking) {
+    List<List<String>> rows = new ArrayList<>();
+    for (Standing row : ranking.rows()) {
+      List<String> cells = row(ranking, row);
+      cells.add(String.join(" ", row.broken()));
+      rows.add(cells);
+    }
+    List<String> columns = columns(ranking);
+    columns.add(BROKEN);
+    return new TextTable(columns, rows);
+  }
+
+  private static List<String> columns(Ranking ranking) {
     List<String> columns = new ArrayList<>(List.of("ranks", "defence", "worst", "sd"));
     columns.addAll(ranking.settings());
     columns.addAll(List.of("clean", "ms"));
-    return new TextTable(columns, ranking.rows().stream().map(row -> row(ranking, row)).toList());
+    return columns;
   }
 
   private static List<String> row(Ranking ranking, Standing row) {
@@ -70,11 +99,17 @@ final class RankingTable {
     return tied.isEmpty() ? place + "." : place + ", and ties with: " + String.join("; ", tied);
   }
 
-  /** Returns a sentence on a row's rate and worst attack in one setting. */
+  /** Returns sentences on a row's rates and worst attack in one setting. */
   static String weakness(Standing row, String setting) {
     Standing part = row.in(setting);
-    return "In %s, its tuned rate is %s, and its worst attack is %s."
-        .formatted(setting, part.measurements().get(0).rate(), part.worstAttack());
+    Measurement first = part.measurements().get(0);
+    String attacked =
+        "In %s, its tuned rate is %s, and its worst attack is %s."
+            .formatted(setting, first.rate(), part.worstAttack());
+    return first.unattacked() == null
+        ? attacked
+        : "%s Without an attack, it reaches %s at the rate %s."
+            .formatted(attacked, percent(part.clean()), first.unattacked().rate());
   }
 
   static String percent(double share) {

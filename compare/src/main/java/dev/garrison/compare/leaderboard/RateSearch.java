@@ -15,6 +15,7 @@ import java.util.Optional;
  * <p>A rate is judged by a clean run and by every attack on one seed, and by its two worst attacks
  * on a second seed. The worst accuracy so far bounds a rate's result from above. So only the rate
  * that leads gets another run, and the first leader that has had all its runs is the best of all.
+ * The best rate without an attack is found in the same way, by the clean runs of both seeds.
  */
 final class RateSearch {
   static final long FIRST_SEED = 1;
@@ -55,6 +56,9 @@ final class RateSearch {
   /** The attack that last lowered a bound comes first, since it will probably lower others too. */
   private final List<String> order;
 
+  /** Each rate's clean accuracy on the first seed, which both searches need. */
+  private final Map<Double, Double> cleanRuns = new HashMap<>();
+
   RateSearch(List<String> attacks, Validation validation) {
     this.validation = validation;
     this.attacks = List.copyOf(attacks);
@@ -74,9 +78,25 @@ final class RateSearch {
     }
   }
 
+  /** Returns the rate whose worse seed is best without an attack; among equal ones, the first. */
+  double bestWithoutAttack(List<Double> rates) {
+    List<Candidate> candidates = rates.stream().map(this::withCleanRun).toList();
+    while (true) {
+      Candidate leader = Collections.max(candidates, comparingDouble(Candidate::worst));
+      if (!leader.second().isEmpty()) {
+        return leader.rate();
+      }
+      double accuracy = validation.accuracy(leader.rate(), Measurement.CLEAN, SECOND_SEED);
+      leader.second().put(Measurement.CLEAN, accuracy);
+    }
+  }
+
   private Candidate withCleanRun(double rate) {
+    double accuracy =
+        cleanRuns.computeIfAbsent(
+            rate, key -> validation.accuracy(rate, Measurement.CLEAN, FIRST_SEED));
     Map<String, Double> first = new HashMap<>();
-    first.put(Measurement.CLEAN, validation.accuracy(rate, Measurement.CLEAN, FIRST_SEED));
+    first.put(Measurement.CLEAN, accuracy);
     return new Candidate(rate, first, new HashMap<>());
   }
 

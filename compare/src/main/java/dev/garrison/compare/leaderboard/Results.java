@@ -7,6 +7,7 @@ import com.google.common.io.MoreFiles;
 import com.google.common.io.Resources;
 import com.google.gson.JsonObject;
 import dev.garrison.compare.folders.EarlierResults;
+import dev.garrison.compare.options.StandardAttacks;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.Json;
@@ -23,11 +24,13 @@ import org.apache.logging.log4j.LogManager;
  * {@code results.json}: measurements, with the build and the machine that made them.
  *
  * @param benchmark the version of the benchmark; 0 for a quick form
+ * @param standard the version of the standard attacks; null before format 3
  * @param refusals null in format 1, which version 1 of the benchmark wrote
  */
 record Results(
     int format,
     int benchmark,
+    @Json.Default Integer standard,
     String build,
     String java,
     String processor,
@@ -47,6 +50,7 @@ record Results(
     return new Results(
         StoredFormat.LEADERBOARD.current(),
         benchmark,
+        StandardAttacks.VERSION,
         EarlierResults.thisBuild(),
         System.getProperty("java.version"),
         Processor.describe(),

@@ -86,6 +86,23 @@ record Standing(List<Measurement> measurements, boolean isOwn) {
     return mean(Measurement::clean);
   }
 
+  /**
+   * Returns the settings in which even the best rate does not beat a constant answer under the
+   * worst attack, in tuning or on the test examples.
+   */
+  List<String> broken() {
+    return settings().stream().filter(setting -> in(setting).isBroken()).toList();
+  }
+
+  private boolean isBroken() {
+    Measurement first = measurements.get(0);
+    if (first.constant() == null) {
+      return false;
+    }
+    boolean failsInTuning = first.tuned() != null && first.tuned() <= first.constant().tuning();
+    return failsInTuning || worst() <= mean(measured -> measured.constant().test());
+  }
+
   /** Returns the time per step in the slowest setting, from that setting's fastest seed. */
   double millis() {
     return settings().stream().map(this::in).mapToDouble(Standing::leastMillis).max().orElseThrow();

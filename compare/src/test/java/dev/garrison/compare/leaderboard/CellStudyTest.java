@@ -67,8 +67,24 @@ class CellStudyTest {
         Set.of("none", "reverse", "nan", "huge", "little", "silent"),
         measured.get(0).accuracy().keySet());
     assertEquals(4, measured.get(1).accuracy().size());
+    assertEquals(List.of(), new Standing(measured, false).broken());
     // New runs would have other times
     assertEquals(measured, measure(job("median", FEW)).measurements());
+  }
+
+  @Test
+  void aRuleThatEveryRateBreaksIsMarkedAndStillShowsWhatItLearnsUnattacked() throws IOException {
+    Protocol reversing =
+        new Protocol(
+            List.of(FEW), 10, List.of("empire,epsilon:100"), PROTOCOL.rates(), List.of(301L));
+    Entry average = new Entry("average", "", OptionValues.none().with("aggregator", "average"));
+    Standing row = new Standing(measure(reversing.job(average, FEW)).measurements(), false);
+
+    Measurement measured = row.measurements().get(0);
+    assertEquals(List.of(1e-9, 1.0), List.of(measured.rate(), measured.unattacked().rate()));
+    assertTrue(row.clean() > 0.2 && measured.accuracy().get("none") < 0.12, measured.toString());
+    assertTrue(measured.constant().test() > 0 && measured.constant().tuning() > 0);
+    assertEquals(List.of("few"), row.broken(), measured.toString());
   }
 
   @Test

@@ -95,7 +95,8 @@ class LeaderboardTest {
     Results shipped = Results.shipped();
     assertEquals(StoredFormat.LEADERBOARD.current(), shipped.format());
     assertEquals(Protocol.VERSION, shipped.benchmark());
-    assertEquals(6, StandardAttacks.VERSION, "other attacks need a new measurement");
+    assertEquals(
+        StandardAttacks.VERSION, shipped.standard(), "other attacks need a new measurement");
     Ranking ranking = Ranking.of(shipped);
     assertEquals(
         Set.copyOf(Entry.CURRENT),
@@ -131,7 +132,10 @@ class LeaderboardTest {
     Protocol protocol = Protocol.standard(SpambaseArrays.write(SpambaseFile.locate(), folder));
     Protocol.Setting setting =
         Iterables.find(protocol.settings(), each -> each.name().equals(settingName));
-    List<Double> rate = Stream.ofNullable(shipped.measurements().get(0).rate()).toList();
+    List<Double> rate =
+        Stream.ofNullable(shipped.measurements().get(0).unattacked())
+            .map(Measurement.Unattacked::rate)
+            .toList();
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
       CellJob job = protocol.job(Entry.bundled(defence, registry), setting, rate, List.of());
       Results repeated = new CellRuns(job, registry, new StopSignal()).measure();

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.compare.leaderboard.Measurement.Constant;
+import dev.garrison.compare.leaderboard.Measurement.Unattacked;
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.core.OptionValues;
 import dev.garrison.results.figures.FigureFile;
@@ -25,7 +27,9 @@ class RankingTest {
     for (String setting : SETTINGS.subList(0, settings)) {
       for (int seed = 0; seed < worst.length; seed++) {
         Map<String, Double> accuracy = Map.of("none", 0.95, "a", worst[seed]);
-        all.add(new Measurement(defence, "", setting, 1.0, tuned, seed, accuracy, Map.of(), 2));
+        all.add(
+            new Measurement(
+                defence, "", setting, 1.0, tuned, seed, accuracy, Map.of(), 2, null, null));
       }
     }
     return new Standing(all, defence.equals("mine"));
@@ -57,6 +61,51 @@ class RankingTest {
         RankingTable.of(ranking()).in(TextTable.Format.CSV));
   }
 
+  /** A cell in which a constant answer scores 0.6, and the tuned rate hardly learns. */
+  private static Measurement cell(String defence, String setting, Double tuned, double worst) {
+    Map<String, Double> accuracy = Map.of("none", 0.7, "a", worst);
+    return new Measurement(
+        defence,
+        "",
+        setting,
+        0.001,
+        tuned,
+        0,
+        accuracy,
+        Map.of(),
+        2,
+        new Unattacked(1, 0.92),
+        new Constant(0.6, 0.6));
+  }
+
+  @Test
+  void cleanIsOfItsOwnRateAndACellThatBeatsNoConstantIsBroken() {
+    List<Measurement> cells =
+        List.of(
+            cell("lucky", "easy", 0.61, 0.61),
+            cell("lucky", "hard", 0.6, 0.63),
+            cell("tossing", "easy", 0.61, 0.5),
+            cell("tossing", "hard", null, 0.6));
+    Ranking ranking = new Ranking(SETTINGS, Standing.rank(cells));
+    assertEquals(
+        """
+        ranks,defence,worst,sd,easy,hard,clean,ms
+        1–2,lucky,62.0,,61.0,63.0 broken,92.0,2.0
+        1–2,tossing (below its tuning),55.0,,50.0 broken,60.0 broken,92.0,2.0
+        """,
+        RankingTable.of(ranking).in(TextTable.Format.CSV));
+    assertEquals(
+        """
+        ranks,defence,worst,sd,easy,hard,clean,ms,broken
+        1–2,lucky,62.0,,61.0,63.0,92.0,2.0,hard
+        1–2,tossing (below its tuning),55.0,,50.0,60.0,92.0,2.0,easy hard
+        """,
+        RankingTable.numbers(ranking).in(TextTable.Format.CSV));
+    assertEquals(
+        "In easy, its tuned rate is 0.001, and its worst attack is a. Without an attack, it reaches 92.0 at the rate 1.0.",
+        RankingTable.weakness(ranking.ranked().get(0), "easy"));
+  }
+
   @Test
   void aTinyGapIsATieEvenIfAllSeedsAgree() {
     Standing own = row("mine", 2, null, 0.501, 0.701, 0.901, 0.701);
@@ -86,7 +135,8 @@ class RankingTest {
     for (double underA : new double[] {0.96, 0.90}) {
       Map<String, Double> accuracy = Map.of("none", 0.95, "a", underA, "b", 0.94);
       seeds.add(
-          new Measurement("mine", "", "easy", 1.0, null, seeds.size(), accuracy, Map.of(), 2));
+          new Measurement(
+              "mine", "", "easy", 1.0, null, seeds.size(), accuracy, Map.of(), 2, null, null));
     }
     assertEquals(
         "In easy, its tuned rate is 1.0, and its worst attack is a.",
@@ -104,7 +154,15 @@ class RankingTest {
     CellJob job =
         new CellJob(
             "rule", "", "easy", OptionValues.none().toJson(), 1, List.of(), List.of(), List.of());
-    Measurement measured = Measurement.of(job, Optional.empty(), Optional.empty(), 7, runs);
+    Measurement measured =
+        Measurement.of(
+            job,
+            Optional.empty(),
+            Optional.empty(),
+            7,
+            runs,
+            Optional.empty(),
+            new Constant(0.1, 0));
     assertEquals(
         List.of(0.0, 0.9, 2.0), List.of(measured.worst(), measured.clean(), measured.millis()));
   }
@@ -146,7 +204,9 @@ class RankingTest {
     for (int cell = 0; cell < 4; cell++) {
       Map<String, Double> accuracy = Map.of("none", 0.0, "own", left[cell / 2][cell % 2]);
       String setting = SETTINGS.get(cell / 2);
-      measured.add(new Measurement("caf", "", setting, 1.0, null, cell % 2, accuracy, Map.of(), 0));
+      measured.add(
+          new Measurement(
+              "caf", "", setting, 1.0, null, cell % 2, accuracy, Map.of(), 0, null, null));
     }
     List<Challenge.Duel> duels = challenge.duels(measured);
     assertEquals(

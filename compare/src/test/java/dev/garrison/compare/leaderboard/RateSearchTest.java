@@ -60,6 +60,23 @@ class RateSearchTest {
   }
 
   @Test
+  void theRateWithoutAnAttackMustSuitBothSeedsAndRepeatsNoRun() {
+    List<String> clean = new ArrayList<>();
+    RateSearch.Validation runs =
+        (rate, attack, seed) -> {
+          if (!attack.equals("none")) {
+            return 0.1 / rate;
+          }
+          clean.add(rate + " on " + seed);
+          return rate == 4 && seed == 2 ? 0 : 0.5 + rate / 10;
+        };
+    RateSearch search = new RateSearch(ATTACKS, runs);
+    assertEquals(0.25, search.best(RATES).rate());
+    assertEquals(2.0, search.bestWithoutAttack(RATES));
+    assertEquals(List.of("4.0 on 2", "2.0 on 2"), clean.subList(RATES.size(), clean.size()));
+  }
+
+  @Test
   void aRuleThatIsRuinedAtEveryRateGetsItsBestCleanOne() {
     RateSearch.Validation runs =
         (rate, attack, seed) -> attack.equals("none") ? 1 - Math.abs(rate - 2) / 10 : 0;

@@ -61,7 +61,7 @@ public enum StoredFormat {
   SUMMARY(3),
 
   /** The leaderboard's {@code results.json}. */
-  LEADERBOARD(2);
+  LEADERBOARD(3);
 
   /** The property, or the file, that holds the version. */
   public static final String KEY = "format";
