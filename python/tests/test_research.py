@@ -218,6 +218,25 @@ def test_no_attack_changes_the_honest_workers_examples(data, partition, holding)
     assert f"The attackers hold {holding} of their own" in found.text
 
 
+@pytest.mark.parametrize(
+    "partition, attack",
+    [
+        (sorted_shards, "label-flip"),
+        pytest.param(four_shards, "nan", marks=long),
+        pytest.param("sorted", "label-flip", marks=long),
+    ],
+)
+def test_a_simulation_is_the_red_teams_run(partition, attack):
+    setting = {**USUAL, "partition": partition, "nb_workers": 4, "aggregator": "average-nan"}
+    setting |= {"max_step": 5, "seed": 3}
+    found = redteam(
+        net(), TEST, cross_entropy, **setting, attacks=attack, metric="loss", no_control=True
+    )
+    alone = simulate(net(), TEST, cross_entropy, **setting, attack=attack)
+    [last] = [row for row in found.history if row["attack"] == attack and row["step"] == 5]
+    assert alone.history[-1]["loss"] == last["loss"]
+
+
 @long
 def test_a_halt_is_reported_apart_from_the_worst_score():
     found = compare(

@@ -23,10 +23,9 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /**
- * Assigns the training examples of a run to its workers, identically in every process. A worker
- * whose rows a colluding adversary forges gets none: its examples would be lost to training, and
- * with {@code sorted} data these would be whole classes. The settings can ask for another division,
- * which is the same under every attack. Immutable.
+ * Assigns the training examples of a run to its workers, identically in every process. The settings
+ * say whether attackers hold copies or parts of their own. If they say neither, a worker whose rows
+ * a colluding adversary forges gets none, since its examples would be lost to training. Immutable.
  */
 public final class Assignments {
   private final Dataset data;

@@ -112,8 +112,7 @@ record OpenedRun(
    * @throws UserException if the protocol version differs or a value is invalid
    */
   static OpenedRun of(Open open, ByteString modelFile) {
-    if (open.getProtocol() != NodeMethod.PROTOCOL
-        && open.getProtocol() != StageMessages.NODE_PROTOCOL) {
+    if (open.getProtocol() != NodeMethod.PROTOCOL) {
       throw new UserException(
           "speaks protocol %d, the parameter server %d"
               .formatted(NodeMethod.PROTOCOL, open.getProtocol()));
@@ -138,7 +137,9 @@ record OpenedRun(
               new Seed(open.getSeed()),
               ImmutableIntArray.copyOf(open.getBatchesList()),
               ImmutableDoubleArray.copyOf(open.getCodeList()),
-              update.clip()),
+              update.clip(),
+              ids("copying", open.getCopyingList(), open),
+              open.getSilentKeepShards()),
           ids("workers", open.getWorkersList(), open),
           Math.toIntExact(open.getDimension()),
           open.getStateSize(),

@@ -44,6 +44,8 @@ record OpenMessage(Open open, ByteSource modelFile, DataOffer data) {
             .addAllWorkers(hosted.stream().sorted().toList())
             .setWorkerCount(workers.count())
             .addAllSilent(workers.silent())
+            .addAllCopying(workers.copying())
+            .setSilentKeepShards(workers.silentKeepShards())
             .addAllAttacked(workers.attacked())
             .addAllBatches(workers.batches().asList())
             .addAllCode(workers.code().asList())

@@ -14,12 +14,6 @@ import java.util.List;
  * site ignores them, but they are part of the task that its member has approved.
  */
 public final class StageMessages {
-  /**
-   * The nodes' protocol version for a run that those fields cannot describe, so that a node which
-   * would ignore the stages refuses it.
-   */
-  public static final int NODE_PROTOCOL = 8;
-
   private StageMessages() {}
 
   /** Adds the stages to a site's task. */
@@ -33,7 +27,7 @@ public final class StageMessages {
             stage -> task.addStagesBuilder().setName(stage.name()).putAllArguments(stage.args()));
   }
 
-  /** Adds the stages to a node's run, and raises its protocol version if they need that. */
+  /** Adds the stages to a node's run. */
   public static void write(UpdateSpec spec, Open.Builder open) {
     Plugin.Builder codec = Plugin.newBuilder().setName(spec.codec().name());
     spec.codec()
@@ -46,9 +40,6 @@ public final class StageMessages {
     spec.stages()
         .forEach(
             stage -> open.addStagesBuilder().setName(stage.name()).putAllArguments(stage.args()));
-    if (spec.needsStages()) {
-      open.setProtocol(NODE_PROTOCOL);
-    }
   }
 
   /** Reads the stages of a task, or refuses them with a {@link UserException}. */

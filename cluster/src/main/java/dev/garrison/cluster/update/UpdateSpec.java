@@ -228,11 +228,6 @@ public final class UpdateSpec {
         : Optional.empty();
   }
 
-  /** Whether a node that knows only clip, momentum and codec would compute something else. */
-  public boolean needsStages() {
-    return !equals(of(clip(), momentum(), codec()));
-  }
-
   SampleStage sample() {
     return (SampleStage) stages.get(0);
   }

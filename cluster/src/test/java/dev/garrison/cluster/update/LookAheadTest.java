@@ -76,9 +76,4 @@ class LookAheadTest {
     assertEquals(0, flushed.state().get("momentum")[0]);
     assertNotEquals(0, unflushed.state().get("momentum")[0]);
   }
-
-  @Test
-  void aNodeThatIgnoresStagesCannotTakeIt() {
-    assertTrue(spec(0.9f).needsStages());
-  }
 }

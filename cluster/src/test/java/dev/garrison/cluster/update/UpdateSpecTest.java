@@ -70,7 +70,7 @@ class UpdateSpecTest {
   }
 
   @Test
-  void aReaderThatIgnoresStagesIsShutOutExactlyIfItWouldComputeSomethingElse() {
+  void theStagesReachSitesAndNodes() {
     for (UpdateSpec spec :
         List.of(
             RELEASED,
@@ -84,8 +84,6 @@ class UpdateSpecTest {
       assertEquals(spec, StageMessages.read(open.build()));
 
       boolean released = spec.equals(RELEASED);
-      assertEquals(!released, spec.needsStages());
-      assertEquals(released, open.getProtocol() == NodeMethod.PROTOCOL);
       assertThrows(UserException.class, () -> StageMessages.read(task.clearStages().build()));
       assertEquals(released, spec.equals(StageMessages.read(open.clearStages().build())));
     }

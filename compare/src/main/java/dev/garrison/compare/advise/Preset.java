@@ -29,6 +29,7 @@ import dev.garrison.runner.optimizers.Sgd;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
+import dev.garrison.runner.recommendation.AttackerDataChoice;
 import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.recommendation.ServerClipping;
@@ -124,7 +125,7 @@ final class Preset {
                 .with(Flags.ATTACK.name(), "nan"));
     List<Long> seeds =
         LongStream.range(0, options.seeds()).mapToObj(k -> options.firstSeed() + k).toList();
-    attackerData = SameShards.choose(attacked, experiment, seeds);
+    attackerData = AttackerDataChoice.choose(attacked, experiment, seeds);
     notes.add(SameShards.describe(attackerData, attacked.population()));
     sizes = WorkerSizes.of(experiment, plain);
     boolean imbalanced = ClassShares.of(experiment.train()).isImbalanced();

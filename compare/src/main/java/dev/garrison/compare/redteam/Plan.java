@@ -3,7 +3,6 @@ package dev.garrison.compare.redteam;
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.Average;
-import dev.garrison.compare.options.SameShards;
 import dev.garrison.compare.options.StandardAttacks;
 import dev.garrison.compare.triggers.TriggerProbe;
 import dev.garrison.core.OptionValues;
@@ -15,6 +14,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.process.Quietly;
+import dev.garrison.runner.recommendation.AttackerDataChoice;
 import dev.garrison.runner.recommendation.Recommendation;
 import java.util.List;
 import java.util.Map;
@@ -63,7 +63,7 @@ record Plan(
     }
     // Any attack will do, since only its workers and their placement count
     RunConfig attacked = config(new TrialKey("nan", request.firstSeed()));
-    return Optional.of(SameShards.choose(attacked, readQuietly(attacked), seeds()));
+    return Optional.of(AttackerDataChoice.choose(attacked, readQuietly(attacked), seeds()));
   }
 
   private static boolean isEndless(RedTeamRequest request, PluginRegistry registry) {

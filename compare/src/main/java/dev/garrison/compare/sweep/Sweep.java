@@ -42,7 +42,8 @@ public final class Sweep extends ConsoleProgram {
     exit(() -> run(StopSignal.install(), words));
   }
 
-  static int run(StopSignal stop, String... words) throws InterruptedException {
+  /** Runs the whole program without ending the process; returns the exit status. */
+  public static int run(StopSignal stop, String... words) throws InterruptedException {
     return Program.<InterruptedException>run(() -> perform(stop, words));
   }
 

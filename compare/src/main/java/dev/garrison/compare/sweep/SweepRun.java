@@ -83,7 +83,6 @@ final class SweepRun implements AutoCloseable {
   private final List<OptionValues> tables;
   private final Manifests manifests;
   private final PrintStream plan;
-  private final List<String> notes;
 
   /** What is ordered so far; the page's server reads it. */
   private volatile SweepFile ordered;
@@ -126,9 +125,6 @@ final class SweepRun implements AutoCloseable {
         grid.tables().stream().map(Query::parse).map(this::narrowed).map(this::scored).toList();
     plan = SweepOptions.PLAN.isGiven(arguments) ? System.out : System.err;
     manifests = new Manifests(GridLines.locating(file, grid.cells().get(0)::options));
-    notes =
-        Stream.concat(grid.notes().stream(), ShardsNote.of(cells, manifests.registry()).stream())
-            .toList();
     ordered = sweep(List.of());
     if (SweepOptions.PLAN.isGiven(arguments)) {
       manifests.forbidDownloads();
@@ -250,7 +246,7 @@ final class SweepRun implements AutoCloseable {
   }
 
   private Stage tuningStage() {
-    Stage tuning = new Stage(manifests, store, true);
+    Stage tuning = new Stage(manifests, store, true, grid.cells());
     List<Setting> tunedCells = tunedCells();
     for (long seed : grid.tuningSeeds()) {
       tunedCells.forEach(
@@ -270,7 +266,7 @@ final class SweepRun implements AutoCloseable {
                 store,
                 tables.stream().allMatch(Query::reportsBestStep),
                 Query.chooser(mainQuery()));
-    Stage stage = new Stage(manifests, store, false);
+    Stage stage = new Stage(manifests, store, false, grid.cells());
     for (long seed : seeds) {
       cells.stream()
           .filter(cell -> cell.seeds(grid.seeds()).contains(seed))
@@ -285,7 +281,7 @@ final class SweepRun implements AutoCloseable {
   }
 
   private void describe(Stage tuning, Stage last, boolean tuned) throws IOException {
-    notes.forEach(note -> plan.println("note: " + note));
+    grid.notes().forEach(note -> plan.println("note: " + note));
     plan.print(
         (grid.candidates().isEmpty() ? "" : tuning.describe())
             + (tuned
@@ -413,7 +409,7 @@ final class SweepRun implements AutoCloseable {
     return new SweepFile(
         (grid.title().isEmpty() ? title : grid.title())
             + (limits().isEmpty() ? "" : " (only " + String.join(", ", limits()) + ")"),
-        notes,
+        grid.notes(),
         command,
         file.toAbsolutePath().toString(),
         axes,

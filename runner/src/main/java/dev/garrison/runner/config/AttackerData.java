@@ -3,6 +3,7 @@ package dev.garrison.runner.config;
 import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.core.OptionValues;
+import dev.garrison.runner.options.AttackerDataOption;
 import dev.garrison.runner.options.Flags;
 import java.util.Optional;
 
@@ -17,9 +18,12 @@ public enum AttackerData {
   /** All workers divide the examples, so an attacker can withhold its part. */
   OWN;
 
-  /** Returns the value that the options give. */
+  /** Returns the value that the options give; empty also for {@code as-needed}. */
   public static Optional<AttackerData> in(OptionValues options) {
-    return Flags.ATTACKER_DATA.find(options).map(word -> valueOf(Ascii.toUpperCase(word)));
+    return Flags.ATTACKER_DATA
+        .find(options)
+        .filter(word -> !word.equals(AttackerDataOption.AS_NEEDED))
+        .map(word -> valueOf(Ascii.toUpperCase(word)));
   }
 
   /** Returns whether the options give this value. */

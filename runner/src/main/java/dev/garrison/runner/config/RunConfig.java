@@ -12,6 +12,7 @@ import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.Abilities;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -135,6 +136,22 @@ public record RunConfig(
     if (!DefenceSpec.isLeftOpen(options)) {
       RunConfigReader.aggregator(options, Abilities.ofTrainer(options));
     }
+  }
+
+  /** Returns the stored run that this one resumes. */
+  public Optional<SavedRun> resumed() {
+    return outputs.isNew() || resuming.overwrite()
+        ? Optional.empty()
+        : outputs.runDir().flatMap(SavedRun::findIntact);
+  }
+
+  /** Returns the run with other options, and with its folder and length. */
+  public RunConfig withOptions(OptionValues others) {
+    if (others.equals(options)) {
+      return this;
+    }
+    RunConfig changed = RunConfig.of(others).writing(outputs);
+    return epochs.total() ? changed.withEpochsInAll() : changed;
   }
 
   /** Reads only the number of additional steps. */

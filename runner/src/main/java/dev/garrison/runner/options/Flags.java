@@ -444,12 +444,11 @@ public final class Flags {
       WORKERS
           .choice(
               "attacker-data",
-              "copied|own",
-              "gives the honest workers the same examples under every attack and without one; with copied, each attacker holds a copy of an honest part, and with own, a part of its own; without the option, a colluding attack divides all examples among the honest workers alone")
+              "copied|own|as-needed",
+              "what each attacker holds: a copy of an honest part, a part of its own, or a part only if its attack trains; the first two give the honest workers the same examples under every attack and without one; by default copied, or own where examples have owners")
           .goesWith(NB_REAL_BYZ_WORKERS)
           .recorded(Recorded.when(run -> run.given.has("attacker-data")))
-          .refusedWith(Circumstance.REMOTE_WORKERS, "is about workers in one process; leave it out")
-          .refusedWith(Circumstance.PEERS, "is about workers in one process; leave it out");
+          .refusedWith(Circumstance.REAL_SITES, "sites have their own examples; leave it out");
 
   public static final RunOption<Double> AUDIT =
       WORKERS

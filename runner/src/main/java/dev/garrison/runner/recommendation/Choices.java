@@ -222,15 +222,19 @@ final class Choices {
 
   /** Returns parts without workers, which the caller closes. */
   TrainerParts parts() {
+    return parts(config);
+  }
+
+  private TrainerParts parts(RunConfig variant) {
     Transport unused =
         run -> {
           throw new IllegalStateException("choosing a defence needs no workers");
         };
-    return new TrainerParts(registry, config, unused, new StopSignal(), experiment());
+    return new TrainerParts(registry, variant, unused, new StopSignal(), experiment());
   }
 
   private long stepsFor(long epochs) {
-    try (TrainerParts parts = parts()) {
+    try (TrainerParts parts = parts(AttackerDataChoice.complete(config, experiment))) {
       return new WorkerPlan(parts, Participation.of(config)).stepsFor(epochs);
     }
   }

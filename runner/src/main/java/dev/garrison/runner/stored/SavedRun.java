@@ -14,6 +14,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.runner.options.AttackerDataOption;
 import dev.garrison.runner.options.MissingF;
 import dev.garrison.runner.options.PeerAlgorithmOption;
 import dev.garrison.runner.options.PluginTree;
@@ -156,7 +157,7 @@ public final class SavedRun {
           options = new RetiredForms(registry).removedFrom(options);
           options = EarlierDefaults.namedIn(options, this, registry);
           options = PeerAlgorithmOption.namedIn(MissingF.answered(registry, options));
-          return new StoredData(registry).migrate(options, this);
+          return new StoredData(registry).migrate(AttackerDataOption.namedIn(options), this);
         });
   }
 

@@ -97,7 +97,7 @@ public final class EarlyCheck {
       config = UpgradedRun.config(registry, config);
     }
     checkArguments(registry, config);
-    if (UpgradedRun.saved(config).isEmpty()) {
+    if (config.resumed().isEmpty()) {
       MissingF.refuse(registry, config.options());
     }
     // The run builds its own transport, which may read its credentials

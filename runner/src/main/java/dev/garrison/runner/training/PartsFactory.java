@@ -6,6 +6,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.MissingF;
 import dev.garrison.runner.process.EndOfInput;
+import dev.garrison.runner.recommendation.AttackerDataChoice;
 import dev.garrison.runner.recommendation.PeerDefaults;
 import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.trainers.StopSignal;
@@ -34,9 +35,7 @@ final class PartsFactory {
   PartsFactory(PluginRegistry registry, RunConfig asked, Optional<Experiment> own) {
     this.registry = registry;
     RunConfig current = UpgradedRun.withoutRetired(registry, asked);
-    this.asked =
-        UpgradedRun.withOptions(
-            current, PeerDefaults.complete(registry, current, UpgradedRun.saved(current)));
+    this.asked = current.withOptions(PeerDefaults.complete(registry, current, current.resumed()));
     object = own;
     experiment = own.map(given -> ExperimentObject.withOptions(given, asked.options()));
   }
@@ -54,15 +53,16 @@ final class PartsFactory {
   }
 
   TrainerParts parts(StopSignal stop, boolean quietly) {
-    if (UpgradedRun.saved(asked).isEmpty()) {
+    if (asked.resumed().isEmpty()) {
       MissingF.refuse(registry, asked.options());
     }
     boolean own = experiment.isPresent();
+    RunConfig dealt = AttackerDataChoice.complete(asked, this::read);
     Optional<Recommendation> recommended =
         DefenceSpec.isLeftOpen(asked.options())
-            ? Optional.of(Recommendation.of(registry, asked, this::read))
+            ? Optional.of(Recommendation.of(registry, dealt, this::read))
             : Optional.empty();
-    RunConfig complete = recommended.map(one -> one.applyTo(asked)).orElse(asked);
+    RunConfig complete = recommended.map(one -> one.applyTo(dealt)).orElse(dealt);
     RunConfig config = UpgradedRun.config(registry, complete);
     Transport transport = RunPlugins.transport(registry, config);
     if (watchesInput) {

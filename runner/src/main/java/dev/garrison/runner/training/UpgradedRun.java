@@ -42,10 +42,10 @@ final class UpgradedRun {
    */
   static RunConfig config(PluginRegistry registry, RunConfig asked) {
     AddedArguments added = new AddedArguments(registry);
-    Optional<SavedRun> saved = saved(asked);
+    Optional<SavedRun> saved = asked.resumed();
     RunConfig config =
         saved
-            .map(run -> withOptions(asked, EarlierDefaults.namedIn(asked.options(), run, registry)))
+            .map(run -> asked.withOptions(EarlierDefaults.namedIn(asked.options(), run, registry)))
             .orElse(asked);
     Set<String> inherited = saved.map(added::inheritedBy).orElse(Set.of());
     OptionValues options =
@@ -73,27 +73,18 @@ final class UpgradedRun {
             String.join(" ", options.all(option)));
       }
     }
-    return withOptions(config, options);
+    return config.withOptions(options);
   }
 
   /** Lets the command that made a stored run resume it, although it names something retired. */
   static RunConfig withoutRetired(PluginRegistry registry, RunConfig config) {
-    Optional<SavedRun> saved = saved(config).filter(SavedRun::mayNameRetired);
+    Optional<SavedRun> saved = config.resumed().filter(SavedRun::mayNameRetired);
     if (saved.isEmpty()) {
       return config;
     }
     OptionValues options = RetiredStage.replacedIn(config.options(), saved.get());
     options = new RetiredForms(registry).removedFrom(options);
-    return withOptions(config, new StoredData(registry).migrate(options, saved.get()));
-  }
-
-  /** Returns a configuration with other options, and its folder and length. */
-  static RunConfig withOptions(RunConfig config, OptionValues options) {
-    if (options.equals(config.options())) {
-      return config;
-    }
-    RunConfig earlier = RunConfig.of(options).writing(config.outputs());
-    return config.epochs().total() ? earlier.withEpochsInAll() : earlier;
+    return config.withOptions(new StoredData(registry).migrate(options, saved.get()));
   }
 
   /**
@@ -104,7 +95,7 @@ final class UpgradedRun {
    */
   static void announce(
       PluginRegistry registry, RunConfig config, JsonObject identity, boolean hasAverages) {
-    Optional<SavedRun> saved = saved(config);
+    Optional<SavedRun> saved = config.resumed();
     Build build = Build.read();
     saved
         .map(SavedRun::build)
@@ -117,13 +108,6 @@ final class UpgradedRun {
             Corrections.since(registry, format, identity).stream(),
             Corrections.ofRunningAverages(format, identity).filter(text -> hasAverages).stream())
         .forEach(text -> LOG.warn("since this checkpoint: {}", text));
-  }
-
-  /** Returns the stored run that a configuration resumes. */
-  static Optional<SavedRun> saved(RunConfig config) {
-    return config.outputs().isNew() || config.resuming().overwrite()
-        ? Optional.empty()
-        : config.outputs().runDir().flatMap(SavedRun::findIntact);
   }
 
   private static Map<String, List<PluginSpec>> plugins(RunConfig config) {

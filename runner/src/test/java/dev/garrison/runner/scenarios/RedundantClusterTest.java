@@ -45,6 +45,8 @@ class RedundantClusterTest {
   @ParameterizedTest
   @ValueSource(
       strings = {
+        "--aggregator median --f 2 --nb-real-byz-workers 2 --attack label-flip",
+        "--aggregator median --f 2 --nb-real-byz-workers 2 --attack reverse --attacker-data own",
         "--assignment groups --pre-aggregators vote --aggregator average"
             + " --nb-real-byz-workers 2 --byzantine-ids 0,4 --attack reverse",
         "--assignment cyclic,s:1 --aggregator decode --nb-decl-byz-workers 1"

@@ -4,6 +4,8 @@ import com.google.gson.annotations.SerializedName;
 import dev.garrison.core.files.Json;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
+import dev.garrison.runner.options.AttackerDataOption;
+import dev.garrison.runner.options.Flags;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -113,7 +115,8 @@ public record Study(
       run.codec("sign,zero:silent");
     }
     if (byzantine > 0) {
-      run.attack(optimizer == Method.DISTSGD ? "sum-cancel" : "sign-vote-break", byzantine);
+      run.attack(optimizer == Method.DISTSGD ? "sum-cancel" : "sign-vote-break", byzantine)
+          .option(Flags.ATTACKER_DATA.name(), AttackerDataOption.AS_NEEDED);
     }
     if (blind > 0) {
       run.localAttack("blind-inversion", blind);

@@ -10,6 +10,7 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.options.AttackerDataOption;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -45,6 +46,7 @@ final class ByzflConfig {
     vary("partition", names.specs(take(BENCHMARK, "data_distribution", "iid")));
     vary("batch-size", numbers(CLIENTS, "batch_size", "32"));
     vary("experiment.eval-batch-size", numbers(RESULTS, "batch_size_evaluation", "128"));
+    vary("attacker-data", List.of(AttackerDataOption.AS_NEEDED));
     vary("max-step", numbers(BENCHMARK, "nb_steps", "1000"));
     vary("evaluation-delta", numbers(RESULTS, "evaluation_delta", "50"));
     vary(

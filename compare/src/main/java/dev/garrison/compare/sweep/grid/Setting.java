@@ -12,6 +12,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.cli.CommandLineOptions;
+import dev.garrison.runner.config.AttackerData;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.options.Flags;
 import java.util.ArrayList;
@@ -132,13 +133,27 @@ public record Setting(Map<String, String> values) {
           options.with(
               Flags.NB_REAL_BYZ_WORKERS.name(), options.all(Flags.NB_DECL_BYZ_WORKERS.name()));
     }
-    return options.text(Flags.ATTACK.name()).orElse("").equals(NONE) ? clean(options) : options;
+    options = isClean() ? clean(options) : options;
+    // A grid may name the division once, also for its cells without attackers
+    return Flags.NB_REAL_BYZ_WORKERS.isGiven(options)
+        ? options
+        : options.without(Flags.names(Flags.ATTACKER_DATA));
+  }
+
+  /** Whether its attack is {@code none}. */
+  public boolean isClean() {
+    return text(Flags.ATTACK.name()).equals(NONE);
+  }
+
+  /** Whether it names an attack other than {@code none}. */
+  public boolean isAttacked() {
+    return !isClean() && !get(Flags.ATTACK.name()).isEmpty();
   }
 
   /** With {@code attacker-data}, a clean run still has to know who attacks in the others. */
   private static OptionValues clean(OptionValues options) {
     OptionValues clean = options.without(Flags.names(Flags.ATTACK, Flags.BYZANTINE_PLACEMENT));
-    return Flags.ATTACKER_DATA.isGiven(options)
+    return AttackerData.in(options).isPresent()
         ? clean
         : clean.without(Flags.names(Flags.NB_REAL_BYZ_WORKERS, Flags.BYZANTINE_IDS));
   }

@@ -34,16 +34,19 @@ import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.runner.config.AttackerData;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.optimizers.Optimizer;
+import dev.garrison.runner.options.AttackerDataOption;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.Scope;
 import dev.garrison.runner.provenance.Build;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.provenance.ResolvedArguments;
+import dev.garrison.runner.recommendation.AttackerDataChoice;
 import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
@@ -169,15 +172,42 @@ public final class Manifests implements AutoCloseable {
     return options.with(Flags.SEED.name(), seed);
   }
 
+  /**
+   * Returns a cell that says what its attackers hold, as a red team's run does.
+   *
+   * @param isControl whether it is the clean run beside attacked ones, whose examples it must have
+   */
+  Setting withAttackerData(Setting cell, long seed, boolean isControl, Path folder) {
+    // Any attack will do, since only its workers and their placement count
+    Setting attacked = isControl ? cell.without("attack").with("attack", "nan") : cell;
+    if (!AttackerDataOption.isLeftOpen(attacked.options())) {
+      return cell;
+    }
+    RunConfig config;
+    try {
+      config = config(options(attacked, seed), folder);
+    } catch (UserException e) {
+      // The cell's own check reports this, unless only attackers would be wrong in it
+      return cell;
+    }
+    Optional<AttackerData> data =
+        ifDataAtHand(() -> AttackerDataChoice.choose(config, experiment(config), List.of(seed)));
+    boolean isPlain = data.isEmpty() || (isControl && data.get() == AttackerData.OWN);
+    return isPlain ? cell : cell.with(Flags.ATTACKER_DATA.name(), data.get().word());
+  }
+
+  private <T> Optional<T> ifDataAtHand(Supplier<T> reading) {
+    return downloads ? Optional.of(reading.get()) : Downloads.without(reading);
+  }
+
   /** Spells the recommended defence out, so that the run's key and its stored options have it. */
   OptionValues withDefence(OptionValues options, Path folder) {
     if (!DefenceSpec.isLeftOpen(options)) {
       return options;
     }
     RunConfig config = config(options, folder);
-    Supplier<Recommendation> fit =
-        () -> Recommendation.of(registry, config, () -> experiment(config));
-    Optional<Recommendation> found = downloads ? Optional.of(fit.get()) : Downloads.without(fit);
+    Optional<Recommendation> found =
+        ifDataAtHand(() -> Recommendation.of(registry, config, () -> experiment(config)));
     found.stream()
         .flatMap(
             one ->
@@ -334,8 +364,7 @@ public final class Manifests implements AutoCloseable {
           Set<Class<?>> plugins = new HashSet<>();
           Supplier<Experiment> load =
               () -> Experiment.create(registry.watchedBy(plugins::add), spec, seed);
-          Optional<Experiment> loaded =
-              downloads ? Optional.of(load.get()) : Downloads.without(load);
+          Optional<Experiment> loaded = ifDataAtHand(load);
           if (loaded.isEmpty()) {
             absentData.putIfAbsent(spec.name(), spec.toString());
             return ABSENT;

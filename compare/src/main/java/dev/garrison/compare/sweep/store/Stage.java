@@ -25,11 +25,17 @@ public final class Stage {
   private final Manifests manifests;
   private final RunStore store;
   private final boolean tuning;
+  private final boolean hasAttacks;
   private final List<SweepFile.Entry> entries = new ArrayList<>();
   private final Map<String, Manifest> runs = new LinkedHashMap<>();
 
-  /** An empty stage, of tuning runs or of final ones. */
-  public Stage(Manifests manifests, RunStore store, boolean tuning) {
+  /**
+   * An empty stage, of tuning runs or of final ones.
+   *
+   * @param grid all cells of the sweep, also those that are not asked for
+   */
+  public Stage(Manifests manifests, RunStore store, boolean tuning, List<Setting> grid) {
+    hasAttacks = grid.stream().anyMatch(Setting::isAttacked);
     this.manifests = manifests;
     this.store = store;
     this.tuning = tuning;
@@ -41,15 +47,18 @@ public final class Stage {
    * @throws UserException for a mistake in it
    */
   public void add(Setting cell, Setting tuned, long seed) {
-    OptionValues options = manifests.options(cell.with(tuned), seed);
-    StoredData.refuseInNewRun(options);
+    Setting asked = cell.with(tuned);
+    StoredData.refuseInNewRun(manifests.options(asked, seed));
+    boolean isControl = hasAttacks && asked.isClean();
+    OptionValues options =
+        manifests.options(manifests.withAttackerData(asked, seed, isControl, store.folder()), seed);
 
     Optional<String> obstacle = manifests.obstacle(options, store.folder());
     String key = "";
     if (obstacle.isEmpty()) {
       options = manifests.withDefence(options, store.folder());
       RunConfig config = Manifests.config(options, store.folder());
-      if (tuning && !(cell.with(tuned).isValidated() && config.evaluates())) {
+      if (tuning && !(asked.isValidated() && config.evaluates())) {
         throw new UserException("\"tune\": needs evaluations and a \"validation\" above 0");
       }
       Manifest manifest = manifests.of(options, config);

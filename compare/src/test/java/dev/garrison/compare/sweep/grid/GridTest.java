@@ -109,7 +109,7 @@ class GridTest {
     assertEquals(
         "--aggregator rfa,start:zero,nu:0.1,iterations:4 --pre-aggregators clipping,threshold:2 nnm --attack little,sign:1,ddof:1,z:1.5"
             + " --experiment mnist,mean:0.1307,std:0.3081,eval-batch-size:128 --model cnn,init:pytorch --partition dirichlet,alpha:0.5 --batch-size 32"
-            + " --max-step 1000 --evaluation-delta 50 --nb-decl-byz-workers 2 --nb-real-byz-workers 1 --nb-workers 11"
+            + " --attacker-data as-needed --max-step 1000 --evaluation-delta 50 --nb-decl-byz-workers 2 --nb-real-byz-workers 1 --nb-workers 11"
             + " --learning-rate milestones,steps:5-7,decay-rate:0.5,initial-rate:0.2 --optimizer sgdw,weight-decay:0.0001 --worker-momentum 0.9",
         grid.cells().get(0).with(grid.candidates().get(1)).options().toString());
   }

@@ -45,7 +45,7 @@ class DivergedRunsTest {
             false,
             false);
     try (Manifests manifests = new Manifests(OptionValues.none())) {
-      Stage stage = new Stage(manifests, store(), true);
+      Stage stage = new Stage(manifests, store(), true, List.of());
       grid.cells()
           .forEach(
               cell -> grid.candidates().forEach(candidate -> stage.add(cell, candidate, 1001)));
