@@ -193,7 +193,7 @@ def test_a_crash_ends_the_rehearsal_and_the_same_command_names_the_liar(rehearse
     )
     assert not survivors(tmp_path) and not (tmp_path / "rehearsal/export").exists()
     said = finish(rehearse(LOOP, LIAR, https_proxy="no proxy"))
-    assert "resuming after round" in said and "--aggregator caf" in said and "warn" not in said
+    assert "resuming after round" in said and "--aggregator anchored" in said and "warn" not in said
     assert suspects(tmp_path) == ["site-3"] and not survivors(tmp_path)
     # The initial loss is about 85
     assert float(result(said)["loss"]) < 1

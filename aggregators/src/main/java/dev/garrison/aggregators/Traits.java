@@ -18,6 +18,8 @@ public @interface Traits {
   enum Trait {
     /** With f hostile rows, each coordinate of its result lies between honest values. */
     BOUNDS_COORDINATES,
+    /** Unless its argument {@code clamp} is false, it weighs rows whose coordinates are bounded. */
+    CLAMPS_BY_ARGUMENT,
     /**
      * Every release has refused it on mostly zero rows. Other stages get a warning, since runs with
      * them were stored.
@@ -29,6 +31,8 @@ public @interface Traits {
     REJECTS_OFTEN,
     /** It takes a worker's last row for that of the previous step. */
     EXPECTS_EVERY_WORKER,
+    /** It remembers only sums of rows, to which a coordinate that nobody sent adds nothing. */
+    REMEMBERS_ONLY_SUMS,
     /** It cannot make a step without its trusted worker. */
     NEEDS_TRUSTED_WORKER,
     /** It scales long rows down to a norm that no row can change. */

@@ -14,6 +14,11 @@ final class WorkerRows implements Stateful {
   private final Map<String, float[]> rows = new HashMap<>();
   private final Set<String> handedOver = new HashSet<>();
 
+  /** Returns how many workers have a vector. */
+  int count() {
+    return rows.size();
+  }
+
   boolean has(int worker) {
     return rows.containsKey("worker" + worker);
   }

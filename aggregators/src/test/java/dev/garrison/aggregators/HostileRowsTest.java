@@ -91,7 +91,7 @@ class HostileRowsTest {
         // These promises are about one step; what remembers workers has tests of its own
         .filter(
             plugin ->
-                !List.of(Reputation.class, ServerMomentum.class, Foolsgold.class)
+                !List.of(Reputation.class, ServerMomentum.class, Foolsgold.class, Anchored.class)
                     .contains(plugin.type()))
         .map(PluginDescription::name)
         .toList();

@@ -65,6 +65,7 @@ class KnownDefenceTest {
         "server-momentum median",
         "scc",
         "foolsgold",
+        "anchored",
         "server-momentum nnm centered-clipping,tau:auto"
       })
   void searchesRunOnACopyOfTheStateAndLeaveTheRealOneUnchanged(String spec) {

@@ -107,10 +107,14 @@ public record DefenceProperties(
         name = "winsorize";
       }
       if (bundled.knows(kind, name) && has(bundled.describe(kind, name).type(), trait)) {
-        return true;
+        return trait != Trait.CLAMPS_BY_ARGUMENT || clamps(stage);
       }
     }
     return false;
+  }
+
+  private static boolean clamps(JsonObject stage) {
+    return !"false".equalsIgnoreCase(PluginTree.spec(stage).args().get("clamp"));
   }
 
   private Class<?> ruleType() {

@@ -24,7 +24,8 @@ public final class Inequalities {
             || identity.has(Flags.PRIVACY.key())
             || identity.has(Flags.SITE_TRAINING.key());
     boolean bounded =
-        DefenceProperties.has(identity, Traits.Trait.BOUNDS_COORDINATES)
+        (DefenceProperties.has(identity, Traits.Trait.BOUNDS_COORDINATES)
+                || DefenceProperties.has(identity, Traits.Trait.CLAMPS_BY_ARGUMENT))
             && identity.get(Flags.NB_DECL_BYZ_WORKERS.key()) instanceof JsonPrimitive f
             && f.getAsInt() > 0;
     return new Inequality(sites || inLength, inLength, bounded);

@@ -82,7 +82,7 @@ final class ChainChoice {
       run.warnings.add(
           "--codec %s: no defence is known to be safe with it, and caf without winsorize lets backdoors through; take rand-k or bfloat16"
               .formatted(run.config.codec().name()));
-      return DefenceSpec.parse("caf");
+      return unclamped(run);
     } else if (weighted || HostFlags.UDP_FILL.find(run.given).filter("nan"::equals).isPresent()) {
       run.notes.add(
           "the rule is the trimmed mean, which "
@@ -91,9 +91,24 @@ final class ChainChoice {
     } else if (run.sendsDeltas()) {
       // Clamping would erase the changes that only a few sites make
       run.notes.add(
-          "caf alone lets plain backdoors pass; --pre-aggregators winsorize slows them, and suits workers that share their classes and words");
-      return DefenceSpec.parse("caf");
+          "a rule without clamping lets plain backdoors pass; --pre-aggregators winsorize slows them, and suits workers that share their classes and words");
+      return unclamped(run);
     }
-    return DefenceSpec.RECOMMENDED_CHAIN;
+    return anchors(run) ? DefenceSpec.parse("anchored") : DefenceSpec.RECOMMENDED_CHAIN;
+  }
+
+  private static DefenceSpec unclamped(Choices run) {
+    return DefenceSpec.parse(anchors(run) ? "anchored,clamp:false" : "caf");
+  }
+
+  /**
+   * Returns whether the rule also judges each worker's sum, as rows that are mostly noise need. One
+   * server must then see the rows of a step together, and as the workers sent them.
+   */
+  private static boolean anchors(Choices run) {
+    return (run.isPrivate() || run.sendsDeltas())
+        && run.isOpen(Flags.PRE_AGGREGATORS)
+        && run.config.hasOneServer()
+        && run.config.arrivals().isEmpty();
   }
 }

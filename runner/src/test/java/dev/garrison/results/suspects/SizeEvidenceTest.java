@@ -96,6 +96,15 @@ class SizeEvidenceTest {
   }
 
   @Test
+  void norCanOneThatTheAnchoredRuleClamps() {
+    windows(10, 0.8f, 0.8f, 1);
+    String run =
+        "{experiment: {name: tensors}, aggregator: {name: anchored, args: {clamp: %s}, class: dev.garrison.aggregators.Anchored}, nb-decl-byz-workers: 1}";
+    assertEquals(Optional.empty(), concern(run.formatted(true)));
+    assertEquals(Optional.of(Concern.UNUSUAL), concern(run.formatted(false)));
+  }
+
+  @Test
   void aShorterCopyOfTheAggregateIsNotUnusual() {
     windows(0.5f, 0.999f, 0.9999f, 0);
     assertEquals(Optional.empty(), concern("{}"));

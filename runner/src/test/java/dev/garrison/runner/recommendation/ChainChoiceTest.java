@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which runs get the rule tempered and the look-ahead. */
+/** Which runs get the rules tempered and anchored, and the look-ahead. */
 @Tag("gate")
 class ChainChoiceTest {
   private static final String RUN =
@@ -50,7 +50,13 @@ class ChainChoiceTest {
           --nb-workers 3 --f 1 --worker-clip 1 | caf | true
           --nb-workers 3 --f 1 --optimizer adam,adam-beta1:0 | caf | false
           --nb-workers 3 --f 1 --weights examples | trimmed-mean | true
-          --nb-workers 3 --f 1 --local-steps 2 --local-learning-rate 0.1 | caf | false
+          --nb-workers 3 --f 1 --local-steps 2 --local-learning-rate 0.1 | anchored,clamp:false | false
+          --nb-workers 5 --f 1 --local-steps 2 --local-learning-rate 0.1 --codec top-k,ratio:0.5 | anchored,clamp:false | false
+          --nb-workers 5 --f 1 --local-steps 2 --local-learning-rate 0.1 --pre-aggregators winsorize | caf | false
+          --nb-workers 5 --f 1 --privacy rate:0.2,noise:1 | anchored | true
+          --nb-workers 3 --f 1 --privacy rate:0.2,noise:1 | anchored | true
+          --nb-workers 9 --f 1 --privacy rate:0.2,noise:1 --participation 5 | anchored | true
+          --nb-workers 5 --f 1 --privacy rate:0.2,noise:1 --pre-aggregators nnm | caf | true
           --nb-workers 5 --f 1 --trainer asynchronous,fair:true | caf | false
           """)
   void temperedNeedsManyLiarsClippingAndTheLookAhead(String options, String rule, boolean ahead) {

@@ -30,6 +30,8 @@ class AttackResumeTest {
         "--attack mimic --aggregator median --participation 6 --round-f 2",
         "--attack influence --aggregator median",
         "--attack drift --aggregator foolsgold",
+        "--attack resonance --aggregator anchored --participation 6 --round-f 2",
+        "--attack resonance --aggregator anchored,clamp:false --codec rand-k,ratio:0.5",
         "--attack optimal-empire --aggregator foolsgold",
         "--attack mimic " + PEERS + ",algorithm:gossip",
         "--attack ascent " + PEERS + ",algorithm:(robust,rule:median)",

@@ -61,7 +61,7 @@ class UnsharedWeightsTest {
   @Test
   void theDefaultLearnsThemAndSaysThePrice() {
     Outcome outcome = train(DELTAS + "--max-step 12", "-");
-    assertTrue(outcome.out().contains("chosen: --aggregator caf "), outcome.out());
+    assertTrue(outcome.out().contains("chosen: --aggregator anchored,clamp:false "), outcome.out());
     assertTrue(outcome.out().contains("--learning-rate 1\n"), outcome.out());
     assertEquals(1, outcome.result("top1-X-acc"));
     assertTrue(outcome.result("loss") < 0.1, outcome.out());
@@ -84,11 +84,13 @@ class UnsharedWeightsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "--nb-real-byz-workers 1 --attack silent"})
-  void likeWorkersGetCafWhetherOrNotOneIsSilent(String liar) {
+  void likeWorkersGetTheSameRuleWhetherOrNotOneIsSilent(String liar) {
     Outcome automatic = trainOnBlobs(liar);
-    assertTrue(automatic.out().contains("chosen: --aggregator caf "), automatic.out());
+    assertTrue(
+        automatic.out().contains("chosen: --aggregator anchored,clamp:false "), automatic.out());
     assertEquals(
-        trainOnBlobs("--aggregator caf --lr 1 " + liar).result("loss"), automatic.result("loss"));
+        trainOnBlobs("--aggregator anchored,clamp:false --lr 1 " + liar).result("loss"),
+        automatic.result("loss"));
   }
 
   private static Outcome trainOnBlobs(String options) {

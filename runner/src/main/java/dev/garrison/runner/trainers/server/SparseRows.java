@@ -6,6 +6,7 @@ import dev.garrison.aggregators.Ledger;
 import dev.garrison.aggregators.NeedsWholeRows;
 import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.ServerParameters;
+import dev.garrison.aggregators.Traits.Trait;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.python.PythonNeeds;
@@ -23,6 +24,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.defence.DefenceProperties;
 import dev.garrison.runner.defence.DenseRows;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -56,7 +58,7 @@ public final class SparseRows {
     boolean momentumFirst =
         !before.isEmpty()
             && before.get(0) == registry.describe(PreAggregator.KIND, "server-momentum").type();
-    if (codec.sharesMask() && remembers(defence) && !momentumFirst) {
+    if (codec.sharesMask() && comparesSteps(defence) && !momentumFirst) {
       throw UserException.option(
           Flags.CODEC.name(),
           config.codec(),
@@ -92,8 +94,18 @@ public final class SparseRows {
   }
 
   private static boolean remembers(Defence defence) {
+    return defence.parts().values().stream().anyMatch(SparseRows::remembersRows);
+  }
+
+  private static boolean remembersRows(Object part) {
+    return part instanceof Stateful && !(part instanceof Ledger);
+  }
+
+  /** Whether a part would take the coordinates that a step leaves out for a change to zero. */
+  private static boolean comparesSteps(Defence defence) {
     return defence.parts().values().stream()
-        .anyMatch(part -> part instanceof Stateful && !(part instanceof Ledger));
+        .filter(SparseRows::remembersRows)
+        .anyMatch(part -> !DefenceProperties.has(part.getClass(), Trait.REMEMBERS_ONLY_SUMS));
   }
 
   SparseRows(SparseCodec codec, TrainerParts parts, Defence defence) {

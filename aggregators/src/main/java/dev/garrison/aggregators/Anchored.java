@@ -1,0 +1,176 @@
+package dev.garrison.aggregators;
+
+import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.Arg;
+import dev.garrison.core.Plugin;
+import dev.garrison.core.Stateful;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * A step's robust mean, corrected so that the sum of all results follows the robust mean of the
+ * workers' sums. Honest noise cancels in a sum and a steady lie does not, so it suits noisy rows,
+ * like private gradients and model deltas.
+ *
+ * <p>Shapes: n rows of length d in, one out. Formula: the chain A is {@link Winsorize} and {@link
+ * Caf}, or without {@code clamp} only the latter. Each worker has a balance b_i, which starts at
+ * zero and sums its rows less the results. (1) Take m = A(x_i), and the lower median σ of the
+ * distances ‖x_i − m‖. (2) Add x_i − m to b_i for each row within 3σ of m. (3) The correction c is
+ * A(b_i) / 10 over this step's workers, shortened to at most 0.3σ, and multiplied by their share of
+ * all workers heard so far. (4) Subtract c from the balances of step 2, and output m + c. So a row
+ * that is absent, not finite or beyond 3σ leaves its sender's balance as it was. With f = 0, the
+ * output is the mean.
+ *
+ * <p>Requirement: n ≥ 2f + 1. Ties do not matter. Rows with a non-finite entry are excluded and
+ * each spends one of the f, in both uses of A. If σ² overflows a float, the output is m. A row's
+ * reported influence is its weight in m.
+ *
+ * <p>Guarantee: the output is within 0.3σ of m, and σ is at most the distance from m to the
+ * farthest honest row. Nothing more is proved. A lie passes while its sum stays within the spread
+ * of the honest sums, and where workers hold different data, that spread grows with every step.
+ * Backdoors can pass. If more than f workers lie in turn, they can steer the whole correction.
+ * Under sampling, the correction shrinks with the sample's share.
+ *
+ * <p>Inputs are not modified; parallel over blocks of columns, one call at a time. Cost: twice the
+ * chain's, and 7·n·d operations; a state of d floats for each worker that was ever heard.
+ *
+ * <p>Errors: {@link NotEnoughProposalsException} if too few finite rows came, which leaves the
+ * state unchanged; {@link IllegalArgumentException} if {@code out} does not fit or is a row.
+ */
+@Plugin(
+    name = "anchored",
+    summary = "winsorize caf, corrected by the same of the workers' sums; for privacy and deltas")
+@Requires(perF = 2, plus = 1)
+@KeepsOutliers(onlyAtZeroF = true)
+@NeedsDenseRows(unless = "clamp:false")
+@Traits({Traits.Trait.CLAMPS_BY_ARGUMENT, Traits.Trait.REMEMBERS_ONLY_SUMS})
+public final class Anchored implements Aggregator, Stateful {
+  /** The share of the gap to the balances' robust mean that one step closes. */
+  private static final double GAIN = 0.1;
+
+  /** In units of σ. Without it, liars who move their sums to and fro make training oscillate. */
+  private static final double MAX_CORRECTION = 0.3;
+
+  /** In units of σ. A farther row would stay in its sender's balance for good. */
+  private static final double MAX_DEVIATION = 3;
+
+  private final Cohort cohort;
+  private final boolean clamp;
+  private final FiniteRows rows;
+  private final Aggregator ofRows;
+
+  /** A second chain, since the first one computes the rows' influence only when it is asked. */
+  private final Aggregator ofBalances;
+
+  private final WorkerRows balances = new WorkerRows();
+  private final RowNorms norms = new RowNorms();
+  private float[] lag = {};
+
+  /**
+   * Creates the rule.
+   *
+   * @param cohort n ≥ 2f + 1
+   */
+  public Anchored(
+      Cohort cohort,
+      @Arg(
+              name = "clamp",
+              value = "true",
+              help = "whether to winsorize, which erases a change that at most f workers make")
+          boolean clamp) {
+    this.cohort = cohort;
+    this.clamp = clamp;
+    this.rows = new FiniteRows(Anchored.class, cohort);
+    this.ofRows = chain(cohort, clamp);
+    this.ofBalances = chain(cohort, clamp);
+  }
+
+  private static Aggregator chain(Cohort cohort, boolean clamp) {
+    Caf filter = new Caf(cohort);
+    return clamp ? new Pipeline(List.of(new Winsorize(cohort)), filter) : filter;
+  }
+
+  @Override
+  public void aggregate(Proposals proposals, float[] out) {
+    proposals.checkOutput(out);
+    rows.selectFinite(proposals);
+    ofRows.aggregate(proposals, out);
+    if (cohort.f() == 0) {
+      return;
+    }
+    double[] distances = new double[rows.count()];
+    Arrays.setAll(distances, i -> Math.sqrt(Vectors.squaredDistance(rows.row(i), out)));
+    double sigma = Arrays.stream(distances).sorted().toArray()[(distances.length - 1) / 2];
+    if (Double.isInfinite(sigma)) {
+      return;
+    }
+
+    // A row that is not finite stands in for its balance, and so spends one of the f again
+    float[][] present = proposals.rows();
+    float[][] booked = new float[rows.count()][];
+    int bookings = 0;
+    for (int i = 0; i < rows.count(); i++) {
+      float[] balance = balances.of(proposals.worker(rows.index(i)), out.length);
+      present[rows.index(i)] = balance;
+      if (distances[i] <= MAX_DEVIATION * sigma) {
+        addDifference(rows.row(i), out, balance);
+        booked[bookings++] = balance;
+      }
+    }
+
+    float gain = measureLag(proposals.withRows(present), sigma);
+    Vectors.axpy(gain, lag, out);
+    for (int k = 0; k < bookings; k++) {
+      Vectors.axpy(-gain, lag, booked[k]);
+    }
+  }
+
+  /** Subtracts first, so that a long common part of the rows costs the balance no digits. */
+  private static void addDifference(float[] row, float[] mean, float[] balance) {
+    ColumnBlocks.forEach(
+        balance.length,
+        (from, to, block) -> {
+          for (int c = from; c < to; c++) {
+            balance[c] += row[c] - mean[c];
+          }
+        });
+  }
+
+  /** Sets the lag to the balances' robust mean, and returns the factor that makes it c. */
+  private float measureLag(Proposals present, double sigma) {
+    if (lag.length != present.dimension()) {
+      lag = new float[present.dimension()];
+    }
+    ofBalances.aggregate(present, lag);
+    norms.compute(new float[][] {lag});
+    double length = Math.sqrt(norms.squared(0));
+    double gain = length > 0 ? Math.min(GAIN, MAX_CORRECTION * sigma / length) : 0;
+    // A sample's balances also differ from the others' by chance, which would add noise
+    return (float) (gain * rows.count() / balances.count());
+  }
+
+  /** Counts the balances, the lag, and the clamped copies that both chains make. */
+  @Override
+  public long keptVectors(int workers) {
+    long copies = clamp ? 2L * cohort.n() : 0;
+    return cohort.f() == 0 ? 0 : workers + 1L + copies;
+  }
+
+  @Override
+  public Map<String, float[]> state() {
+    return balances.state();
+  }
+
+  @Override
+  public void restore(Map<String, float[]> state) {
+    balances.restore(state);
+  }
+
+  @Override
+  public void forget(int worker) {
+    balances.forget(worker);
+  }
+}
