@@ -39,24 +39,34 @@ public record Ranking(
    * so n examples cost O(n log p).
    */
   static Ranking of(String name, int k, int[] targets, float[] probabilities) {
-    float[] levels = distinctLevels(k, targets, probabilities);
+    int[] levels = distinctLevels(k, targets, probabilities);
     // Place 2j + 1 is level j, and place 2j is everything between it and the level below
     int[] others = new int[2 * levels.length + 1];
     int[] own = new int[others.length];
     for (int i = 0; i < targets.length; i++) {
-      int found = Arrays.binarySearch(levels, probabilities[i]);
       int[] counts = targets[i] == k ? own : others;
-      counts[found >= 0 ? 2 * found + 1 : 2 * (-found - 1)]++;
+      counts[place(levels, Float.floatToRawIntBits(probabilities[i]))]++;
     }
     return ofCounts(name, own, others);
   }
 
-  private static float[] distinctLevels(int k, int[] targets, float[] probabilities) {
-    float[] levels = new float[targets.length];
+  /** A binary search without branches, which a processor would mispredict half of the time. */
+  private static int place(int[] levels, int bits) {
+    int at = 0;
+    for (int left = levels.length; left > 1; left -= left >>> 1) {
+      int half = left >>> 1;
+      at += half & ((levels[at + half] - bits - 1) >> 31);
+    }
+    return 2 * at + 1 + Integer.signum(bits - levels[at]);
+  }
+
+  /** Probabilities are not negative, so their bits are in their order. */
+  private static int[] distinctLevels(int k, int[] targets, float[] probabilities) {
+    int[] levels = new int[targets.length];
     int count = 0;
     for (int i = 0; i < targets.length; i++) {
       if (targets[i] == k) {
-        levels[count++] = probabilities[i];
+        levels[count++] = Float.floatToRawIntBits(probabilities[i]);
       }
     }
     Arrays.sort(levels, 0, count);
