@@ -1,6 +1,7 @@
 package dev.garrison.core;
 
 import com.google.common.collect.ImmutableClassToInstanceMap;
+import dev.garrison.core.marks.Internal;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,10 @@ import java.util.stream.Collectors;
  * @param values by type
  */
 public record Bindings(ImmutableClassToInstanceMap<Object> values) {
+  /** A value that travels with a run's registry, but is not meant for plugins. */
+  @Internal
+  public interface HostsOwn {}
+
   /** Nothing. */
   public static Bindings none() {
     return new Bindings(ImmutableClassToInstanceMap.of());
@@ -38,8 +43,7 @@ public record Bindings(ImmutableClassToInstanceMap<Object> values) {
     return values.isEmpty()
         ? "nothing"
         : values.keySet().stream()
-            // The checks of a run travel with its registry, but are not meant for plugins.
-            .filter(type -> !type.getPackageName().endsWith(".internal.check"))
+            .filter(type -> !HostsOwn.class.isAssignableFrom(type))
             .map(Class::getSimpleName)
             .sorted()
             .collect(Collectors.joining(", "));

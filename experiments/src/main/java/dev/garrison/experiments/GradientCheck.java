@@ -7,6 +7,7 @@ import dev.garrison.experiments.tuning.Deviation;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
@@ -37,7 +38,8 @@ final class GradientCheck {
    *
    * @param fast opens it; this may fail too
    */
-  static Optional<String> fault(Probe probe, Gradients reference, Supplier<Gradients> fast) {
+  static Optional<String> fault(
+      Probe probe, Gradients reference, Supplier<Gradients> fast, Consumer<String> warnings) {
     // Without oneDNN, TensorFlow has no gradient of a grouped convolution, but still its loss
     Optional<float[][]> whole = reference(probe, reference, true);
     boolean withGradient = whole.isPresent();
@@ -52,7 +54,7 @@ final class GradientCheck {
               "the graph fails with oneDNN (" + Reason.of(e).lines().findFirst().orElse("") + ")");
     }
     if (!withGradient && isFinite(actual)) {
-      LOG.warn(
+      warnings.accept(
           "oneDNN's gradients of this model are not checked, since TensorFlow gives none without it");
     }
     return expected.flatMap(

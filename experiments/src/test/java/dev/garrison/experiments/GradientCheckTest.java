@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -76,7 +77,8 @@ class GradientCheckTest {
                   () -> {
                     opened.add(GraphSession.of(changed.build(), open));
                     return gradients(model, opened.get(0));
-                  })
+                  },
+                  Assertions::fail)
               .orElse("");
       assertEquals(said.isEmpty(), fault.isEmpty(), fault);
       assertTrue(fault.contains(said), fault);
@@ -95,8 +97,11 @@ class GradientCheckTest {
     float first = probe.results(identity, true, 0)[1][0];
     assertEquals(
         Optional.empty(),
-        GradientCheck.fault(probe, kinkAt(first), () -> kinkAt(Math.nextDown(first))));
-    assertTrue(GradientCheck.fault(probe, kinkAt(first + 1), () -> kinkAt(first - 1)).isPresent());
+        GradientCheck.fault(
+            probe, kinkAt(first), () -> kinkAt(Math.nextDown(first)), Assertions::fail));
+    assertTrue(
+        GradientCheck.fault(probe, kinkAt(first + 1), () -> kinkAt(first - 1), Assertions::fail)
+            .isPresent());
   }
 
   private static Gradients kinkAt(float kink) {

@@ -8,6 +8,7 @@ import dev.garrison.core.cli.Program;
 import dev.garrison.core.files.Json;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.process.ConsoleProgram;
+import dev.garrison.runner.trainers.KeptModel;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
@@ -40,8 +41,9 @@ public final class CellProcess extends ConsoleProgram {
   private static int run(List<String> command, StopSignal stop) throws IOException {
     CellJob job = Json.parse(command.get(0), CellJob.class);
     List<Path> plugins = RunConfig.plugins(OptionValues.of(job.options()));
-    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, plugins)) {
-      new CellRuns(job, registry, stop).measure().write(Path.of(command.get(1)));
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, plugins);
+        KeptModel model = new KeptModel()) {
+      new CellRuns(job, model.attachTo(registry), stop).measure().write(Path.of(command.get(1)));
       return 0;
     } catch (CancellationException stopped) {
       return Program.INTERRUPTED;

@@ -13,6 +13,7 @@ import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.DivergedException;
+import dev.garrison.runner.trainers.KeptModel;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Training;
 import java.io.PrintStream;
@@ -25,6 +26,7 @@ import java.util.function.Supplier;
 
 /** Checks all runs before the first one starts. */
 final class Preflight {
+  private final KeptModel model = new KeptModel();
   private final PluginRegistry registry;
   private final Plan plan;
   private final StopSignal stop;
@@ -33,7 +35,7 @@ final class Preflight {
 
   Preflight(PluginRegistry registry, Plan plan, Judging judging, StopSignal stop) {
     this.judging = judging;
-    this.registry = registry;
+    this.registry = model.attachTo(registry);
     this.plan = plan;
     this.stop = stop;
   }
@@ -62,9 +64,11 @@ final class Preflight {
     return saying(line -> {}, () -> StepTimer.hasStep(fast, registry, clean, stop));
   }
 
-  private static <T> T saying(Consumer<String> said, Supplier<T> work) {
+  /** Runs some work, whose runs share a model. */
+  private <T> T saying(Consumer<String> said, Supplier<T> work) {
     PrintStream err = System.err;
-    try (PrintStream captured = new PrintStream(new LineStream(said), true, UTF_8)) {
+    try (model;
+        PrintStream captured = new PrintStream(new LineStream(said), true, UTF_8)) {
       System.setErr(captured);
       return work.get();
     } finally {

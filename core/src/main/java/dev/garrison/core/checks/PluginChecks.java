@@ -22,7 +22,7 @@ import java.util.function.Supplier;
  * Gives each outside rule and attack of a run a {@link PluginGuard}, and closes them at its end.
  * Thread-safe.
  */
-public final class PluginChecks implements AutoCloseable {
+public final class PluginChecks implements AutoCloseable, Bindings.HostsOwn {
   private final Predicate<Class<?>> isChecked;
   private final Consumer<String> listener;
   private final Set<String> warnings = new CopyOnWriteArraySet<>();

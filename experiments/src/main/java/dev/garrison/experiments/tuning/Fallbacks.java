@@ -13,6 +13,7 @@ import org.apache.logging.log4j.Logger;
 public final class Fallbacks {
   private static final Logger LOG = LogManager.getLogger();
   private final Set<String> failed = new ConcurrentSkipListSet<>();
+  private volatile boolean unchecked;
 
   /** Begins with none. */
   public Fallbacks() {}
@@ -29,6 +30,17 @@ public final class Fallbacks {
           computation,
           reason);
     }
+  }
+
+  /** Warns that a computation cannot be checked. */
+  public void warnUnchecked(String warning) {
+    unchecked = true;
+    LOG.warn(warning);
+  }
+
+  /** Whether any computation has failed or could not be checked. */
+  public boolean hasWarned() {
+    return unchecked || !failed.isEmpty();
   }
 
   /** Whether a computation has failed. */

@@ -95,6 +95,11 @@ public final class ForwardSession implements AutoCloseable {
     return result;
   }
 
+  /** Counts the batches from the first again, since another run has other weights. */
+  public void checkAnew() {
+    batches.clear();
+  }
+
   private static Result run(GraphSession in, UnaryOperator<Session.Runner> request) {
     return request.apply(in.session().runner()).run();
   }

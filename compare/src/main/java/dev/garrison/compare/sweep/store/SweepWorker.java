@@ -22,6 +22,7 @@ import dev.garrison.runner.process.FolderLock;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.DivergedException;
+import dev.garrison.runner.trainers.KeptModel;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
@@ -50,6 +51,8 @@ public final class SweepWorker {
 
   /** Another sweep may have ordered a shared run with other plugins. */
   private final Map<List<Path>, Manifests> byPlugins = new HashMap<>();
+
+  private final KeptModel model = new KeptModel();
 
   /** Each run has its own, since a signal keeps all that ever waited for it. */
   private volatile StopSignal current = new StopSignal();
@@ -95,6 +98,7 @@ public final class SweepWorker {
         made += take(run) ? 1 : 0;
       }
     } finally {
+      model.close();
       byPlugins.values().forEach(Manifests::close);
       byPlugins.clear();
     }
@@ -136,7 +140,7 @@ public final class SweepWorker {
           "not as when the sweep was planned: %s; start it again, with the same files on all machines"
               .formatted(String.join(", ", changes)));
     }
-    PluginRegistry registry = manifests.registry();
+    PluginRegistry registry = model.attachTo(manifests.registry());
     logged(
         run,
         files
