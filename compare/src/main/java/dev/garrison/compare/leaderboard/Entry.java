@@ -38,7 +38,14 @@ record Entry(String name, String trust, OptionValues options) {
           .add("winsorize caf", "clipping,threshold:0.2 trimmed-mean")
           .add("nnm trimmed-mean", "nnm median", "nnm geometric-median", "arc nnm trimmed-mean")
           .add("bucketing rfa")
-          .add("aksel", "average-nan", "bulyan", "caf", "centered-clipping,tau:auto", "cge")
+          .add(
+              "aksel",
+              "anchored",
+              "average-nan",
+              "bulyan",
+              "caf",
+              "centered-clipping,tau:auto",
+              "cge")
           .add("clipped-average", "clustering", "condense", "dnc", "flame", "fldetector")
           .add("fltrust", "foolsgold", "gas", "geometric-median", "in-parts,rule:median", "krum")
           .add("lasa", "majority-vote", "mean-around-median", "median", "median-of-means")

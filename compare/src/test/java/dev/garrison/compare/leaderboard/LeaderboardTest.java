@@ -67,7 +67,7 @@ class LeaderboardTest {
   }
 
   @Test
-  void everyBundledRuleButThreeIsEntered() {
+  void everyBundledRuleButTwoIsEntered() {
     Set<String> entered =
         Entry.CURRENT.stream()
             .map(chain -> PluginSpec.parse(Iterables.getLast(PluginSpec.splitChain(chain))).name())
@@ -79,7 +79,7 @@ class LeaderboardTest {
               .map(PluginDescription::name)
               .filter(name -> !entered.contains(name))
               .toList();
-      assertEquals(List.of("anchored", "decode", "smea"), missing);
+      assertEquals(List.of("decode", "smea"), missing);
     }
   }
 
