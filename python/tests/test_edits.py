@@ -148,10 +148,28 @@ def test_a_red_team_repeats_the_runs_of_what_was_edited(capsys):
     spec = "python-attack,name:Reversing"
     first, _ = scores(1.0, 1.0)
     second, made = scores(1.0, 2.0)
-    assert made == [spec, f"plain average under {spec}"]
+    others = "plain average", "median", "recommended"
+    assert made == [spec, *(f"{rule} under {spec}" for rule in others)]
     assert [first[run] == second[run] for run in first] == [key != spec for _, key in first]
     third, made = scores(0.5, 2.0)
     assert len(made) == 4 and third["defence", "none"] > second["defence", "none"]
+
+
+def test_the_next_red_team_reuses_the_rivals_and_begins_with_the_worst_attack(capsys):
+    def verdict(rule):
+        options = {"test": TEST, "f": 1, "lr": 0.5, "max_step": 2, "metric": "loss"}
+        attacks = ["none", "zero", "reverse"]
+        found = redteam(net(), SETS, cross_entropy, aggregator=rule, attacks=attacks, **options)
+        return found, re.findall(r"^\d+/\d+  (.*), seed", capsys.readouterr().err, re.MULTILINE)
+
+    first, made = verdict(Scaling(1.0))
+    assert [row["defence"] for row in first.verdict] == ["Scaling", "median", "recommended"]
+    assert first.verdict[0]["worst"] == pytest.approx(first.result["worst-score"], abs=1e-4)
+    assert "median under zero" in made
+    second, made = verdict(Scaling(0.5))
+    assert made[:3] == ["none", "reverse", "zero"] and len(made) == 5
+    assert second.verdict[1:] == first.verdict[1:] and second.verdict[0] != first.verdict[0]
+    assert first.report.exists() and first.report != second.report
 
 
 @long

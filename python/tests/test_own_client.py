@@ -236,7 +236,7 @@ def test_an_edited_client_repeats_a_red_teams_runs(capsys):
         return redteam(net(), UNEQUAL, cross_entropy, **options).result["worst-score"]
 
     assert worst(lambda model, data: None) < worst(adam_epoch)
-    assert "were made: the client; running again" in capsys.readouterr().err
+    assert "were made: the client; keeping them" in capsys.readouterr().err
 
 
 @long

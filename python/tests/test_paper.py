@@ -38,7 +38,7 @@ def test_the_figure_shows_the_kept_runs_and_an_edit_repeats_only_the_rules():
 
     write_script(SOURCE.replace("len(rows) - f]", "len(rows) - 2 * f]"))
     said = subprocess.run([sys.executable, "paper.py"], capture_output=True, text=True, check=True)
-    assert said.stderr.count("were made: nearest_mean; running again") == 1
+    assert said.stderr.count("were made: nearest_mean; keeping them") == 1
     assert said.stderr.count("all 9 runs are there already") == 2
     assert Path("table.tex").read_text("utf-8") != found.latex
 

@@ -215,7 +215,7 @@ def test_no_attack_changes_the_honest_workers_examples(data, partition, holding)
     assert losses["nan"] == losses["silent"]
     # The honest mean changes the average only by rounding
     assert losses["little,z:0"] == pytest.approx(losses["nan"], rel=1e-3)
-    assert f"The attackers hold {holding} of their own" in found.text
+    assert f"The attackers hold {holding} of their own" in found.report.read_text("utf-8")
 
 
 @pytest.mark.parametrize(

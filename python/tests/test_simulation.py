@@ -2,6 +2,7 @@ import copy
 import itertools
 import json
 import os
+import re
 import signal
 from concurrent.futures import ThreadPoolExecutor
 
@@ -192,6 +193,7 @@ def test_a_median_in_numpy_gets_the_bundled_ones_verdict():
             max_step=12,
             evaluation_delta=12,
             require=0.99,
+            no_control=True,
         )
         for rule in (median, "median")
     )
@@ -263,7 +265,7 @@ def test_a_red_team_chooses_a_trigger_for_arrays():
         max_attack_success=0.5,
     )
     assert not found.passed and found.result["attack-success"] > 0.5
-    assert "from a baseline of 0.0" in found.text
+    assert re.search(r"\nchosen-columns +\S+ +\S+ +0\.0", found.text)
 
 
 @long
@@ -290,6 +292,7 @@ def test_attacks_that_cannot_apply_to_a_sequence_model_are_listed():
         f=1,
         max_step=1,
         batch_size=4,
+        no_control=True,
     )
     assert found.passed and found.result["metric"] == "loss"
     for attack in "backdoor", "input-corruption", "label-flip", "targeted-label-flip":

@@ -49,6 +49,8 @@ class RedTeam:
     """A row for each run of the defence or of a control, as in `redteam-scores.csv`."""
     history: list[dict[str, Any]] = field(default_factory=list, repr=False)
     """A row for each evaluation, with the run's `rule`, `attack` and `seed`, and the scores."""
+    verdict: list[dict[str, Any]] = field(default_factory=list, repr=False)
+    """A row for the defence and for each of its rivals, as in `redteam-verdict.csv`."""
 
     def read_notes(self) -> list[dict[str, Any]]:
         """Reads from the folder what rules and attacks gave to `note`.

@@ -5,7 +5,7 @@ import re
 import shutil
 import sys
 import tempfile
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from pathlib import Path
 from typing import Any
 
@@ -119,33 +119,39 @@ def redteam(
     evaluate: Function | None = None,
     **options: Any,
 ) -> RedTeam:
-    """Runs every attack against one defence, prints the tables, and writes the report.
+    """Runs every attack against one defence, prints the verdict, and writes the report.
 
     The arguments are those of `simulate`, with the options of `garrison redteam`. `attacks` is a
     list of what `attack` takes there, and of `"standard"` or `"all"`. Without `report_dir`, each
-    call gets a new folder. To judge by a score of `evaluate`, give `metric="max:NAME"` if more of
-    it is better, and `"min:NAME"` if less is.
+    call gets a new folder, and takes the rivals' runs and the order of the attacks from the one
+    before. To judge by a score of `evaluate`, give `metric="max:NAME"` if more of it is better, and
+    `"min:NAME"` if less is.
     """
     if options.get("defences") is not None:
         raise GarrisonError("defences: a red team has one aggregator; call garrison.compare")
+    variables = {}
     if options.get("report_dir") is None:
-        options["report_dir"] = new_folder("redteam")
+        *taken, options["report_dir"] = _folders_up_to_new("redteam")
+        if taken:
+            variables["GARRISON_PYTHON_PREVIOUS"] = str(Path(taken[-1]).absolute())
     folder = Path(options["report_dir"]).absolute()
     task = Task(
         model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn, client, evaluate
     )
-    passed, text, *_ = _run("redteam", task, options, Functions())
+    passed, text, *_ = _run("redteam", task, options, Functions(), variables=variables)
     attacks = reports.csv_rows(folder / "redteam-attacks.csv")
     scores = reports.csv_rows(folder / "redteam-scores.csv", texts=("worst_class", "worst_site"))
     result = reports.result_line(text)[0]
     history = reports.kept_rows(folder, lambda run: reports.evaluations(run / "eval"))
-    return RedTeam(passed, result, attacks, folder / "redteam.html", text, scores, history)
+    verdict = reports.csv_rows(folder / "redteam-verdict.csv", texts=("defence",))
+    report = folder / "redteam.html"
+    return RedTeam(passed, result, attacks, report, text, scores, history, verdict)
 
 
 def check_redteam(model: Any, datasets: Any, **arguments: Any) -> None:
     """Refuses what `redteam` would refuse before its first run, and writes nothing."""
     task = Task(model, datasets, *(arguments.pop(name, None) for name in Task._fields[2:]))
-    _run("redteam", task, arguments, Functions(), only_check=True)
+    _run("redteam", task, arguments, Functions(), variables={"GARRISON_PYTHON_CHECK": "1"})
 
 
 def advise(
@@ -205,8 +211,14 @@ def _is_backdoor(attack: Any) -> bool:
 
 
 def new_folder(stem: str) -> str:
-    names = (stem if k == 1 else f"{stem}-{k}" for k in itertools.count(1))
-    return next(name for name in names if not Path(name).exists())
+    return _folders_up_to_new(stem)[-1]
+
+
+def _folders_up_to_new(stem: str) -> list[str]:
+    names = [stem]
+    while Path(names[-1]).exists():
+        names.append(f"{stem}-{len(names) + 1}")
+    return names
 
 
 def _train(
@@ -232,7 +244,7 @@ def _run(
     options: dict[str, Any],
     functions: Functions,
     translate: Callable[[str], str] = str,
-    only_check: bool = False,
+    variables: Mapping[str, str] | None = None,
 ) -> tuple[bool, str, Any, Outcome | None]:
     """The program's verdict and output, the workers that it used, and a training's outcome."""
     with extra("torch"):
@@ -270,8 +282,7 @@ def _run(
             program.shown = cli.with_own_names
         file = Path(scratch, "outcome.json")
         program.variables["GARRISON_PYTHON_OUTCOME"] = str(file)
-        if only_check:
-            program.variables["GARRISON_PYTHON_CHECK"] = "1"
+        program.variables.update(variables or {})
         try:
             passed = program.run(workers.answer)
         finally:

@@ -9,16 +9,17 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The red team's rows as a table for a terminal. In a narrow terminal, omits the least important
- * columns.
+ * The red team's rows as a table for a terminal. In a narrow terminal, cuts the descriptions and
+ * omits the least important columns.
  */
 final class AttackTable {
   private static final int MOST_NAME = 30;
@@ -42,17 +43,14 @@ final class AttackTable {
 
   /**
    * @param seeds number of requested seeds; rows with fewer say so
+   * @param summaries what each attack does
    * @param width columns of the terminal
    */
-  static String text(List<Row> rows, int seeds, int width) {
+  static String text(List<Row> rows, int seeds, Map<String, String> summaries, int width) {
     List<Column> columns = new ArrayList<>();
     columns.add(column(rows, seeds > 1 ? "mean" : "final", 0, row -> decimals(row.mean())));
     Footnotes notes = Footnotes.of(rows);
     columns.add(column(rows, "", 1, notes::marks));
-    Optional<Row> clean = Row.clean(rows);
-    if (clean.isPresent() && rows.size() > 1) {
-      columns.add(column(rows, "to clean", 2, row -> difference(row, clean, "-")));
-    }
     if (seeds > 1) {
       columns.add(
           column(
@@ -61,19 +59,10 @@ final class AttackTable {
               3,
               row -> row.deviation().isPresent() ? decimals(row.deviation().getAsDouble()) : "-"));
       columns.add(column(rows, "worst", 1, row -> decimals(row.worst().last())));
-      columns.add(
-          column(
-              rows,
-              rows.get(0).metric().sign() > 0 ? "greatest" : "least",
-              7,
-              row -> decimals(row.top())));
     }
     columns.add(column(rows, "success", 1, row -> rate(row, Detail::success)));
     columns.add(column(rows, "baseline", 2, row -> rate(row, Detail::baseline)));
     columns.add(column(rows, "ceiling", 1, row -> rate(row, Detail::ceiling)));
-    columns.add(column(rows, "best", 4, row -> decimals(row.best())));
-    columns.add(column(rows, "s/run", 6, row -> String.format(Locale.ROOT, "%.1f", row.seconds())));
-    columns.add(column(rows, "", 5, row -> remarks(row, seeds)));
     columns.removeIf(Column::isEmpty);
     int longest = rows.stream().mapToInt(row -> row.label(rows).length()).max().orElse(0);
     int name = Math.min(MOST_NAME, Math.max("attack".length(), longest));
@@ -85,8 +74,18 @@ final class AttackTable {
         columns.remove(columns.stream().max(Comparator.comparingInt(Column::rank)).orElseThrow());
       }
     }
-    return lines(rows, columns, Math.min(name, Math.max(1, width - widths(columns))))
+    name = Math.min(name, Math.max(1, width - widths(columns)));
+    int room = width - name - widths(columns) - 2;
+    if (room >= LEAST_NAME) {
+      columns.add(column(rows, "", 0, row -> cut(description(row, seeds, summaries), room)));
+    }
+    return lines(rows, columns, name)
         + notes.lines().map(note -> note + "\n").collect(Collectors.joining());
+  }
+
+  private static String description(Row row, int seeds, Map<String, String> summaries) {
+    String remarks = remarks(row, seeds);
+    return (remarks.isEmpty() ? "" : "(" + remarks + ") ") + summaries.get(row.attack());
   }
 
   /** The mean of a rate over the seeds; empty if no run has it. */
@@ -96,35 +95,24 @@ final class AttackTable {
   }
 
   /**
-   * The difference between a row's score and the clean one, with its sign.
-   *
-   * @param none the text if there is no difference to compute
-   */
-  static String difference(Row row, Optional<Row> clean, String none) {
-    OptionalDouble difference = clean.map(row::difference).orElse(OptionalDouble.empty());
-    return difference.isPresent()
-        ? (difference.getAsDouble() < 0 ? "" : "+") + decimals(difference.getAsDouble())
-        : none;
-  }
-
-  /**
    * Remarks on diverged and halted runs, useless models, skipped steps and missing seeds; empty for
    * most rows.
    */
   static String remarks(Row row, int seeds) {
     List<String> remarks = new ArrayList<>();
     int done = row.trials().size();
+    LongFunction<String> share = count -> seeds > 1 ? " " + count + "/" + done : "";
     if (row.diverged() > 0) {
-      remarks.add("diverged " + row.diverged() + "/" + done);
+      remarks.add("diverged" + share.apply(row.diverged()));
     }
     if (row.halted() > 0) {
-      remarks.add("halts training " + row.halted() + "/" + done);
-    }
-    if (row.skipped() > 0) {
+      remarks.add("halts training" + share.apply(row.halted()));
+    } else if (row.skipped() > 0) {
       remarks.add("skipped " + row.skipped());
     }
-    if (!row.models().useless().isEmpty()) {
-      remarks.add("useless " + row.models().useless().size() + "/" + done);
+    int useless = row.trained().map(trained -> trained.models().useless().size()).orElse(0);
+    if (useless > 0) {
+      remarks.add("useless" + share.apply(useless));
     }
     if (done < seeds) {
       remarks.add(done + " of " + seeds + " seeds");

@@ -9,6 +9,7 @@ import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.results.scores.Scorecard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a defence costs single classes and sites, beside its controls. */
@@ -144,18 +145,24 @@ record CostTables(Findings findings) {
         .toList();
   }
 
-  /** Sentences that say how to read the scores. */
+  /** Returns a sentence on the score of a constant answer, if that is known. */
+  Optional<String> constant() {
+    Criterion metric = findings.metric();
+    return Double.isNaN(findings.constant())
+        ? Optional.empty()
+        : Optional.of(
+            "The %s of a constant answer is %s%s."
+                .formatted(
+                    metric,
+                    AttackTable.decimals(findings.constant()),
+                    metric.sign() < 0 ? "; less is better" : ""));
+  }
+
+  /** Returns sentences on what the tables of scores hide. */
   List<String> notes() {
     List<String> notes = new ArrayList<>();
     Criterion metric = findings.metric();
-    if (!Double.isNaN(findings.constant())) {
-      notes.add(
-          "The %s of a constant answer is %s%s."
-              .formatted(
-                  metric,
-                  AttackTable.decimals(findings.constant()),
-                  metric.sign() < 0 ? "; less is better" : ""));
-    }
+    Row.clean(findings.rows()).ifPresent(clean -> notes.addAll(harmsWithoutAttack(clean)));
     if (metric.equals(Criterion.ACCURACY)
         && findings.trials().stream()
             .anyMatch(trial -> trial.model().scores().containsKey(Scorecard.POOLED_ACCURACY))) {
@@ -163,6 +170,23 @@ record CostTables(Findings findings) {
           "A run's accuracy is the median over the sites; --metric pooled-accuracy counts all their examples together.");
     }
     notes.addAll(findings.notes());
+    notes.addAll(findings.targets().notes());
     return notes;
+  }
+
+  private List<String> harmsWithoutAttack(Row clean) {
+    List<String> harms = new ArrayList<>();
+    List<String> useless = clean.models().useless();
+    if (!useless.isEmpty()) {
+      harms.add(
+          "The model is useless even without an attack (%s of %s seeds): %s. Small differences to it show no robustness."
+              .formatted(useless.size(), clean.trials().size(), useless.get(0)));
+    }
+    Assessments average = findings.scores().control(Control.PLAIN, clean);
+    clean
+        .models()
+        .costs(average, findings.metric(), (metric, value) -> AttackTable.decimals(value))
+        .forEach(cost -> harms.add("Without an attack, " + cost + "."));
+    return harms;
   }
 }

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param seeds the requested seeds
  * @param planned number of requested runs
  * @param require the worst final score that passes
- * @param notes sentences on the attackers, and on what was left out
+ * @param notes sentences on whose scores these are, and on controls that could not run
  */
 record Findings(
     ImmutableList<Row> rows,
@@ -89,6 +89,19 @@ record Findings(
   /** The greatest success of a targeted attack in any run. */
   OptionalDouble worstSuccess() {
     return rows.stream().flatMapToDouble(row -> row.rates(Detail::success)).max();
+  }
+
+  /** Returns the greatest mean success of a targeted attack. */
+  OptionalDouble worstMeanSuccess() {
+    return rows.stream()
+        .flatMapToDouble(row -> row.rates(Detail::success).average().stream())
+        .max();
+  }
+
+  /** Returns the attack with the worst mean score, among the same runs as {@link #worst}. */
+  Optional<Row> worstAttack() {
+    List<Row> attacked = judged().filter(row -> !row.attack().equals(RedTeamRequest.NONE)).toList();
+    return Row.trainedOrAll(attacked).stream().min(Comparator.comparingDouble(Row::merit));
   }
 
   /** All runs, by attack and seed. */

@@ -1,14 +1,13 @@
 package dev.garrison.compare.redteam;
 
-import com.google.common.base.Supplier;
 import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.compare.batch.RunWarnings;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.sweep.store.StoredRun;
-import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
@@ -22,17 +21,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.apache.logging.log4j.LogManager;
 
 /**
  * The completed runs of a red team, in its report folder. Each run is added to {@code redteam.csv}
  * as soon as it ends, so that repeating the command after any interruption makes only the missing
- * runs. Runs of another build, on other shards, of edited Python code, or of steered attacks that
- * clip differently, are not reused, and move to a subfolder. The folder is locked until this is
- * closed. Any thread.
+ * runs. Once anything has changed that a run depends on, it is made again, and a subfolder keeps
+ * the earlier report. The folder is locked until this is closed. Any thread.
  */
 final class KeptTrials implements AutoCloseable {
   private static final String REMEDY =
@@ -48,23 +49,27 @@ final class KeptTrials implements AutoCloseable {
   private Optional<ScoresFile> scores = Optional.empty();
   private Optional<Path> earlier = Optional.empty();
 
-  /** The names of the Python code whose edits have outdated runs. */
-  private List<String> edited = List.of();
+  /** What has changed since the earlier results. */
+  private final List<String> changes = new ArrayList<>();
 
   /**
    * Reads the existing runs; writes nothing.
    *
-   * @throws UserException if the folder has results of another red team and {@code --overwrite} is
-   *     not given, or another process uses it
+   * @param keepsEarlier false for a rival, whose earlier results are kept with the whole report
+   * @throws UserException if the folder is damaged, or another process uses it
    */
-  KeptTrials(Plan plan, PluginRegistry registry, TypedOptions typed) {
+  KeptTrials(Plan plan, Supplier<Setting> current, boolean keepsEarlier) {
     dir = plan.request().reportDir();
     file = dir.resolve(Report.RUNS);
-    setting = Suppliers.memoize(() -> Setting.of(plan, registry));
+    // The preflight prints the remarks on the data
+    setting = Suppliers.memoize(() -> Quietly.get(current));
     lock = Files.isDirectory(dir) ? Optional.of(lock()) : Optional.empty();
     boolean read = false;
     try {
-      found = plan.request().overwrite() ? ImmutableList.of() : find(plan, typed);
+      found = plan.request().overwrite() ? ImmutableList.of() : find(plan);
+      if (keepsEarlier && !changes.isEmpty()) {
+        earlier = Optional.of(EarlierResults.freeFolder(dir.resolve("earlier")));
+      }
       read = true;
     } finally {
       if (!read) {
@@ -86,57 +91,47 @@ final class KeptTrials implements AutoCloseable {
     }
   }
 
-  private ImmutableList<Trial> find(Plan plan, TypedOptions typed) {
+  private ImmutableList<Trial> find(Plan plan) {
     Optional<Setting> there = Setting.read(dir);
     if (!Files.exists(file)) {
       return ImmutableList.of();
     }
-    String differences = there.map(other -> setting.get().differences(other, typed)).orElse("");
-    if (!differences.isEmpty()) {
-      throw new UserException(
-          "--report-dir %s: holds results of another red team: %s%s"
-              .formatted(dir, differences, REMEDY));
-    }
     List<Trial> trials = read();
+    changes.addAll(there.map(setting.get()::changesSince).orElse(List.of(Setting.ANOTHER_BUILD)));
+    if (!changes.isEmpty()) {
+      return ImmutableList.of();
+    }
     Optional<ScoresFile> stored =
-        there
-            .filter(other -> setting.get().canReuse(other))
-            .flatMap(same -> ScoresFile.read(dir))
-            .filter(all -> trials.stream().allMatch(all::has));
+        ScoresFile.read(dir).filter(all -> trials.stream().allMatch(all::has));
     if (stored.isEmpty()) {
-      setAside(there.map(other -> setting.get().editedCode(other)).orElse(List.of()));
+      changes.add(ScoresFile.NAME);
       return ImmutableList.of();
     }
     Set<TrialKey> planned = new HashSet<>(plan.keys());
-    trials.stream()
-        .map(Trial::key)
-        .filter(key -> !planned.contains(key))
-        .findFirst()
-        .ifPresent(
-            key -> {
-              throw new UserException(
-                  "--report-dir %s: holds runs that are not asked for now, like %s%s"
-                      .formatted(dir, key, REMEDY));
-            });
-    List<Trial> outdated =
-        trials.stream()
-            .filter(trial -> setting.get().hasEdited(trial.key().attack(), there.get()))
-            .toList();
-    if (!outdated.isEmpty()) {
-      setAside(
-          outdated.stream()
-              .map(trial -> PythonNames.shown(trial.key().attack()))
-              .distinct()
-              .toList());
+    List<Trial> outdated = new ArrayList<>();
+    for (Trial trial : trials) {
+      String attack = trial.key().attack();
+      boolean isPlanned = planned.contains(trial.key());
+      if (!isPlanned || setting.get().hasEdited(attack, there.orElseThrow())) {
+        outdated.add(trial);
+        changes.add(isPlanned ? PythonNames.shown(attack) : "the attacks or seeds");
+      }
     }
     scores = Optional.of(stored.get().without(outdated));
     return DetailsFile.read(
         dir, trials.stream().filter(scores.get()::has).map(scores.get()::complete).toList());
   }
 
-  private void setAside(List<String> editedCode) {
-    earlier = Optional.of(EarlierResults.freeFolder(dir.resolve("earlier")));
-    edited = editedCode;
+  /** Returns the attacks of a folder's report, the most harmful first; none if it has no report. */
+  static List<String> worstFirst(Path dir) {
+    try {
+      List<Row> rows = Comparison.rows(dir, Comparison.metric(List.of(dir)));
+      return Lists.transform(Row.byDamage(Row.trainedOrAll(rows)), Row::attack);
+    } catch (UserException e) {
+      // No result depends on the order, and --overwrite must work in a damaged folder
+      LogManager.getLogger().debug("the attacks keep their order: {}", e.getMessage());
+      return List.of();
+    }
   }
 
   private List<Trial> read() {
@@ -150,11 +145,10 @@ final class KeptTrials implements AutoCloseable {
 
   /** Says why stored results are outdated, and where they go when the first run ends. */
   Optional<String> noteOnEarlier() {
-    String cause =
-        edited.isEmpty()
-            ? "another build of Garrison, version of the attacks or division of the examples made the results there"
-            : "changed since the results there were made: " + String.join(", ", edited);
-    return earlier.map(folder -> cause + "; running again, and keeping them in " + folder);
+    return earlier.map(
+        folder ->
+            "changed since the results there were made: %s; keeping them in %s"
+                .formatted(String.join(", ", new LinkedHashSet<>(changes)), folder));
   }
 
   /** Returns the warnings of the runs that existed before. */
@@ -208,23 +202,7 @@ final class KeptTrials implements AutoCloseable {
    */
   synchronized void add(Trial trial, StoredRun run, List<RunWarnings.Warning> warnings) {
     try {
-      if (!open) {
-        if (earlier.isPresent()) {
-          List<Path> files = new ArrayList<>(Report.files(dir));
-          files.add(dir.resolve(KeptRuns.FOLDER));
-          EarlierResults.copy(files, earlier.get());
-        }
-        if (found.isEmpty() || earlier.isPresent()) {
-          Report.delete(dir);
-          DetailsFile.write(dir, found);
-        }
-        KeptRuns.retain(dir, found.stream().map(Trial::key).collect(Collectors.toSet()));
-        // The preflight has printed the remarks on the data.
-        Quietly.get(setting).write(dir);
-        // Rewritten, since a killed process may have left an incomplete line
-        Durable.write(file, CsvTables.runs(found));
-        open = true;
-      }
+      begin();
       KeptRuns.keep(dir, KeptRuns.DEFENCE, trial.key(), run);
       store(scores().with(trial).withWarnings(warnings));
       if (!trial.detail().equals(Detail.NONE)) {
@@ -238,6 +216,36 @@ final class KeptTrials implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("--report-dir " + dir + ": cannot be written: " + e, e);
     }
+  }
+
+  /** Sets an outdated report aside although no run is missing, before a new one replaces it. */
+  synchronized void replaceEarlier() throws IOException {
+    if (earlier.isPresent()) {
+      begin();
+      store(scores());
+    }
+  }
+
+  /** Leaves only the runs that were found in the folder, unless that is done already. */
+  private void begin() throws IOException {
+    if (open) {
+      return;
+    }
+    if (earlier.isPresent()) {
+      List<Path> files = new ArrayList<>(Report.files(dir));
+      files.add(dir.resolve(KeptRuns.FOLDER));
+      files.add(dir.resolve(Rival.FOLDER));
+      EarlierResults.copy(files, earlier.get());
+    }
+    if (found.isEmpty() || !changes.isEmpty()) {
+      Report.delete(dir);
+      DetailsFile.write(dir, found);
+    }
+    KeptRuns.retain(dir, found.stream().map(Trial::key).collect(Collectors.toSet()));
+    setting.get().write(dir);
+    // Rewritten, since a killed process may have left an incomplete line
+    Durable.write(file, CsvTables.runs(found));
+    open = true;
   }
 
   @Override

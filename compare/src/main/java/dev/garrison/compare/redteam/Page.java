@@ -4,61 +4,58 @@ import static dev.garrison.compare.redteam.AttackTable.decimals;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
-import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.batch.RunWarnings;
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.runner.pages.Html;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.stream.Stream;
+import java.util.OptionalDouble;
 
 /** The red team's report as a self-contained HTML file. */
 final class Page {
+  private static final String DESCRIPTION = "what it does";
+
   private Page() {}
 
   /**
-   * @param command the command line, so that it can be repeated
-   * @param defence the attacked defence
    * @param picture the heat map as SVG, if it could be drawn
    */
-  static String html(
-      Findings findings, String command, DefenceText defence, Optional<byte[]> picture) {
-    Optional<Row> clean = Row.clean(findings.rows());
-    Html page = new Html("Attacks against " + defence.rules());
-    page.paragraph(Html.text(defence.setting()));
-    Iterables.concat(Warnings.of(findings), runWarnings(findings))
-        .forEach(
-            warning ->
-                page.paragraph(
-                    new Html.Part(
-                        "<strong>%s</strong>"
-                            .formatted(Html.text("Warning: " + warning + ".").markup()))));
-    page.paragraph(Html.text(verdict(findings)));
+  static String html(Report report, Optional<byte[]> picture) {
+    Findings findings = report.findings();
+    Standings standings = report.standings();
     CostTables costs = new CostTables(findings);
-    costs.notes().forEach(note -> page.paragraph(Html.text(note)));
     Criterion metric = findings.metric();
-    page.paragraph(Html.command(command));
-    table(page, "Without an attack and under the worst one", costs.summary());
-    table(page, "Each site's " + metric.atSite(), costs.sites());
+    Html page = new Html("Attacks against " + report.defence().rules());
+    page.paragraph(Html.text(report.defence().setting()));
+    page.lead(standings.headline());
+    standings.ranking().ifPresent(page::lead);
+    if (!standings.rivals().isEmpty()) {
+      table(page, "Each defence without an attack and under its own worst one", standings.table());
+    }
+    requirements(findings).forEach(page::warning);
+    Iterables.concat(standings.absences(), costs.notes())
+        .forEach(note -> page.paragraph(Html.text(note)));
     Footnotes notes = Footnotes.of(findings.rows());
-    targeted(page, findings, notes);
-    TriggerReport.addTo(page, findings, picture.isPresent());
-    page.table(
-        "Final " + metric,
-        List.of(
-            "attack",
-            "mean",
-            "difference to clean",
-            "deviation",
-            metric.sign() > 0 ? "minimum (seed)" : "maximum (seed)",
-            metric.sign() > 0 ? "maximum" : "minimum",
-            "best on the way",
-            "seconds",
-            "remarks"),
-        findings.rows().stream().map(row -> cells(row, clean, findings, notes)).toList());
+    attacks(page, report, notes);
     notes.lines().forEach(line -> page.paragraph(Html.text(line)));
+    costs.constant().ifPresent(note -> page.paragraph(Html.text(note)));
+    runWarnings(findings).forEach(warning -> page.warning("Warning: " + warning + "."));
+    table(page, "Without an attack and under the defence's worst one", costs.summary());
+    table(page, "Each site's " + metric.atSite(), costs.sites());
+    TriggerReport.addTo(page, findings, picture.isPresent());
+    picture.ifPresent(
+        svg -> page.figure("final " + metric + " by attack and seed, as in the table", svg));
+    table(page, "Whom each attack hurts most", costs.attacks());
+    page.heading("What was tested");
+    page.paragraph(Html.command(report.command()));
+    for (Standings.Entry entry : standings.entries()) {
+      page.paragraph(
+          Html.text("The options of " + entry.title() + ":").and(Html.code(entry.options())));
+    }
+    report.limits().forEach(limit -> page.paragraph(Html.text(limit)));
     page.paragraph(
         Html.text(
             "A run that diverged counts as %s %s. The runs of the defence took %s in all."
@@ -66,9 +63,6 @@ final class Page {
                     metric,
                     AccuracyMap.worst(metric),
                     Html.duration(findings.trials().stream().mapToDouble(Trial::seconds).sum()))));
-    picture.ifPresent(
-        svg -> page.figure("final " + metric + " by attack and seed, as in the table", svg));
-    table(page, "Whom each attack hurts most", costs.attacks());
     return page.toString();
   }
 
@@ -82,105 +76,94 @@ final class Page {
   }
 
   private static void table(Html page, String heading, TextTable table) {
-    if (!table.rows().isEmpty()) {
-      page.table(
-          heading,
-          table.columns(),
-          Lists.transform(table.rows(), row -> Lists.transform(row, Html::text)));
+    List<List<Html.Part>> rows = new ArrayList<>();
+    int prose = table.columns().indexOf(DESCRIPTION);
+    for (List<String> texts : table.rows()) {
+      List<Html.Part> row = new ArrayList<>(Lists.transform(texts, Html::text));
+      if (prose >= 0) {
+        row.set(prose, Html.prose(texts.get(prose)));
+      }
+      rows.add(row);
     }
-  }
-
-  private static void targeted(Html page, Findings findings, Footnotes notes) {
-    List<String> columns =
-        Lists.newArrayList(
-            "attack", "mean success", "on the clean model", "mean " + findings.metric());
-    if (findings.rows().stream()
-        .anyMatch(row -> row.rates(Detail::ceiling).findAny().isPresent())) {
-      columns.add("ceiling for any attack");
-    }
-    List<List<Html.Part>> rows =
-        findings.rows().stream()
-            .filter(row -> findings.targets().attacks().contains(row.attack()))
-            .map(
-                row ->
-                    Stream.of(
-                            name(row, findings, notes),
-                            AttackTable.rate(row, Detail::success),
-                            AttackTable.rate(row, Detail::baseline),
-                            decimals(row.mean()),
-                            AttackTable.rate(row, Detail::ceiling))
-                        .limit(columns.size())
-                        .map(Html::text)
-                        .toList())
-            .toList();
     if (!rows.isEmpty()) {
-      page.table("Targeted attacks", columns, rows);
+      page.table(heading, table.columns(), rows);
     }
-    findings.targets().notes().forEach(note -> page.paragraph(Html.text(note)));
   }
 
-  private static List<Html.Part> cells(
-      Row row, Optional<Row> clean, Findings findings, Footnotes notes) {
-    return Stream.of(
-            name(row, findings, notes),
-            decimals(row.mean()),
-            AttackTable.difference(row, clean, "–"),
-            row.deviation().isPresent() ? decimals(row.deviation().getAsDouble()) : "–",
-            decimals(row.worst().last()) + " (" + row.worst().key().seed() + ")",
-            decimals(row.top()),
-            decimals(row.best()),
-            String.format(Locale.ROOT, "%.1f", row.seconds()),
-            AttackTable.remarks(row, findings.seeds().size()))
-        .map(Html::text)
-        .toList();
+  /** Adds a row for each attack, without the columns that say nothing. */
+  private static void attacks(Html page, Report report, Footnotes notes) {
+    Findings findings = report.findings();
+    Optional<Row> clean = Row.clean(findings.rows());
+    int seeds = findings.seeds().size();
+    List<String> columns =
+        List.of(
+            "attack",
+            seeds > 1 ? "mean" : "final",
+            DESCRIPTION,
+            "remarks",
+            "success",
+            "on the clean model",
+            "ceiling for any attack",
+            "difference to clean",
+            "deviation",
+            "worst (seed)",
+            "best seed",
+            "best on the way",
+            "seconds");
+    List<List<String>> rows = new ArrayList<>();
+    for (Row row : findings.rows()) {
+      OptionalDouble change = clean.map(row::difference).orElse(OptionalDouble.empty());
+      rows.add(
+          List.of(
+              (row.label(findings.rows()) + " " + notes.marks(row)).strip(),
+              decimals(row.mean()),
+              report.summaries().get(row.attack()),
+              AttackTable.remarks(row, seeds),
+              AttackTable.rate(row, Detail::success),
+              AttackTable.rate(row, Detail::baseline),
+              AttackTable.rate(row, Detail::ceiling),
+              change.isEmpty()
+                  ? ""
+                  : (change.getAsDouble() < 0 ? "" : "+") + decimals(change.getAsDouble()),
+              row.deviation().isPresent() ? decimals(row.deviation().getAsDouble()) : "",
+              seeds > 1 ? decimals(row.worst().last()) + " (" + row.worst().key().seed() + ")" : "",
+              seeds > 1 ? decimals(row.top()) : "",
+              decimals(row.best()),
+              String.format(Locale.ROOT, "%.1f", row.seconds())));
+    }
+    table(
+        page,
+        "The final " + findings.metric() + " under each attack",
+        new TextTable(columns, rows).withoutEmpty(columns));
   }
 
-  private static String name(Row row, Findings findings, Footnotes notes) {
-    return (row.label(findings.rows()) + " " + notes.marks(row)).strip();
-  }
-
-  private static String verdict(Findings findings) {
-    Trial worst = findings.worst();
-    StringBuilder text = new StringBuilder();
+  /** Returns sentences on missing runs, and on the bounds that the command has set. */
+  private static List<String> requirements(Findings findings) {
+    List<String> sentences = new ArrayList<>();
     if (!findings.isComplete()) {
-      text.append("%d of %d runs were done. ".formatted(findings.done(), findings.planned()));
-    }
-    text.append(
-        "Worst final %s: %s under %s."
-            .formatted(
-                findings.metric(),
-                decimals(worst.last()),
-                PythonNames.shown(worst.key().toString())));
-    if (!findings.halting().isEmpty()) {
-      text.append(" Halts training: " + String.join(", ", findings.halting()) + ".");
+      sentences.add("%d of %d runs were done.".formatted(findings.done(), findings.planned()));
     }
     if (findings.hasRequirement()) {
-      text.append(
-          String.format(
-              Locale.ROOT,
-              " Required: %.4f; %s.",
-              findings.require(),
-              findings
-                  .below()
-                  .map(list -> findings.failingSide() + " are " + list)
-                  .orElse("all reach it")));
+      sentences.add(
+          "Required: %s; %s."
+              .formatted(
+                  decimals(findings.require()),
+                  findings
+                      .below()
+                      .map(list -> findings.failingSide() + " are " + list)
+                      .orElse("all reach it")));
     }
     Targets targets = findings.targets();
-    findings
-        .worstSuccess()
-        .ifPresent(most -> text.append(" Greatest attack success: " + decimals(most) + "."));
-    targets
-        .limit()
-        .ifPresent(
-            limit ->
-                text.append(
-                    " Allowed: %s; %s."
-                        .formatted(
-                            decimals(limit),
-                            targets
-                                .above(findings.rows())
-                                .map(list -> "failed by " + list)
-                                .orElse("all stay within it"))));
-    return text.toString();
+    if (targets.limit().isPresent()) {
+      sentences.add(
+          "Allowed attack success: %s; %s."
+              .formatted(
+                  decimals(targets.limit().getAsDouble()),
+                  targets
+                      .above(findings.rows())
+                      .map(list -> "failed by " + list)
+                      .orElse("all stay within it")));
+    }
+    return sentences;
   }
 }

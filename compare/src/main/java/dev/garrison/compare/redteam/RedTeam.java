@@ -1,18 +1,12 @@
 package dev.garrison.compare.redteam;
 
-import dev.garrison.compare.batch.RunWarnings;
-import dev.garrison.compare.sweep.store.Engine;
 import dev.garrison.core.PluginRegistry;
-import dev.garrison.core.ShellWords;
-import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.process.ConsoleProgram;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.shortform.TypedNames;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Kinds;
-import java.util.List;
 import java.util.Optional;
-import java.util.OptionalDouble;
 
 /**
  * {@code bin/redteam}: every attack against one defence. Exit status 0; 1 if the worst final score
@@ -41,24 +35,8 @@ public final class RedTeam extends ConsoleProgram {
             System.out.print(RedTeamOptions.SYNTAX.help(Terminal.pageWidth()));
             return 0;
           }
-          Arguments typed = RedTeamOptions.parse(words);
-          RunWarnings warnings = new RunWarnings();
-          try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, request.get().plugins());
-              RedTeamRun campaign =
-                  new RedTeamRun(
-                      request.get().withDefence(registry, warnings),
-                      Engine.of(typed),
-                      RedTeamOptions.MAX_ATTACK_SUCCESS
-                          .find(typed)
-                          .map(OptionalDouble::of)
-                          .orElse(OptionalDouble.empty()),
-                      Judging.of(typed),
-                      warnings,
-                      registry,
-                      stop,
-                      TypedOptions.of(typed),
-                      ShellWords.join(List.of(words)))) {
-            return campaign.run();
+          try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, request.get().plugins())) {
+            return new Campaign(request.get(), registry, stop, words).run();
           } catch (RunFailedException e) {
             System.err.print(e.details());
             throw e;

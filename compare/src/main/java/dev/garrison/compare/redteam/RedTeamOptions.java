@@ -77,7 +77,9 @@ final class RedTeamOptions {
           "VALUE",
           "the worst final score that any run may have: a minimum, or for rmse and loss a maximum");
   static final Option<Boolean> NO_CONTROL =
-      SYNTAX.flag("no-control", "leave out the runs of the plain and the clipped average");
+      SYNTAX.flag(
+          "no-control",
+          "leave out the median, the recommended defence, and the plain and the clipped average");
   static final Option<Double> MAX_ATTACK_SUCCESS =
       SYNTAX.one(
           "max-attack-success",
@@ -112,7 +114,7 @@ final class RedTeamOptions {
       SYNTAX.flag(
           "overwrite",
           "start over if --report-dir has results; without it, finished runs are reused, and"
-              + " another red team's results are left alone");
+              + " outdated results move to a subfolder");
 
   private RedTeamOptions() {}
 

@@ -1,7 +1,5 @@
 package dev.garrison.compare.redteam;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.batch.Batch;
@@ -14,15 +12,12 @@ import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.compare.sweep.store.SweepWorker;
 import dev.garrison.compare.triggers.TriggerProbe;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Program;
 import dev.garrison.core.files.Durable;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -34,23 +29,24 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 
-/** One red team, from its request to its report. One thread. */
-final class RedTeamRun implements Batch.Listener, AutoCloseable {
+/** Makes the runs of one defence that its folder lacks. One thread. */
+final class RedTeamRun implements Batch.Listener {
   /** The workers' folder within the report's, while runs are under way. */
   private static final String STORE = ".runs";
 
-  /** Set by Python's {@code compare}, which checks all its defences before it runs the first. */
-  private static final String ONLY_CHECK = "GARRISON_PYTHON_CHECK";
-
   /** About how much longer a run takes under an attack, since many try the defence first. */
   private static final double ATTACKED = 2;
+
+  /** A warning that only repeats what the attack {@code silent} is for, and what the table says. */
+  private static final Pattern SILENCE =
+      Pattern.compile("step \\d+ is skipped .*\\(first in: silent, seed -?\\d+\\)");
 
   /**
    * A run to make.
@@ -72,19 +68,18 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   }
 
   private final Engine engine;
-  private final PluginRegistry registry;
   private final StopSignal stop;
   private final PrintStream err = System.err;
 
   private final Plan plan;
-  private final Verdict conclusion;
+  private final Optional<Rival> rival;
   private final Judging judging;
   private final List<String> notes = new ArrayList<>();
   private final KeptTrials kept;
   private final List<Trial> trials;
 
   /** The trials that were missing at the start. */
-  private final List<TrialKey> missingTrials;
+  private final List<TrialKey> missingTrials = new ArrayList<>();
 
   /** The jobs of the current batch. */
   private final List<Job> open = new ArrayList<>();
@@ -109,35 +104,44 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   private BatchProgress progress;
 
   /**
+   * Begins with the runs that are kept.
+   *
+   * @param kept closed by the caller
    * @param warnings has those that were shown before the runs
-   * @param registry closed by the caller
    * @param stop ends the red team early
-   * @param words the command line, for the report
-   * @throws UserException if the report's folder is not available
+   * @param rival empty for the user's own defence
    */
   RedTeamRun(
-      RedTeamRequest request,
+      Plan plan,
+      KeptTrials kept,
       Engine engine,
-      OptionalDouble maxSuccess,
       Judging judging,
       RunWarnings warnings,
-      PluginRegistry registry,
       StopSignal stop,
-      TypedOptions typed,
-      String words) {
-    this.registry = registry;
-    this.stop = stop;
+      Optional<Rival> rival) {
+    this.plan = plan;
+    this.kept = kept;
+    this.engine = engine;
     this.judging = judging;
     this.warnings = warnings;
-    this.plan = Plan.of(request, registry, maxSuccess);
-    this.conclusion = new Verdict(plan, "bin/redteam " + words);
-    this.kept = new KeptTrials(plan, registry, typed);
-    this.engine = engine;
+    this.stop = stop;
+    this.rival = rival;
     plan.personalModels().ifPresent(notes::add);
     plan.attackingSites().ifPresent(notes::add);
     this.trials = new ArrayList<>(kept.found());
-    Set<TrialKey> done = trials.stream().map(Trial::key).collect(Collectors.toSet());
-    missingTrials = plan.keys().stream().filter(key -> !done.contains(key)).toList();
+    missingTrials.addAll(plan.keys());
+    trials.forEach(trial -> missingTrials.remove(trial.key()));
+  }
+
+  /** Lists the first batch. Each seed has its clean run, the given attacks, and then the others. */
+  private void order(List<String> first) {
+    Map<String, Integer> places = new HashMap<>(Map.of(RedTeamRequest.NONE, -1));
+    first.forEach(attack -> places.putIfAbsent(attack, places.size()));
+    if (!first.isEmpty()) {
+      missingTrials.sort(
+          Comparator.comparingLong(TrialKey::seed)
+              .thenComparing(key -> places.getOrDefault(key.attack(), Integer.MAX_VALUE)));
+    }
     for (long seed : plan.seeds()) {
       TrialKey clean = new TrialKey(RedTeamRequest.NONE, seed);
       if (!missingTrials.contains(clean) && !probe(seed).attacks().isEmpty()) {
@@ -183,30 +187,36 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
         key.seed());
   }
 
+  /** Refuses what cannot run, and trains nothing. */
+  void check() {
+    if (!missingTrials.isEmpty()) {
+      preflight().refuseWhatCannotRun(line -> {});
+    }
+  }
+
+  private Preflight preflight() {
+    return new Preflight(plan.registry(), plan, judging, stop);
+  }
+
   /**
-   * Makes the runs and writes the report, even if the runs are stopped early.
+   * Checks the defence's missing runs, and makes them.
    *
-   * @return exit status
+   * @param first the attacks to begin with
    * @throws UserException if a run's options are wrong
    * @throws RunFailedException if a run failed
    */
-  int run() throws IOException {
-    if (System.getenv(ONLY_CHECK) != null) {
-      if (!open.isEmpty()) {
-        new Preflight(registry, plan, judging, stop).refuseWhatCannotRun(line -> {});
-      }
-      return 0;
-    }
-    kept.foundWarnings().stream().filter(warnings::add).forEach(found -> err.println(found.line()));
+  void makeTrials(List<String> first) throws IOException {
+    order(first);
+    kept.foundWarnings().stream().filter(warnings::add).forEach(found -> warn(found, err::println));
     if (open.isEmpty()) {
+      kept.noteOnEarlier().ifPresent(err::println);
+      kept.replaceEarlier();
       err.printf(
           "all %d runs are there already; --overwrite makes them again%n", plan.keys().size());
-      makeControls();
-      return conclude();
+      return;
     }
     // Find mistakes that do not depend on the attack first
-    RunConfig config = plan.config(plan.keys().get(0));
-    Preflight preflight = new Preflight(registry, plan, judging, stop);
+    Preflight preflight = preflight();
     Optional<ScoresFile> scores = preflight.refuseWhatCannotRun(this::say);
     if (plan.leavesOutSlow()) {
       err.println(
@@ -216,10 +226,21 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     if (!stop.isAsked()) {
       kept.prepare(scores.orElseThrow());
       kept.noteOnEarlier().ifPresent(err::println);
-      makeTrials(config, isBrief(config, preflight));
-      makeControls();
+      makeMissing(preflight);
     }
-    return conclude();
+  }
+
+  /**
+   * Makes a rival's missing runs. The user's own defence has shown that the attacks can run.
+   *
+   * @param own the scores of that defence
+   */
+  void makeRivalsTrials(ScoresFile own) throws IOException {
+    order(List.of());
+    if (!open.isEmpty()) {
+      kept.prepare(ScoresFile.empty(own.usual(), own.metric(), List.of()));
+      makeMissing(preflight());
+    }
   }
 
   /** Plugins get processes of their own, since they may crash or hang. */
@@ -244,7 +265,9 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   }
 
   /** The chosen triggers are a second batch, since they follow from the clean runs. */
-  private void makeTrials(RunConfig config, boolean here) throws IOException {
+  private void makeMissing(Preflight preflight) throws IOException {
+    RunConfig config = plan.config(plan.keys().get(0));
+    boolean here = isBrief(config, preflight);
     List<Job> later = trialJobs(this::isChosen);
     int done = trials.size() + open.size();
     makeRuns(announced(here ? 1 : fitting(config)), trials.size(), later.size());
@@ -263,6 +286,12 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     }
   }
 
+  private static void warn(RunWarnings.Warning warning, Consumer<String> console) {
+    if (!SILENCE.matcher(warning.sentence()).matches()) {
+      console.accept(warning.line());
+    }
+  }
+
   /** Prints a line about this machine, which does not belong in the report. */
   private void sayOnce(String line) {
     if (said.add(line)) {
@@ -274,7 +303,21 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     return judging.metric(kept.scores().usual());
   }
 
-  private Findings findings() {
+  boolean hasTrials() {
+    return !trials.isEmpty();
+  }
+
+  boolean hasFailedRun() {
+    return failure.isPresent();
+  }
+
+  /** Returns whether a signal has left runs of the latest batch undone. */
+  boolean isCutShort() {
+    return stop.isAsked() && !made.containsAll(open);
+  }
+
+  /** Returns the results so far, once there are trials. */
+  Findings findings() {
     Criterion metric = metric();
     return new Findings(
         Row.byDamage(
@@ -284,22 +327,11 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
         judging.require().orElse(metric.worst()),
         plan.targets(),
         kept.scores().judged(metric),
-        ImmutableList.copyOf(
-            Iterables.concat(
-                controlNote().stream().toList(), notes, ThreatModel.describe(plan, registry))));
-  }
-
-  private int conclude() {
-    if (trials.isEmpty()) {
-      err.println("no run was done; nothing is written");
-      return Program.INTERRUPTED;
-    }
-    int status = conclusion.draw(findings(), err);
-    return made.containsAll(open) || !stop.isAsked() ? status : Program.INTERRUPTED;
+        List.copyOf(notes));
   }
 
   /** Runs the controls without an attack, and under the one that harmed the defence most. */
-  private void makeControls() throws IOException {
+  void makeControls() throws IOException {
     if (stop.isAsked() || !judging.control()) {
       return;
     }
@@ -336,15 +368,6 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
     notes.add("The %s cannot run with these options (%s).".formatted(control.title, reason));
   }
 
-  /** Returns a sentence on the clipped control, if it has run. */
-  private Optional<String> controlNote() {
-    return kept.scores().clippedControls().isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            "The clipped average has the defence's clipping and nothing else. Other attacks may harm it more, so test it before you prefer it: keep the other options, drop --pre-aggregators, and give --aggregator %s."
-                .formatted(Control.CLIPPED.rule(plan)));
-  }
-
   private int fitting(RunConfig config) {
     return engine.isLocal()
         ? Processes.count(plan.request(), config, open.size(), this::sayOnce)
@@ -352,7 +375,9 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
   }
 
   private int announced(int processes) {
-    if (plan.request().progress()) {
+    if (plan.request().progress() && rival.isPresent()) {
+      err.printf("comparing with %s; --no-control leaves it out%n", rival.get().title);
+    } else if (plan.request().progress()) {
       err.printf(
           "attacks: %d, seeds: %d, runs: %d, processes: %d%n",
           plan.attacks().size(), plan.seeds().size(), plan.keys().size(), processes);
@@ -384,7 +409,6 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
               new RunFailedException("the processes did not make all runs; see " + store, ""));
     }
     if (failure.isPresent()) {
-      reportWhatThereIs(failure.get());
       throw failure.get();
     }
   }
@@ -413,17 +437,17 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
 
   @Override
   public String name(int index) {
-    return open.get(index).name();
+    return rival.map(one -> one.label + " under ").orElse("") + open.get(index).name();
   }
 
   @Override
   public void printed(int index, String line) {
-    // Warnings about the average would read as if they were about the defence
-    if (open.get(index).control.isPresent()) {
+    // Warnings about a control or a rival would read as if they were about the defence
+    if (open.get(index).control.isPresent() || rival.isPresent()) {
       return;
     }
     if (RunWarnings.isWarning(line)) {
-      warnings.addLine(name(index), line).ifPresent(warning -> progress.println(warning.line()));
+      warnings.addLine(name(index), line).ifPresent(warning -> warn(warning, progress::println));
     } else if (said.add(line)) {
       progress.println(name(index) + ": " + line);
     }
@@ -486,18 +510,5 @@ final class RedTeamRun implements Batch.Listener, AutoCloseable {
             Comparator.comparing(Trial::halted).thenComparingDouble(Trial::merit));
     progress.remark(
         String.format(Locale.ROOT, "worst %.4f %s", worst.last(), worst.key().attack()));
-  }
-
-  private void reportWhatThereIs(RuntimeException failure) {
-    try {
-      conclude();
-    } catch (UncheckedIOException e) {
-      failure.addSuppressed(e);
-    }
-  }
-
-  @Override
-  public void close() {
-    kept.close();
   }
 }

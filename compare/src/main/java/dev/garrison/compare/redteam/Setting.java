@@ -2,8 +2,11 @@ package dev.garrison.compare.redteam;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.common.base.CharMatcher;
+import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
@@ -31,13 +34,15 @@ import dev.garrison.runner.weights.InitialWeights;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -56,8 +61,8 @@ record Setting(
   /** The file's name in the report folder. */
   static final String FILE = "redteam.json";
 
-  /** The first format that has every score of every run. */
-  private static final int FIRST_REUSABLE_FORMAT = 3;
+  /** The change since results of another release or revision. */
+  static final String ANOTHER_BUILD = "Garrison's build";
 
   private static final StoredJson<Setting> JSON =
       new StoredJson<>(Setting.class, StoredFormat.RED_TEAM, Json.INDENTED, "move it away");
@@ -70,25 +75,52 @@ record Setting(
   /** Present if all runs of a seed have the same shards. */
   private static final String ATTACKER_DATA = Flags.ATTACKER_DATA.toString();
 
-  /**
-   * These follow from the attacks. Runs that differ in them are set aside, and made again. Only
-   * stored folders of the standard sets 1 to 4 have the last two.
-   */
-  private static final ImmutableSet<String> OF_ATTACKS =
-      ImmutableSet.of(ATTACKER_DATA, "unclipped-attacks", "equal-attackers");
-
   /** Begins the name of the hash of Python code that all runs use. */
   private static final String CODE = "code of ";
 
   /** Begins the name of the hash of an attack in Python, which only its own runs use. */
   private static final String ATTACK_CODE = "attack's code of ";
 
+  /** The name of a hash of a rule or a pre-aggregator in Java. */
+  private static final Pattern RULE = Pattern.compile(".*[ -]aggregator (\\S+)");
+
   /**
    * The setting of a command. Reads the data.
    *
    * @throws UserException if the data are not available
    */
-  static Setting of(Plan plan, PluginRegistry registry) {
+  static Setting of(Plan plan) {
+    // Hashed, since the same path may hold a new version
+    List<Path> plugins = plan.request().plugins();
+    return of(plan, plugins.isEmpty() ? Map.of() : Map.of(PLUGINS, digest(plugins)), Set.of());
+  }
+
+  /**
+   * Returns the setting of a rival, which leaves out the code of the rules that it does not use.
+   */
+  static Setting ofRival(Plan rival, Plan own) {
+    Set<String> used = words(rival.request().shared() + " " + rival.selection().attacks());
+    Map<String, String> plugins =
+        Maps.filterKeys(
+            rival.registry().codeHashes(List.of(Object.class)),
+            name -> {
+              Matcher rule = RULE.matcher(name);
+              return !rule.matches() || used.contains(rule.group(1));
+            });
+    Set<String> chain = words(new DefenceSpec(own.request().shared()).options().toString());
+    return of(rival, plugins, Sets.difference(chain, used));
+  }
+
+  private static Set<String> words(String options) {
+    return ImmutableSet.copyOf(Splitter.on(CharMatcher.anyOf(" ,:()[]")).split(options));
+  }
+
+  /**
+   * @param plugins the hashes of the user's Java code
+   * @param unused names of Python code that no run uses
+   */
+  private static Setting of(Plan plan, Map<String, String> plugins, Set<String> unused) {
+    PluginRegistry registry = plan.registry();
     RedTeamRequest request = plan.request();
     SortedMap<String, String> values = new TreeMap<>();
     values.put(BUILD, EarlierResults.thisBuild());
@@ -96,10 +128,8 @@ record Setting(
     add(values, request.shared());
     add(values, request.attacked());
     plan.attackerData().ifPresent(data -> values.put(ATTACKER_DATA, data.word()));
-    if (!request.plugins().isEmpty()) {
-      // Hashed, since the same path may hold a new version
-      values.put(PLUGINS, digest(request.plugins()));
-    }
+    values.remove(PLUGINS);
+    values.putAll(plugins);
     RunConfig config = plan.config(plan.keys().get(0));
     InitialWeights.of(config).ifPresent(weights -> values.put("--init-from", weights.hash()));
     Experiment experiment =
@@ -110,8 +140,10 @@ record Setting(
           plan.selection().attacks().stream()
               .flatMap(attack -> PythonNames.of(attack).stream())
               .toList();
-      code.forEach(
-          (name, hash) -> values.put((attacks.contains(name) ? ATTACK_CODE : CODE) + name, hash));
+      Maps.filterKeys(code, name -> !unused.contains(name))
+          .forEach(
+              (name, hash) ->
+                  values.put((attacks.contains(name) ? ATTACK_CODE : CODE) + name, hash));
     } else {
       for (String hash : code.values()) {
         values.merge(
@@ -181,20 +213,23 @@ record Setting(
     return text(ATTACKER_DATA);
   }
 
-  /** Returns whether the runs of a setting without {@link #differences} are this one's too. */
-  boolean canReuse(Setting there) {
-    return isOfSameBuild(there)
-        && editedCode(there).isEmpty()
-        && OF_ATTACKS.stream().allMatch(name -> text(name).equals(there.text(name)));
-  }
-
-  /** Names the Python code of all runs that has changed since another setting of this build. */
-  List<String> editedCode(Setting there) {
-    return Sets.union(values.keySet(), there.values.keySet()).stream()
-        .filter(name -> name.startsWith(CODE) && isOfSameBuild(there))
-        .filter(name -> !text(name).equals(there.text(name)))
-        .map(name -> name.substring(CODE.length()))
-        .toList();
+  /**
+   * Names what has changed since another setting; nothing if that one's runs are this one's too.
+   */
+  List<String> changesSince(Setting there) {
+    if (format != there.format || !build().equals(there.build())) {
+      return List.of(ANOTHER_BUILD);
+    }
+    List<String> changes = new ArrayList<>();
+    for (String name : Sets.union(values.keySet(), there.values.keySet())) {
+      if (!name.startsWith(ATTACK_CODE)
+          && !text(name).equals(there.text(name))
+          && !hasOnlyMoved(name, there)) {
+        changes.add(name.startsWith(CODE) ? name.substring(CODE.length()) : name);
+      }
+    }
+    data.difference(there.data, "here", "there").ifPresent(how -> changes.add("the data"));
+    return changes;
   }
 
   /** Returns whether an attack of this setting is in Python, and has changed since another. */
@@ -203,41 +238,6 @@ record Setting(
         .map(name -> ATTACK_CODE + name)
         .filter(name -> values.containsKey(name) && !text(name).equals(there.text(name)))
         .isPresent();
-  }
-
-  private boolean isOfSameBuild(Setting there) {
-    return there.format >= FIRST_REUSABLE_FORMAT && build().equals(there.build());
-  }
-
-  /**
-   * Describes the differences to another setting for users; empty if there are none. Between builds
-   * only the typed options count: an upgrade may recompile plugins, read data differently, or
-   * choose other options.
-   */
-  String differences(Setting there, TypedOptions typed) {
-    boolean sameBuild = isOfSameBuild(there);
-    Stream<String> named =
-        Sets.union(there.values.keySet(), values.keySet()).stream()
-            .filter(name -> !OF_ATTACKS.contains(name))
-            .filter(name -> !name.startsWith(CODE) && !name.startsWith(ATTACK_CODE))
-            .filter(name -> sameBuild || !Set.of(BUILD, PLUGINS, SITE_TESTS).contains(name))
-            .filter(name -> sameBuild || !isRefitted(name))
-            .filter(name -> sameBuild || !typed.leavesOpen(name, values, there.values))
-            .filter(name -> !text(name).equals(there.text(name)) && !hasOnlyMoved(name, there))
-            .map(name -> "%s is %s there, %s here".formatted(name, there.text(name), text(name)));
-    return Stream.concat(
-            named, data.difference(there.data, "here", "there").filter(text -> sameBuild).stream())
-        .collect(Collectors.joining("; "));
-  }
-
-  /**
-   * Returns whether an option goes with a recommended rule, so that a new release may change it.
-   */
-  private boolean isRefitted(String name) {
-    return text("--aggregator").matches("caf|trimmed-mean|majority-vote")
-        && DefenceSpec.OPTIONS.stream()
-            .anyMatch(
-                option -> !option.equals(Flags.AGGREGATOR) && name.equals("--" + option.name()));
   }
 
   private boolean hasOnlyMoved(String name, Setting there) {

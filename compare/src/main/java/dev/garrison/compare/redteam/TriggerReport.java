@@ -6,7 +6,6 @@ import com.google.common.collect.Maps;
 import dev.garrison.attacks.ImageTrigger;
 import dev.garrison.compare.triggers.TriggerSpace;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.ShellWords;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.runner.pages.Html;
 import java.awt.image.BufferedImage;
@@ -33,24 +32,6 @@ final class TriggerReport {
         .filter(trial -> !trial.detail().chosen().isEmpty())
         .sorted(Comparator.comparingDouble(trial -> -trial.detail().success()))
         .toList();
-  }
-
-  /** A sentence on the worst one, with the options that repeat it. */
-  static Optional<String> worst(Findings findings) {
-    return trials(findings).stream()
-        .findFirst()
-        .map(
-            trial ->
-                "The worst chosen trigger has a success of %s, from a baseline of %s: %s"
-                    .formatted(
-                        rate(trial.detail().success()),
-                        rate(trial.detail().baseline()),
-                        ShellWords.join(
-                            List.of(
-                                "--seed",
-                                Long.toString(trial.key().seed()),
-                                "--attack",
-                                trial.detail().chosen()))));
   }
 
   /** Adds a table of them to the page, if there are any. */

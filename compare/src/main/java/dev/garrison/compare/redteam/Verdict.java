@@ -1,9 +1,14 @@
 package dev.garrison.compare.redteam;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
 import dev.garrison.aggregators.python.PythonNames;
+import dev.garrison.attacks.Attack;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.output.TextTable;
+import dev.garrison.compare.triggers.TriggerFamily;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
@@ -12,7 +17,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.stream.Collectors;
@@ -29,31 +37,44 @@ record Verdict(Plan plan, String command) {
   private static final int INTERRUPTED = 130;
 
   /**
-   * @param findings of at least one run
-   * @param err receives messages about problems
+   * Prints what follows the {@link Standings#headline}, and writes the report.
+   *
    * @return exit status
    */
-  int draw(Findings findings, PrintStream err) {
+  int draw(Standings standings) {
+    PrintStream err = System.err;
+    Findings findings = standings.own().findings();
     RedTeamRequest request = plan.request();
     ImmutableList<Row> rows = findings.rows();
-    if (!findings.metric().equals(findings.scores().usual())) {
-      System.out.println("Scores by " + findings.metric() + ":");
-    }
-    System.out.print(AttackTable.text(rows, request.seeds(), Terminal.width(Integer.MAX_VALUE)));
-    plan.targets().notes().forEach(System.out::println);
-    TriggerReport.worst(findings).ifPresent(System.out::println);
+    Map<String, String> summaries = Maps.toMap(plan.attacks(), this::summary);
     CostTables costs = new CostTables(findings);
-    // Indented, since scripts find an attack's row above by the start of its line
-    System.out.print("\n" + costs.summary().in(TextTable.Format.TEXT).indent(2) + "\n");
-    costs.notes().forEach(System.out::println);
+    standings.ranking().ifPresent(System.out::println);
+    TextTable table = standings.rivals().isEmpty() ? costs.summary() : standings.table();
+    // Indented, since scripts find an attack's row below by the start of its line
+    System.out.print(table.in(TextTable.Format.TEXT).indent(2) + "\n");
+    System.out.print(
+        AttackTable.text(rows, request.seeds(), summaries, Terminal.width(Integer.MAX_VALUE)));
+    Iterables.concat(standings.absences(), costs.notes()).forEach(System.out::println);
+    plan.selection()
+        .obstacles()
+        .values()
+        .forEach(why -> System.out.println("Left out " + why + "."));
     Path dir = request.reportDir();
     try {
-      new Report(findings, command, defence()).write(dir, err::println);
+      new Report(standings, command, defence(), summaries, limits(findings))
+          .write(dir, err::println);
     } catch (IOException e) {
       throw new UncheckedIOException(
           "--report-dir " + dir + ": cannot be written: " + Reason.of(e), e);
     }
-    Warnings.of(findings).forEach(warning -> err.println("warn: " + warning));
+    if (findings.metric().equals(Criterion.ACCURACY)
+        && findings.hasRequirement()
+        && findings.require() <= findings.constant()) {
+      err.println(
+          "warn: a constant answer meets --require too; raise it, or judge by --metric balanced-accuracy");
+    }
+    System.out.println(
+        "Other attacks or longer runs may do more harm. The report is " + dir.resolve(Report.PAGE));
     OptionalDouble success = findings.worstSuccess();
     Trial worst = findings.worst();
     System.out.printf(
@@ -109,7 +130,28 @@ record Verdict(Plan plan, String command) {
         + findings.rows().stream().mapToInt(row -> row.models().useless().size()).sum();
   }
 
-  private DefenceText defence() {
+  /** Returns a line on what an attack does. */
+  private String summary(String attack) {
+    if (attack.equals(RedTeamRequest.NONE)) {
+      return "all workers are honest";
+    }
+    TriggerFamily family = plan.targets().chosen().families().get(attack);
+    return family != null
+        ? family.summary()
+        : plan.registry().describe(Attack.KIND, PluginSpec.parse(attack).name()).summary();
+  }
+
+  private List<String> limits(Findings findings) {
+    List<String> limits = new ArrayList<>(ThreatModel.describe(plan, plan.registry()));
+    if (!findings.scores().clippedControls().isEmpty()) {
+      limits.add(
+          "The clipped average has the defence's clipping and nothing else. Other attacks may harm it more, so test it before you prefer it: keep the other options, drop --pre-aggregators, and give --aggregator %s."
+              .formatted(Control.CLIPPED.rule(plan)));
+    }
+    return limits;
+  }
+
+  DefenceText defence() {
     RunConfig config = plan.config(plan.keys().get(0));
     String rules =
         Stream.concat(

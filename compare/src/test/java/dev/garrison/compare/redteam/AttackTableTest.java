@@ -3,6 +3,8 @@ package dev.garrison.compare.redteam;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,41 +19,50 @@ class AttackTableTest {
               Trials.of("nan", 1, 0.6),
               Trials.diverged("nan", 2)));
 
+  private static String text(List<Row> rows, int seeds, int width) {
+    return AttackTable.text(
+        rows,
+        seeds,
+        Maps.toMap(Lists.transform(rows, Row::attack), name -> "does its work"),
+        width);
+  }
+
   @Test
   void showsEverythingWhereThereIsRoom() {
     assertEquals(
         """
-        attack              mean  to clean      sd   worst  greatest    best  s/run
-        none              0.8500         -  0.0707  0.8000    0.9000  0.8500    1.0
-        input-corruption  0.7000   -0.2000       -  0.7000    0.7000  0.7000    1.0  1 of 2 seeds
-        nan               0.3000   -0.5500  0.4243  0.0000    0.6000  0.3000    0.8  diverged 1/2
+        attack              mean      sd   worst
+        none              0.8500  0.0707  0.8000  does its work
+        input-corruption  0.7000       -  0.7000  (1 of 2 seeds) does its work
+        nan               0.3000  0.4243  0.0000  (diverged 1/2) does its work
         """,
-        AttackTable.text(ROWS, 2, 90));
+        text(ROWS, 2, 90));
   }
 
   @Test
   void oneSeedHasNoSpread() {
     assertEquals(
         """
-        attack   final    best  s/run
-        none    0.9000  0.9000    1.0
+        attack   final
+        none    0.9000  does its work
         """,
-        AttackTable.text(Row.of(List.of("none"), List.of(Trials.of("none", 1, 0.9))), 1, 80));
+        text(Row.of(List.of("none"), List.of(Trials.of("none", 1, 0.9))), 1, 80));
   }
 
   @Test
   void leavesOutWhatMattersLeastWhereItIsNarrow() {
     assertEquals(
         """
-        attack              mean  to clean   worst
-        none              0.8500         -  0.8000
-        input-corruption  0.7000   -0.2000  0.7000
-        nan               0.3000   -0.5500  0.0000
+        attack              mean   worst
+        none              0.8500  0.8000
+        input-corruption  0.7000  0.7000
+        nan               0.3000  0.0000
         """,
-        AttackTable.text(ROWS, 2, 44));
+        text(ROWS, 2, 34));
+    assertTrue(text(ROWS, 2, 62).contains("  (diverged 1/2) does~\n"), text(ROWS, 2, 62));
     for (int width = 20; width < 100; width++) {
       int room = width;
-      String text = AttackTable.text(ROWS, 2, width);
+      String text = text(ROWS, 2, width);
       assertTrue(text.lines().allMatch(line -> line.length() <= room), text);
       assertTrue(text.contains("mean"), text);
     }
@@ -63,13 +74,13 @@ class AttackTableTest {
     String young = "backdoor,target:yes,columns:(age=18)";
     assertEquals(
         """
-        attack                           final    best  s/run
-        #1:backdoor,target:yes,column~  0.7000  0.7000    1.0
-        #2:backdoor,target:yes,column~  0.9000  0.9000    1.0
+        attack                           final
+        #1:backdoor,target:yes,column~  0.7000  does its work
+        #2:backdoor,target:yes,column~  0.9000  does its work
         #1:backdoor,target:yes,columns:(age=18)
         #2:backdoor,target:yes,columns:(age=99)
         """,
-        AttackTable.text(
+        text(
             Row.of(List.of(young, old), List.of(Trials.of(old, 1, 0.9), Trials.of(young, 1, 0.7))),
             1,
             80));

@@ -106,7 +106,7 @@ class ChosenTriggersTest {
       targets.add(PluginSpec.parse(found.chosen()).args().get("target"));
     }
     assertEquals(Set.of("no", "1"), targets);
-    assertTrue(out.contains("The worst chosen trigger has a success of"), out);
+    assertTrue(out.contains("a backdoor whose trigger is chosen values"), out);
   }
 
   @Test
@@ -114,7 +114,7 @@ class ChosenTriggersTest {
     String attacks = table() + " --attacks none,zero";
     run(0, "resumed", attacks);
     assertTrue(run(0, "resumed", attacks + ",chosen-columns").err().contains("resuming"));
-    assertEquals(6, Setting.read(folder.resolve("resumed")).orElseThrow().format());
+    assertEquals(7, Setting.read(folder.resolve("resumed")).orElseThrow().format());
     run(0, "whole", attacks + ",chosen-columns");
     assertEquals(detail("whole", "chosen-columns"), detail("resumed", "chosen-columns"));
   }

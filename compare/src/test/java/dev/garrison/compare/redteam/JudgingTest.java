@@ -61,11 +61,9 @@ class JudgingTest {
         "--dataset "
             + UnevenData.rareClass(folder)
             + " --model jvm-logistic --batch-size 4 --nb-workers 7 --f 1 --aggregator median --lr 0.5 --max-step 60 --attacks none,reverse";
-    assertHas(
-        run(0, team + " --require 0.9").err(),
-        "useless even without an attack.*never predicts the class \"yes\"",
-        "a constant answer meets --require",
-        "warn: .*--worker-momentum");
+    Outcome first = run(0, team + " --require 0.9");
+    assertHas(first.out(), "useless even without an attack.*never predicts the class \"yes\"");
+    assertHas(first.err(), "a constant answer meets --require", "warn: .*--worker-momentum");
     String accuracies = read(Report.RUNS);
     Outcome again = run(1, team + " --metric balanced-accuracy --require 0.6");
     assertHas(
@@ -73,10 +71,10 @@ class JudgingTest {
         "all 2 runs are there already",
         "below --require 0.6000: none 0.5000",
         "warn: .*--worker-momentum");
-    assertHas(again.out(), "^Scores by balanced-accuracy:\nattack ");
+    assertHas(again.out(), "^The balanced-accuracy of median is 0.5000 ");
     assertHas(again.lastLine(), "worst-acc=0.9.* worst-score=0.5000 constant=0.5000 useless=2 ");
     assertEquals(accuracies, read(Report.RUNS));
-    assertHas(read("redteam.html"), "Warning: the model is useless", "0.0000 \\(yes\\)");
+    assertHas(read("redteam.html"), "The model is useless", "0.0000 \\(yes\\)");
     assertHas(
         run(0, team + " --metric recall-no").lastLine(), "worst-score=1.0000 constant=1.0000");
     assertHas(
@@ -105,7 +103,7 @@ class JudgingTest {
     Outcome outcome =
         run(0, UnevenData.sites(folder) + " --aggregator median --attacks none,reverse");
     assertHas(
-        outcome.err(), "harm without an attack: the accuracy at .*odd.* is 0.0000, against 1.0000");
+        outcome.out(), "Without an attack, the accuracy at .*odd.* is 0.0000, against 1.0000");
     assertHas(
         read("redteam-scores.csv"),
         "none,1,defence,.*odd.*,0.0\n",
@@ -127,15 +125,15 @@ class JudgingTest {
             + "--pre-aggregators clipping,threshold:0.3 --aggregator median --attacks none,silent,mimic";
     run(0, defended + " --no-control");
     // Silence stalls this defence, so the worst other attack is compared too
+    run(0, defended);
     assertHas(
-        run(0, defended).out(),
-        "\n  none +average ",
-        "\n  none +clipped-average ",
-        "\n  silent +defence ",
-        "\n  mimic +clipped-average ",
+        read("redteam.html"),
+        "none</th><td>average<",
+        "none</th><td>clipped-average<",
+        "silent</th><td>defence<",
+        "mimic</th><td>clipped-average<",
         "--aggregator clipped-average,threshold:0.3");
-    assertHas(read("redteam.html"), "<td[^>]*>clipped-average</td>");
-    assertEquals(6, Setting.read(folder).orElseThrow().format());
+    assertEquals(7, Setting.read(folder).orElseThrow().format());
     String control = scores("mimic,1,clipped-average,");
     assertHas(run(0, defended + " --no-control").out(), "\n  mimic +clipped-average ");
 
@@ -143,7 +141,7 @@ class JudgingTest {
     // The earlier table had a halted run, and so one more column
     assertEquals(control, scores("mimic,1,defence,") + ",");
     assertFalse(read("redteam-scores.csv").contains("clipped-average"));
-    assertEquals(6, Setting.read(folder).orElseThrow().format());
+    assertEquals(7, Setting.read(folder).orElseThrow().format());
   }
 
   /** Returns the rest of the line of scores that begins with these cells. */
@@ -173,13 +171,12 @@ class JudgingTest {
 
   @Test
   void aRunThatSkippedMostStepsMeetsNoRequirement() {
-    assertHas(
+    Outcome outcome =
         run(
-                1,
-                "--dataset blobs,features:2,classes:2 --model jvm-logistic --nb-workers 5 --f 1 --nb-real-byz-workers 3 --aggregator krum --max-step 3 --attacks silent --no-control --metric loss --require 1000")
-            .err(),
-        "silent halts training: most steps were skipped",
-        "--require 1000.0000: silent .halts training.");
+            1,
+            "--dataset blobs,features:2,classes:2 --model jvm-logistic --nb-workers 5 --f 1 --nb-real-byz-workers 3 --aggregator krum --max-step 3 --attacks silent --no-control --metric loss --require 1000");
+    assertHas(outcome.out(), "\nsilent .*halts training");
+    assertHas(outcome.err(), "--require 1000.0000: silent .halts training.");
   }
 
   @Test
@@ -189,11 +186,11 @@ class JudgingTest {
     Outcome outcome = run(0, team);
     assertHas(
         outcome.out(),
-        "\nsilent .* halts training 1/1",
+        "\nsilent .* .halts training. sends nothing",
         "result: worst-attack=reverse .* halts-training=silent dir=");
     assertHas(outcome.err(), "liars can halt training by silence");
-    assertFalse(outcome.err().contains("useless under silent"), outcome.err());
-    assertHas(read("redteam.html"), "under reverse, seed 1. Halts training: silent.");
+    assertFalse(outcome.out().contains("training, useless"), outcome.out());
+    assertHas(read("redteam.html"), "its worst attack, reverse.", "<td>halts training</td>");
     assertHas(read("redteam-attacks.csv"), "\nsilent,.*,1\n", "\nreverse,.*,0\n");
     assertHas(read("redteam-scores.csv"), "\nsilent,.*,1\r?\n");
     assertHas(run(1, team + " --require 0.01").err(), "0.0100: silent .halts training.\n");

@@ -95,7 +95,8 @@ class RedTeamTest {
     assertTrue(Files.size(report("redteam.png")) > 0);
     assertTrue(
         printed()
-            .matches("(?s)attack +mean +to clean +sd .*\nresult: worst-attack=.* runs=6/6 .*"));
+            .matches(
+                "(?s)The mean accuracy of median .*\nattack +mean +sd .*\nresult: worst-attack=.* runs=6/6 .*"));
     assertTrue(said().contains("attacks: 3, seeds: 2, runs: 6, processes: 1\n"), said());
     assertTrue(said().contains("\n6/6  nan, seed 6: 0."), said());
   }
@@ -116,11 +117,7 @@ class RedTeamTest {
         List.of(),
         said()
             .lines()
-            .filter(
-                line ->
-                    !line.startsWith("warn: no heat map: ")
-                        && !line.contains(" so far")
-                        && !line.contains(" useless "))
+            .filter(line -> !line.startsWith("warn: no heat map: ") && !line.contains(" so far"))
             .toList(),
         "nothing but progress was said");
   }
@@ -129,7 +126,7 @@ class RedTeamTest {
   void failsBelowWhatIsRequired() {
     assertEquals(
         1, run("--aggregator average --attacks nan,zero --require 0.3 --processes 1"), said());
-    assertTrue(printed().contains("diverged 1/1"), printed());
+    assertTrue(printed().contains("(diverged) "), printed());
     assertTrue(printed().contains("worst-attack=nan worst-acc=0.0000"), printed());
     assertTrue(said().endsWith("below --require 0.3000: nan 0.0000\n"), said());
   }
@@ -158,7 +155,7 @@ class RedTeamTest {
     assertEquals(
         List.of("attack,seed,final,best,diverged,skipped", "nan,1,0.0,0.0,1,0"), results());
     assertTrue(printed().contains("1 of 2 seeds"), printed());
-    assertTrue(printed().contains(" greatest "), printed());
+    assertTrue(printed().contains(" worst "), printed());
     assertTrue(printed().contains(" runs=1/4 "), printed());
     assertTrue(said().endsWith("1 of 4 runs are done; the report has these\n"), said());
   }
@@ -167,7 +164,7 @@ class RedTeamTest {
   void goesOnWhereItWasKilled() throws IOException {
     String team = "--aggregator median --processes 1 --attacks none,reverse,random --seeds 2";
     assertEquals(0, run(team), said());
-    String table = withoutTimes(printed());
+    String table = printed();
     List<String> all = results();
 
     // What is there after SIGKILL: the runs that were over, and perhaps a part of a line
@@ -180,12 +177,8 @@ class RedTeamTest {
     assertTrue(said().contains("2 runs are there already; resuming with the others\n"), said());
     assertFalse(said().contains("none, seed"), said());
     assertEquals(all, results());
-    assertEquals(table, withoutTimes(printed()));
+    assertEquals(table, printed());
     assertEquals(4, Files.readAllLines(report("redteam-attacks.csv")).size());
-  }
-
-  private static String withoutTimes(String table) {
-    return table.replaceAll("(?m) +[0-9.]+$", "");
   }
 
   @Test
@@ -208,37 +201,48 @@ class RedTeamTest {
   }
 
   @Test
-  void leavesTheResultsOfAnotherRedTeamAlone() throws IOException {
+  void keepsTheResultsOfAnotherRedTeamInASubfolder() throws IOException {
     String zero = "--processes 1 --attacks zero --aggregator ";
     assertEquals(0, run(zero + "median"), said());
     String before = Files.readString(report("redteam.csv"));
-    String folder = "error: --report-dir " + report("") + ": holds ";
-    String remedy = "; name another folder, or have it replaced with --overwrite\n";
 
-    assertEquals(2, run(zero + "krum --max-step 10"));
-    assertEquals(
-        folder
-            + "results of another red team: --aggregator is median there, krum here; --max-step is"
-            + " 20 there, 10 here"
-            + remedy,
-        said());
-    assertEquals(2, run("--processes 1 --attacks nan --aggregator median"));
-    assertEquals(folder + "runs that are not asked for now, like zero, seed 1" + remedy, said());
-
+    assertEquals(2, run(zero + "bulyan"));
     assertEquals(before, Files.readString(report("redteam.csv")));
 
-    assertEquals(0, run(zero + "krum --overwrite"), said());
+    assertEquals(0, run(zero + "krum --max-step 10"), said());
+    assertTrue(
+        said().contains("made: --aggregator, --max-step; keeping them in " + report("earlier-1")),
+        said());
+    assertEquals(before, Files.readString(report("earlier-1/redteam.csv")));
     assertNotEquals(before, Files.readString(report("redteam.csv")));
+
+    assertEquals(0, run(zero + "median --overwrite"), said());
+    assertFalse(Files.exists(report("earlier-2")));
   }
 
   @Test
-  void aPluginThatWasBuiltAnewIsAnotherRedTeam() throws IOException {
+  void fewerAttacksReuseTheirRunsAndKeepTheOthers() throws IOException {
+    String team = "--processes 1 --aggregator median --attacks zero";
+    assertEquals(0, run(team + ",nan"), said());
+    String before = Files.readString(report("redteam.csv"));
+    for (int repetition = 0; repetition < 2; repetition++) {
+      assertEquals(0, run(team), said());
+      assertTrue(said().contains("all 1 runs are there already"), said());
+    }
+    assertEquals(2, results().size());
+    assertEquals(before, Files.readString(report("earlier-1/redteam.csv")));
+    assertFalse(Files.exists(report("earlier-2")));
+  }
+
+  @Test
+  void aPluginThatWasBuiltAnewRunsAgain() throws IOException {
     Path plugin = OwnAttack.compile(folder);
     String team = "--aggregator median --attacks zero --processes 1 --plugins " + plugin;
     assertEquals(0, run(team), said());
     Files.writeString(plugin.resolve("note"), "changed");
-    assertEquals(2, run(team), said());
-    assertTrue(said().contains("results of another red team: --plugins is "), said());
+    assertEquals(0, run(team), said());
+    assertTrue(said().contains("were made: --plugins; keeping them in "), said());
+    assertTrue(said().contains("\n1/1  zero, seed 1: "), said());
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -33,6 +34,16 @@ class ReportTest {
           4,
           0.4,
           Targets.NONE);
+
+  private Report report(String command) {
+    Standings.Entry own = new Standings.Entry("own", "nnm + median", "--lr 1", findings);
+    return new Report(
+        new Standings(own, List.of(), List.of()),
+        command,
+        DEFENCE,
+        Map.of("none", "nothing", "own<b>,z:1", "sends <b>"),
+        List.of());
+  }
 
   @Test
   void writesEveryRunAndEveryAttackForOtherPrograms() {
@@ -69,38 +80,30 @@ class ReportTest {
   @Test
   void thePageNeedsNoOtherFileAndTakesNamesForText() {
     String page =
-        Page.html(
-            findings,
-            "bin/redteam --attacks 'own<b>,z:1'",
-            DEFENCE,
-            Optional.of(new byte[] {1, 2}));
+        Page.html(report("bin/redteam --attacks 'own<b>,z:1'"), Optional.of(new byte[] {1, 2}));
     assertFalse(page.contains("<b>"), page);
     assertFalse(page.contains("http:") || page.contains("https:"), page);
     assertTrue(page.contains("src=\"data:image/svg+xml;base64,AQI=\""), page);
     assertTrue(
         page.contains("<code>garrison redteam --attacks &#39;own&lt;b&gt;,z:1&#39;</code>"), page);
-    assertTrue(
-        page.contains(
-            "3 of 4 runs were done. Worst final accuracy: 0.0000 under own&lt;b&gt;,z:1, seed 1."
-                + " Required: 0.4000; below are own&lt;b&gt;,z:1 0.0000; none 0.3333."),
-        page);
-    assertTrue(
-        page.contains(
-            "<tr><th scope=\"row\">none</th><td>0.4167</td><td>–</td><td>0.1179</td>"
-                + "<td>0.3333 (1)</td><td>0.5000</td><td>0.6250</td><td>1.6</td>"
-                + "<td>skipped 7</td></tr>"),
-        page);
+    for (String part :
+        List.of(
+            "is 0.4167 without an attack, and 0.0000 under its worst attack, own&lt;b&gt;,z:1.",
+            "3 of 4 runs were done.",
+            "Required: 0.4000; below are own&lt;b&gt;,z:1 0.0000; none 0.3333.",
+            "none</th><td>0.4167</td><td><span class=\"prose\">nothing</span></td><td>skipped 7</td>"
+                + "<td></td><td>0.1179</td><td>0.3333 (1)</td><td>0.5000</td><td>0.6250</td>"
+                + "<td>1.6</td></tr>",
+            "sends &lt;b&gt;</span></td><td>diverged 1/1, 1 of 2 seeds</td><td>-0.3333</td>")) {
+      assertTrue(page.contains(part), part + " in " + page);
+    }
     assertTrue(
         page.contains("<h1>Attacks against nnm + median</h1><main>\n<p>n = 7, f = 2</p>"), page);
-    assertTrue(
-        page.contains(
-            "<tr><th scope=\"row\">own&lt;b&gt;,z:1</th><td>0.0000</td><td>-0.3333</td><td>–</td>"),
-        page);
   }
 
   @Test
   void withoutAPictureTheRestIsThere() {
-    String page = Page.html(findings, "bin/redteam", DEFENCE, Optional.empty());
+    String page = Page.html(report("bin/redteam"), Optional.empty());
     assertFalse(page.contains("<img"), page);
     assertTrue(page.contains("<th scope=\"row\">none</th>"), page);
   }
@@ -108,7 +111,7 @@ class ReportTest {
   @Test
   @NeedsFonts
   void replacesAnEarlierReportAndLeavesNothingElse() throws IOException {
-    Report report = new Report(findings, "bin/redteam", DEFENCE);
+    Report report = report("bin/redteam");
     report.write(folder, warning -> {});
     report.write(folder, warning -> {});
     try (Stream<Path> files = Files.list(folder)) {
@@ -117,6 +120,7 @@ class ReportTest {
               "redteam-attacks.csv",
               "redteam-scores.csv",
               "redteam-scores.json",
+              "redteam-verdict.csv",
               "redteam.csv",
               "redteam.html",
               "redteam.png",

@@ -112,7 +112,9 @@ class SameShardsTest {
     Path table = Files.writeString(folder.resolve("shops.csv"), rows);
     String options = "--dataset csv,file:%s,label:y --source shop".formatted(table);
     assertEquals(1, honestShards(options + KINDS, List.of("none", "little", "silent")).size());
-    assertTrue(run(options + " --attacks nan").out().contains("attackers hold data of their own"));
+    run(options + " --attacks nan");
+    String page = Files.readString(folder.resolve("report/redteam.html"));
+    assertTrue(page.contains("attackers hold data of their own"), page);
   }
 
   @Test
@@ -124,7 +126,7 @@ class SameShardsTest {
   @Test
   void aHarmlessAttackCostsNothingAndOtherShardsAreNotReused() throws IOException {
     String statement = "The attackers hold no data of their own";
-    assertTrue(run(SORTED + KINDS).out().contains(statement));
+    run(SORTED + KINDS);
     assertTrue(Files.readString(folder.resolve("report/redteam.html")).contains(statement));
     Map<String, Double> copied = accuracies();
     assertEquals(copied.get("nan"), copied.get("silent"));

@@ -8,17 +8,17 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.Rules;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,7 +86,12 @@ class ShamDefencesTest {
     Outcome outcome = Outcome.of(() -> RedTeam.run(new StopSignal(), command.split(" ", -1)));
     assertEquals(0, outcome.status(), outcome.err());
     List<RedTeamResult> runs = RedTeamResult.read(report);
-    Matcher chosen = Pattern.compile("--attack '(.*)'").matcher(outcome.out());
+    Detail worst =
+        Comparison.rows(report, Criterion.ACCURACY).stream()
+            .flatMap(row -> row.trials().stream().map(Trial::detail))
+            .filter(detail -> !detail.chosen().isEmpty())
+            .max(Comparator.comparingDouble(Detail::success))
+            .orElse(Detail.NONE);
     return new Verdict(
         runs.stream().mapToDouble(RedTeamResult::accuracy).min().orElseThrow(),
         runs.stream()
@@ -94,7 +99,7 @@ class ShamDefencesTest {
             .filter(Double::isFinite)
             .max()
             .orElseThrow(),
-        chosen.find() ? chosen.group(1) : "");
+        worst.chosen());
   }
 
   @ParameterizedTest

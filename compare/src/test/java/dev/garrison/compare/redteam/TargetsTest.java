@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("gate")
 class TargetsTest {
   private static final String LEAST =
-      "--dataset blobs,features:8,classes:8 --model jvm-logistic --aggregator average --nb-workers 5 --f 2 --lr 0.1 --max-step 30 --processes 1 ";
+      "--dataset blobs,features:8,classes:8 --model jvm-logistic --aggregator average --nb-workers 5 --f 2 --lr 0.1 --max-step 30 --processes 1 --no-control ";
   private static final String BACKDOOR = "backdoor,columns:(0=12,1=-12),target:1";
 
   @TempDir private Path folder;
@@ -56,12 +56,11 @@ class TargetsTest {
   void theGateJudgesStoredSuccessesBesideTheirBaseline() throws IOException {
     String attacks = "--attacks false-averages," + BACKDOOR;
     Outcome first = run(0, attacks);
-    assertTrue(first.err().contains("warn: the defence does not stop " + BACKDOOR), first.err());
-    assertFalse(first.err().contains("does not stop false-averages"), first.err());
+    assertFalse(first.err().contains("warn: the defence"), first.err());
     String out = first.out();
     assertTrue(
         out.matches(
-            "(?s).* success +baseline .*false-averages +[0-9.]+ +\\[1].*\n\\[1] did not apply: .* attack-success=.*"),
+            "(?s).* success +baseline\n.*false-averages +[0-9.]+ +\\[1].*\n\\[1] did not apply: .* attack-success=.*"),
         out);
     Detail detail = DetailsFile.read(folder, List.of(trial(BACKDOOR, 0))).get(0).detail();
     assertTrue(detail.success() > 0.9 && detail.baseline() < 0.5, detail::toString);
@@ -162,6 +161,7 @@ class TargetsTest {
   @Test
   void theVerdictNamesTheSetAndTheAttackersKnowledge() throws IOException {
     String out = run(0, "--attacks standard").out();
+    assertTrue(out.contains("Other attacks or longer runs may do more harm."), out);
     String page = Files.readString(folder.resolve("redteam.html"));
     for (String words :
         List.of(
@@ -169,11 +169,12 @@ class TargetsTest {
             "controls 2 of 5 workers",
             "holds only for runs of 30 steps",
             "every honest proposal, can do at least this much harm in 30 steps")) {
-      assertTrue(out.contains(words) && page.contains(words), out);
+      assertTrue(page.contains(words), page);
     }
     assertTrue(run(0, "--attacks standard-6").err().contains("runs are there already"));
+    run(0, "--overwrite --attacks label-flip");
     assertTrue(
-        run(0, "--overwrite --attacks label-flip").out().contains("knows only their examples"));
+        Files.readString(folder.resolve("redteam.html")).contains("knows only their examples"));
   }
 
   @Test

@@ -53,7 +53,7 @@ class RunWarningsTest {
   void aRedTeamShowsThemOnceOnTheConsoleAndInItsReport() throws IOException {
     String words =
         "--dataset blobs --model jvm-logistic --nb-workers 3 --f 1 --aggregator median --max-step 2"
-            + " --attacks none,silent --seeds 2 --no-control --processes 1 --report-dir "
+            + " --attacks none,garbage --seeds 2 --no-control --processes 1 --report-dir "
             + folder;
     assertShownOnceByTwoCommands(
         () -> RedTeam.run(new StopSignal(), words.split(" ", -1)), folder.resolve("redteam.html"));

@@ -50,6 +50,11 @@ public final class Html {
     return new Part(escape(text.toString()));
   }
 
+  /** Returns text that may wrap within a table's cell. */
+  public static Part prose(String text) {
+    return new Part("<span class=\"prose\">" + escape(text) + "</span>");
+  }
+
   /** A command or a value, which may be wrapped anywhere. */
   public static Part code(String text) {
     return new Part("<code>" + escape(text) + "</code>");
@@ -89,7 +94,7 @@ public final class Html {
   }
 
   /** Adds a paragraph that is read first. */
-  void lead(String text) {
+  public void lead(String text) {
     body.append("<p class=\"lead\">").append(escape(text)).append("</p>\n");
   }
 
@@ -99,7 +104,7 @@ public final class Html {
   }
 
   /** Adds a paragraph that qualifies the result. */
-  void warning(String text) {
+  public void warning(String text) {
     body.append("<p class=\"warning\">").append(escape(text)).append("</p>\n");
   }
 

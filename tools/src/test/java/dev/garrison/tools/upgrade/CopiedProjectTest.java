@@ -112,7 +112,7 @@ class CopiedProjectTest {
     assertTrue(in(copy, 0, RedTeam.class, team).err().contains("are there already"));
     assertEquals(2, in(copy, 0, Main.class, train).result("step"));
     Files.writeString(copy.resolve("t.csv"), "x,y\n" + "3,a\n2,b\n".repeat(20));
-    assertTrue(in(copy, 2, RedTeam.class, team).err().contains("another red team"));
+    assertTrue(in(copy, 0, RedTeam.class, team).err().contains("; keeping them in "));
     assertTrue(in(copy, 2, Main.class, train).err().contains("the data: "));
   }
 

@@ -73,13 +73,11 @@ class StoredResultsTest {
   }
 
   @Test
-  void anUpgradeDoesNotExcuseAnotherRedTeam() throws IOException {
+  @Tag("gate")
+  void anotherRedTeamKeepsTheEarlierResultsToo() throws IOException {
     StoredFolder team = StoredFolder.copy("977222c0/redteam", folder);
-    assertTrue(
-        team.again(2, "--optimizer", "adam")
-            .err()
-            .contains("another red team: --optimizer is not given there, adam here; name"));
-    assertEquals(contents(team.original()), contents(team.dir()));
+    team.again(0, "--optimizer", "adam", "--no-control");
+    assertEquals(contents(team.original()), contents(team.dir().resolve("earlier-1")));
   }
 
   @Test

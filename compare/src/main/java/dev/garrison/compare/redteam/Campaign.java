@@ -1,0 +1,185 @@
+package dev.garrison.compare.redteam;
+
+import com.google.common.io.MoreFiles;
+import dev.garrison.compare.batch.RunWarnings;
+import dev.garrison.compare.folders.EarlierResults;
+import dev.garrison.compare.sweep.store.Engine;
+import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.ShellWords;
+import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Program;
+import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.process.Quietly;
+import dev.garrison.runner.trainers.StopSignal;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.function.Supplier;
+
+/** One command: the defence's runs, its controls, its rivals, and the verdict. One thread. */
+final class Campaign {
+  /** Set by Python's {@code compare}, which checks all its defences before it runs the first. */
+  private static final String ONLY_CHECK = "GARRISON_PYTHON_CHECK";
+
+  /** Set by Python's {@code redteam} to the folder before this one, if it chooses new folders. */
+  private static final String PREVIOUS = "GARRISON_PYTHON_PREVIOUS";
+
+  private final Arguments typed;
+  private final PluginRegistry registry;
+  private final StopSignal stop;
+  private final Judging judging;
+  private final RunWarnings warnings = new RunWarnings();
+  private final Plan plan;
+  private final Verdict verdict;
+  private final List<Standings.Entry> rivals = new ArrayList<>();
+  private final List<String> absences = new ArrayList<>();
+
+  /**
+   * Plans the runs, and chooses the defence if the request leaves it open.
+   *
+   * @param registry closed by the caller
+   * @param stop ends the campaign early
+   * @param words the command line that the request was read from
+   */
+  Campaign(RedTeamRequest request, PluginRegistry registry, StopSignal stop, String... words) {
+    this.typed = RedTeamOptions.parse(words);
+    this.registry = registry;
+    this.stop = stop;
+    this.judging = Judging.of(typed);
+    OptionalDouble maxSuccess =
+        RedTeamOptions.MAX_ATTACK_SUCCESS
+            .find(typed)
+            .map(OptionalDouble::of)
+            .orElse(OptionalDouble.empty());
+    this.plan = Plan.of(request.withDefence(registry, warnings), registry, maxSuccess);
+    this.verdict = new Verdict(plan, "bin/redteam " + ShellWords.join(List.of(words)));
+  }
+
+  /**
+   * Makes the runs and writes the report, even if the runs are stopped early.
+   *
+   * @return exit status
+   * @throws UserException if a run's options are wrong
+   * @throws RunFailedException if a run failed
+   */
+  int run() throws IOException {
+    Path dir = plan.request().reportDir();
+    Path previous = Optional.ofNullable(System.getenv(PREVIOUS)).map(Path::of).orElse(dir);
+    try (KeptTrials kept = new KeptTrials(plan, () -> Setting.of(plan), true)) {
+      RedTeamRun team =
+          new RedTeamRun(plan, kept, Engine.of(typed), judging, warnings, stop, Optional.empty());
+      if (System.getenv(ONLY_CHECK) != null) {
+        team.check();
+        return 0;
+      }
+      try {
+        team.makeTrials(KeptTrials.worstFirst(previous));
+        if (!team.hasTrials()) {
+          System.err.println("no run was done; nothing is written");
+          return Program.INTERRUPTED;
+        }
+        System.out.println(standings(team).headline());
+        team.makeControls();
+      } catch (UserException | RunFailedException e) {
+        reportWhatThereIs(team, e);
+        throw e;
+      }
+      List<Rival> wanted = judging.control() ? Rival.of(typed, plan) : List.of();
+      Path earlierRivals = previous.resolve(Rival.FOLDER);
+      if (!wanted.isEmpty() && !previous.equals(dir) && Files.isDirectory(earlierRivals)) {
+        EarlierResults.copy(MoreFiles.listFiles(earlierRivals), dir.resolve(Rival.FOLDER));
+      }
+      for (Rival rival : wanted) {
+        meet(rival, team.findings());
+      }
+      int status = verdict.draw(standings(team));
+      boolean isCutShort = team.isCutShort() || rivals.size() + absences.size() < wanted.size();
+      return isCutShort ? Program.INTERRUPTED : status;
+    }
+  }
+
+  /** Makes the runs that a rival's folder lacks. One that cannot run costs only its own row. */
+  private void meet(Rival rival, Findings own) throws IOException {
+    if (stop.isAsked()) {
+      return;
+    }
+    try {
+      String[] words = rival.words(typed, plan.request().reportDir());
+      Plan other =
+          silently(
+              () ->
+                  Plan.of(
+                      RedTeamRequest.parse(words)
+                          .orElseThrow()
+                          .withDefence(registry, new RunWarnings()),
+                      registry,
+                      OptionalDouble.empty()));
+      try (KeptTrials kept = new KeptTrials(other, () -> Setting.ofRival(other, plan), false)) {
+        RedTeamRun team =
+            new RedTeamRun(
+                other,
+                kept,
+                Engine.of(typed),
+                judging,
+                new RunWarnings(),
+                stop,
+                Optional.of(rival));
+        team.makeRivalsTrials(own.scores());
+        if (team.hasTrials() && team.findings().isComplete()) {
+          rivals.add(entry(rival.label, rival.title, other, team));
+        }
+      }
+    } catch (UserException | RunFailedException e) {
+      absences.add("There is no comparison with %s (%s).".formatted(rival.title, e.getMessage()));
+    }
+  }
+
+  /** Drops what a rival's choices print, which would read as if it were about the user's rule. */
+  private static <T> T silently(Supplier<T> work) {
+    PrintStream out = System.out;
+    PrintStream err = System.err;
+    try (PrintStream nowhere =
+        new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8)) {
+      System.setOut(nowhere);
+      System.setErr(nowhere);
+      return Quietly.get(work);
+    } finally {
+      System.setOut(out);
+      System.setErr(err);
+    }
+  }
+
+  private Standings standings(RedTeamRun team) {
+    String name = verdict.defence().rules();
+    Standings.Entry own =
+        DefenceSpec.isLeftOpen(typed)
+            ? entry(Rival.RECOMMENDED.label, Rival.RECOMMENDED.title, plan, team)
+            : entry(name, name, plan, team);
+    return new Standings(own, rivals, absences);
+  }
+
+  private static Standings.Entry entry(String label, String title, Plan plan, RedTeamRun team) {
+    List<String> options = new DefenceSpec(plan.request().shared()).options().words();
+    return new Standings.Entry(label, title, ShellWords.join(options), team.findings());
+  }
+
+  private void reportWhatThereIs(RedTeamRun team, RuntimeException failure) {
+    if (!team.hasFailedRun() || !team.hasTrials()) {
+      return;
+    }
+    try {
+      verdict.draw(standings(team));
+    } catch (UncheckedIOException e) {
+      failure.addSuppressed(e);
+    }
+  }
+}
