@@ -14,8 +14,14 @@ import org.apache.logging.log4j.LogManager;
 final class CrowdedHosts {
   private CrowdedHosts() {}
 
-  /** Logs the warning of a run, if it has one, and adds it to the outcome. */
+  /**
+   * Logs the warning of a run, if it has one, and adds it to the outcome. A cluster on loopback is
+   * a trial on the server's own machine, and has no hosts to spread over.
+   */
   static void check(RunConfig config, List<Optional<String>> hosts, RunNotes notes) {
+    if (Clusters.of(config).workers().stream().allMatch(node -> node.host().isEmpty())) {
+      return;
+    }
     warning(hosts, config.population().workers(), config.population().declared())
         .ifPresent(
             line -> {
