@@ -3,6 +3,8 @@
 import argparse
 import csv
 import json
+import os
+import re
 import shlex
 import sys
 import time
@@ -15,6 +17,7 @@ from typing import NamedTuple
 
 from federation import Federation, free_port
 from processes import BIN, HERE, THREAD_VARIABLES
+from processes import run as run_process
 from short_runs import Side
 from site_tables import CERTIFICATE
 from tables import print_head, print_row, shares, with_version
@@ -125,6 +128,16 @@ def print_costs(work: str, costs: dict[str, list[Cost]]) -> None:
         print_row(work, name, str(len(turns)), *cells)
 
 
+def await_archive(programs: Path, command: str) -> None:
+    """Its maker has the lowest priority, so this takes minutes on a busy machine."""
+    print(f"waiting for the class archive of {programs}/garrison {command}", file=sys.stderr)
+    Side(programs, {}).seconds([command, "--help"], ".")
+    logged = f"{os.environ.get('GARRISON_JAVA_OPTS', '')} -Xlog:class+load"
+    classes = run_process([programs / "garrison", command, "--help"], GARRISON_JAVA_OPTS=logged).out
+    if not re.search(r" dev\.garrison\.\w+\.Main source: shared objects file", classes):
+        print("warn: it has none, and starts more slowly; after a build, that can take ten minutes", file=sys.stderr)
+
+
 def beside_distributed(options: argparse.Namespace, folder: Path) -> None:
     garrison = partial(time_garrison, folder=folder)
     rivals: dict[str, Callable[[str, int], Cost]] = {"Garrison": garrison, with_version("torch"): time_pytorch}
@@ -135,7 +148,7 @@ def beside_distributed(options: argparse.Namespace, folder: Path) -> None:
     # The archives of classes, the nodes' installation and the first reading of the libraries are not timed
     for home in filter(None, [BIN.parent, options.baseline]):
         for command in ("train", "deploy"):
-            Side(home.absolute() / "bin", {}).seconds([command, "--help"], ".")
+            await_archive(home.absolute() / "bin", command)
     for system in rivals.values():
         system("mlp", 2)
     if options.baseline:
