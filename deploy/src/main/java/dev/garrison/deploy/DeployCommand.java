@@ -51,6 +51,9 @@ final class DeployCommand {
   /** Folder of the address book, once nodes with port 0 are being started. */
   private Optional<Path> book = Optional.empty();
 
+  /** The runner, which is started before the nodes and waits for them. */
+  private Optional<RunnerProcess> runner = Optional.empty();
+
   /**
    * @param home folder with {@code bin}
    */
@@ -71,6 +74,21 @@ final class DeployCommand {
     if (request.ownNice()) {
       Niceness.lowest();
     }
+    try (Closer resources = Closer.create()) {
+      if (request.deploys() && request.roster().spec().hasFreePorts()) {
+        ScratchFolder folder = ScratchFolder.create();
+        resources.register(folder::close);
+        book = Optional.of(folder.path());
+      }
+      if (request.runner().isPresent()) {
+        runner = Optional.of(waitingRunner());
+        resources.register(runner.get()::close);
+      }
+      return startNodes();
+    }
+  }
+
+  private int startNodes() throws IOException, InterruptedException {
     if (request.deploys() && !request.insecure()) {
       // Also for the runner and for clients, which read their credentials from the same folder
       request.roster().addresses().keySet().forEach(store::issue);
@@ -108,10 +126,8 @@ final class DeployCommand {
   }
 
   private int deploy() throws IOException, InterruptedException {
-    try (Distribution distribution =
-            Distribution.of(home.resolve("bin"), classPath(), request.plugins());
-        Closer resources = Closer.create();
-        Deployment deployment = deployment(distribution, resources)) {
+    try (Distribution distribution = request.hosts().distribution(home, request.plugins());
+        Deployment deployment = deployment(distribution)) {
       CompletableFuture<ImmutableSet<TaskId>> started = deployment.start();
       await(CompletableFuture.anyOf(started, signals.asked()));
       if (signals.asked().isDone()) {
@@ -135,8 +151,9 @@ final class DeployCommand {
       if (!request.serves(request.roster().server()) && book.isEmpty()) {
         UnknownHosts.warn(request.roster().spec());
       }
+      RememberedHosts.write(store, request.access());
       announce(up.size(), wanted.size());
-      return request.runner().isPresent() ? train(deployment) : stay(deployment);
+      return runner.isPresent() ? train(deployment, runner.get()) : stay(deployment);
     }
   }
 
@@ -151,21 +168,25 @@ final class DeployCommand {
     return FAILED;
   }
 
-  private int train(Deployment deployment) throws IOException, InterruptedException {
+  /** The runner loads its libraries while the nodes start. */
+  private RunnerProcess waitingRunner() throws IOException {
     List<String> words = new ArrayList<>(request.runner().orElseThrow());
     book.ifPresent(folder -> words.addAll(List.of("--address-book", folder.toString())));
-    try (RunnerProcess runner = RunnerProcess.start(words)) {
-      CompletableFuture<Void> gone = gone(deployment);
-      await(CompletableFuture.anyOf(runner.ended(), signals.asked(), gone));
-      if (!runner.ended().isDone() && !signals.asked().isDone()) {
-        System.err.println("error: no node is left");
-        runner.stop();
-        return FAILED;
-      }
-      int status = runner.stop();
-      // The runner gets SIGTERM, whichever signal this process got
-      return status == RunnerProcess.TERMINATED ? signals.asked().getNow(status) : status;
+    return RunnerProcess.waiting(words);
+  }
+
+  private int train(Deployment deployment, RunnerProcess server) throws InterruptedException {
+    server.begin();
+    CompletableFuture<Void> gone = gone(deployment);
+    await(CompletableFuture.anyOf(server.ended(), signals.asked(), gone));
+    if (!server.ended().isDone() && !signals.asked().isDone()) {
+      System.err.println("error: no node is left");
+      server.stop();
+      return FAILED;
     }
+    int status = server.stop();
+    // The runner gets SIGTERM, whichever signal this process got
+    return status == RunnerProcess.TERMINATED ? signals.asked().getNow(status) : status;
   }
 
   /**
@@ -178,13 +199,7 @@ final class DeployCommand {
         : deployment.gone();
   }
 
-  private Deployment deployment(Distribution distribution, Closer resources)
-      throws IOException, InterruptedException {
-    if (request.roster().spec().hasFreePorts()) {
-      ScratchFolder folder = ScratchFolder.create();
-      resources.register(folder::close);
-      book = Optional.of(folder.path());
-    }
+  private Deployment deployment(Distribution distribution) throws InterruptedException {
     if (request.tensorFlow() && request.runner().isEmpty()) {
       System.err.println("warn: " + OpenServers.WARNING);
     }

@@ -49,6 +49,7 @@ import java.util.Optional;
  * @param insecure whether there are no certificates
  * @param tensorFlow whether the nodes are stock TensorFlow servers
  * @param hosts how hosts are reached
+ * @param access the options from which {@code hosts} was read
  * @param requirement which nodes must come up
  * @param restarts whether nodes that end are started again
  * @param plugins the user's jars and class folders that nodes need
@@ -64,6 +65,7 @@ record DeployRequest(
     boolean insecure,
     boolean tensorFlow,
     Hosts hosts,
+    OptionValues access,
     NodeQuorum requirement,
     boolean restarts,
     ImmutableList<Path> plugins)
@@ -129,6 +131,7 @@ record DeployRequest(
         INSECURE.isGiven(arguments),
         tensorFlow,
         Hosts.read(arguments, choice.launcher()),
+        RememberedHosts.among(arguments),
         REQUIRE.get(arguments),
         !NO_RESTART.isGiven(arguments),
         choice.plugins());
@@ -150,9 +153,10 @@ record DeployRequest(
     return runner.map(RunnerArguments::options);
   }
 
-  /** Refuses whatever the runner's options alone reveal. */
+  /** Refuses whatever the runner's options alone reveal, and data files that do not exist. */
   void checkRun() {
     runner.ifPresent(RunnerArguments::check);
+    runner.ifPresent(RunnerArguments::checkFiles);
   }
 
   /** Whether this deployment starts the node of a slot. */

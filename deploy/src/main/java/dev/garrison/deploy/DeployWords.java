@@ -14,7 +14,9 @@ import static dev.garrison.deploy.DeployOptions.TRANSPORT;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Sets;
+import dev.garrison.cluster.tls.CredentialStore;
 import dev.garrison.core.ClusterSource;
+import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
@@ -30,6 +32,7 @@ import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.shortform.TypedNames;
 import java.io.File;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -76,6 +79,11 @@ final class DeployWords {
     List<String> files = given.operands().subList(resumes ? 0 : 1, given.operands().size());
     String cluster = resumes ? storedCluster(first) : cluster(first);
     OptionValues deployer = only(given, own).with(CLUSTER.name(), cluster);
+    if (resumes && !EXPORT.isGiven(deployer)) {
+      Path clusters = CredentialStore.clusters(System.getenv());
+      CredentialStore store = new CredentialStore(clusters, ClusterSpec.parse(cluster));
+      deployer = RememberedHosts.complete(store, deployer);
+    }
     List<String> run = runWords(files, given, given.without(own));
     return withRoles(run.isEmpty() ? deployer : withRun(deployer, run));
   }

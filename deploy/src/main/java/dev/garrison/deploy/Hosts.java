@@ -9,9 +9,12 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.Reason;
 import dev.garrison.core.cli.Option;
 import dev.garrison.deploy.launchers.Launcher;
+import dev.garrison.deploy.launchers.LocalLauncher;
 import dev.garrison.deploy.remote.Bootstrap;
 import dev.garrison.deploy.remote.Distribution;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -39,13 +42,33 @@ record Hosts(
     return new Hosts(launcher, line(JAVA, arguments), folder, variables(arguments));
   }
 
+  /** The files that the hosts need. This machine has the jars already. */
+  Distribution distribution(Path home, List<Path> plugins) throws IOException {
+    return Distribution.of(
+        home.resolve("bin"), areHere() ? List.of() : DeployCommand.classPath(), plugins);
+  }
+
+  private boolean areHere() {
+    return launcher instanceof LocalLauncher;
+  }
+
   /**
    * The script for the hosts. Installs the distribution first where they share this machine's
    * folders.
    */
   Bootstrap prepare(Distribution distribution) throws InterruptedException {
+    ImmutableMap.Builder<String, String> variables = ImmutableMap.builder();
+    variables.putAll(environment);
+    if (areHere()) {
+      variables.putAll(LentJars.variables());
+    }
     Bootstrap bootstrap =
-        new Bootstrap(Bootstrap.thisPlatform(), distribution.id(), installDir, java, environment);
+        new Bootstrap(
+            Bootstrap.thisPlatform(),
+            distribution.id(),
+            installDir,
+            java,
+            variables.buildKeepingLast());
     try {
       if (launcher.sharesFolders()) {
         bootstrap.installHere(distribution);

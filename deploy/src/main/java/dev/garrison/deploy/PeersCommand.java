@@ -44,8 +44,7 @@ final class PeersCommand {
     if (!request.insecure()) {
       request.addresses().keySet().forEach(store::issue);
     }
-    try (Distribution distribution =
-            Distribution.of(home.resolve("bin"), DeployCommand.classPath(), request.plugins());
+    try (Distribution distribution = request.hosts().distribution(home, request.plugins());
         Deployment deployment = deployment(distribution)) {
       CompletableFuture<ImmutableSet<TaskId>> started = deployment.start();
       DeployCommand.await(CompletableFuture.anyOf(started, signals.asked()));

@@ -8,9 +8,13 @@ import static dev.garrison.deploy.DeployOptions.UDP;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.deploy.launchers.CommandWords;
+import dev.garrison.experiments.bundled.Shards;
+import dev.garrison.experiments.formats.DataFormat;
 import dev.garrison.runner.cli.CommandLineOptions;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
@@ -20,6 +24,7 @@ import dev.garrison.runner.recommendation.task.ReplacedDefence;
 import dev.garrison.runner.shortform.ShortForm;
 import dev.garrison.runner.shortform.TypedNames;
 import dev.garrison.runner.training.EarlyCheck;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -64,6 +69,34 @@ final class RunnerArguments {
       config(words).ifPresentOrElse(EarlyCheck::of, () -> EarlyCheck.ofNames(options(words)));
     } catch (UserException e) {
       throw TypedNames.inRunner(e, String.join(" ", words));
+    }
+  }
+
+  /** Refuses the user's data files that a server on this machine would not find. */
+  static void checkFiles(List<String> words) {
+    try {
+      config(words).map(RunConfig::experiment).ifPresent(RunnerArguments::checkFiles);
+    } catch (UserException e) {
+      throw TypedNames.inRunner(e, String.join(" ", words));
+    }
+  }
+
+  /** Other experiments may download their files, or give these arguments another meaning. */
+  private static void checkFiles(PluginSpec data) {
+    Optional<String> place =
+        data.isOneOf(Shards.class)
+            ? Optional.of("file")
+            : DataFormat.named(data.name()).map(DataFormat::placeArgument);
+    if (place.isEmpty()) {
+      return;
+    }
+    for (String argument :
+        List.of(place.get(), "test-file", "validation-file", "schema", "mapping")) {
+      String path = data.args().get(argument);
+      if (path != null && Files.notExists(UserPath.parse(path))) {
+        throw Flags.EXPERIMENT.refusal(
+            "%s: no such file or folder; correct the argument %s".formatted(path, argument));
+      }
     }
   }
 

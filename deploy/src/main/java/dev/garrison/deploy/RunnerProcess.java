@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.deploy.launchers.ShieldedProcess;
 import dev.garrison.runner.process.ChildJvm;
+import dev.garrison.runner.process.DeployedRunner;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -29,6 +30,7 @@ public final class RunnerProcess implements AutoCloseable {
 
   private final Process process;
   private final CompletableFuture<Integer> ended;
+  private boolean waits;
 
   private RunnerProcess(Process process) {
     this.process = process;
@@ -48,21 +50,36 @@ public final class RunnerProcess implements AutoCloseable {
 
   /**
    * Starts the runner with the jars of this program, which are also those of the nodes, even if
-   * newer ones were built since.
+   * newer ones were built since. It does nothing but load its libraries until {@link #begin}.
    */
-  static RunnerProcess start(List<String> arguments) throws IOException {
-    return start(new ProcessBuilder(command(arguments)));
+  static RunnerProcess waiting(List<String> arguments) throws IOException {
+    RunnerProcess runner =
+        start(new ProcessBuilder(command(List.of(DeployedRunner.OPTION), arguments)));
+    runner.waits = true;
+    return runner;
+  }
+
+  /** Lets a waiting runner train. */
+  void begin() {
+    waits = false;
+    try {
+      process.getOutputStream().write('\n');
+      process.getOutputStream().flush();
+    } catch (IOException e) {
+      // It has ended or is about to, and its status says why
+      process.destroy();
+    }
   }
 
   /**
-   * As {@link #start(List)}, but outside this process's group. mpirun kills that group a second
-   * after its warning, or without one; the runner then still saves.
+   * Starts the runner with the jars of this program, outside this process's group. mpirun kills
+   * that group a second after its warning, or without one; the runner then still saves.
    *
    * @param own handed over on standard input; empty for none
    */
   public static RunnerProcess apart(List<String> arguments, Optional<Credentials> own)
       throws IOException {
-    RunnerProcess runner = start(ShieldedProcess.apart(command(arguments)));
+    RunnerProcess runner = start(ShieldedProcess.apart(command(List.of(), arguments)));
     if (own.isPresent()) {
       own.get().write(runner.process.getOutputStream());
       runner.process.getOutputStream().flush();
@@ -79,9 +96,9 @@ public final class RunnerProcess implements AutoCloseable {
             .start());
   }
 
-  private static List<String> command(List<String> arguments) {
+  private static List<String> command(List<String> options, List<String> arguments) {
     return ChildJvm.command(
-        List.of(),
+        options,
         dev.garrison.runner.Main.class,
         ImmutableList.<String>builder().addAll(arguments).add("--end-with-stdin").build());
   }
@@ -103,9 +120,15 @@ public final class RunnerProcess implements AutoCloseable {
     return process.waitFor(most.toMillis(), TimeUnit.MILLISECONDS);
   }
 
+  /** Asks the runner to end. One that never began has nothing to save, and is awaited. */
   @Override
   public void close() throws IOException {
-    endInput();
+    if (process.isAlive()) {
+      endInput();
+    }
+    if (waits) {
+      ended.join();
+    }
   }
 
   /** Ends its standard input, which asks the runner to end. */

@@ -121,6 +121,10 @@ class DeployWordsTest {
         "--f 1 --sede 1 | unknown option --sede; did you mean --seed?",
         "~/none.json | none.json: cannot be read",
         "~/none.csv --label y | none.csv: no such file",
+        "--f 1 --dataset csv,file:~/none.csv,label:y | none.csv: no such file or folder; correct the argument file",
+        "--f 1 --dataset csv,file:~/table.csv,label:y,test-file:~/none.csv | correct the argument test-file",
+        "--f 1 --dataset npz,file:~/none.npz | none.npz: no such file",
+        "--f 1 --dataset shards,file:~/none.json | none.json: no such file",
         "~/run.json ~/run.json | expected an option or nothing after CLUSTER RUN",
         "--graph ring --attack random,sd:1 --nb-real-byz-workers 1 --nb-workers 3 | unknown argument \"sd\"",
       })

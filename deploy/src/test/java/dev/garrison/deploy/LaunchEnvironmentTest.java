@@ -51,6 +51,16 @@ class LaunchEnvironmentTest {
     assertFalse(called(Map.of(variable, value)).contains(SERIAL));
   }
 
+  @Test
+  void lentJarsAreRunWithTheirArchiveAndNothingIsBuilt() throws Exception {
+    tree.script("tools/lib/server/classes.jsa", "");
+    String call =
+        called(Map.of("GARRISON_LENT_JARS", "/lent/*", "GARRISON_LENT_ARCHIVE", "/lent/a.jsa"));
+    assertTrue(call.contains(" -XX:SharedArchiveFile=/lent/a.jsa "), call);
+    assertTrue(call.contains(" -cp /lent/* "), call);
+    assertFalse(Files.exists(tree.home().resolve("builds")));
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "-XX:+UseGCOverheadLimit", "-XX:-UseG1GC", "@missing"})
   void otherOptionsLeaveTheUsualOne(String options) throws Exception {

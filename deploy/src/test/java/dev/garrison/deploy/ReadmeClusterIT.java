@@ -1,8 +1,12 @@
 package dev.garrison.deploy;
 
+import static com.google.common.collect.Iterables.getOnlyElement;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
 import dev.garrison.testing.FreePorts;
 import dev.garrison.testing.RunningProgram;
 import dev.garrison.testing.Tier;
@@ -14,6 +18,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +36,13 @@ class ReadmeClusterIT {
 
   @TempDir private Path folder;
   private final List<RunningProgram> started = new ArrayList<>();
+  private Path root;
+
+  @BeforeEach
+  void linkPrograms() throws IOException {
+    root = Path.of(System.getProperty("garrison.root")).toRealPath();
+    Files.createSymbolicLink(folder.resolve("bin"), root.resolve("bin"));
+  }
 
   @AfterEach
   void kill() {
@@ -39,8 +51,6 @@ class ReadmeClusterIT {
 
   @Test
   void theNumbersAreThoseOfOneProcess() throws Exception {
-    Path root = Path.of(System.getProperty("garrison.root")).toRealPath();
-    Files.createSymbolicLink(folder.resolve("bin"), root.resolve("bin"));
     String readme = Files.readString(root.resolve("README.md"));
     int[] ports = FreePorts.take(3);
     String section =
@@ -60,6 +70,11 @@ class ReadmeClusterIT {
     RunningProgram deploy = run(commands.get(2));
     String across = numbers(deploy);
     assertTrue(deploy.text().contains("cluster is up: 2 nodes"), deploy::text);
+    assertFalse(deploy.text().contains("a fault of that host"), deploy::text);
+    // Nodes on this machine get the scripts and the plugins, and run the deployer's jars
+    Path installed = getOnlyElement(MoreFiles.listFiles(folder.resolve("nodes")));
+    assertTrue(Files.exists(installed.resolve("plugins")));
+    assertFalse(Files.exists(installed.resolve("lib")));
 
     assertEquals(numbers(run("garrison train --config run.json")), across);
 
@@ -68,7 +83,7 @@ class ReadmeClusterIT {
     numbers(run(commands.get(2) + liar + " --local-attack-ids 3 --checkpoint-dir lied"));
     RunningProgram down = run("garrison resume lied --max-step 40");
     assertEquals(2, down.status(), down::text);
-    RunningProgram again = run("garrison deploy lied --max-step 40 --install-dir nodes");
+    RunningProgram again = run("garrison deploy lied --max-step 40");
     assertEquals(0, again.status(), again::text);
     assertTrue(again.text().contains("result: step=" + (STEPS + 40)), again::text);
     String node = "workers:1 at 127.0.0.1:" + ports[2];
@@ -80,8 +95,6 @@ class ReadmeClusterIT {
 
   @Test
   void aStoppedDeploymentPrintsTheCommandThatResumesIt() throws Exception {
-    Path root = Path.of(System.getProperty("garrison.root")).toRealPath();
-    Files.createSymbolicLink(folder.resolve("bin"), root.resolve("bin"));
     int[] ports = FreePorts.take(2);
     Files.writeString(
         folder.resolve("cluster.json"),
@@ -95,10 +108,43 @@ class ReadmeClusterIT {
     assertEquals(143, deploy.status(), deploy::text);
 
     String printed = between(deploy.text() + "\n", "resume: ", "\n");
-    RunningProgram resumed = run(printed + " --max-step 2 --install-dir nodes");
+    MoreFiles.deleteRecursively(folder.resolve("nodes"), RecursiveDeleteOption.ALLOW_INSECURE);
+    RunningProgram resumed = run(printed + " --max-step 2");
 
     assertEquals(0, resumed.status(), resumed::text);
     assertTrue(resumed.text().contains("result: step="), resumed::text);
+    assertTrue(Files.exists(folder.resolve("nodes")), resumed::text);
+  }
+
+  @Test
+  void theServerOfAClusterThatDoesNotComeUpLeavesNothing() throws Exception {
+    Path dir = folder.resolve("run");
+    RunningProgram deploy =
+        run(
+            "garrison deploy '{\"ps\":[\"127.0.0.1:0\"],\"workers\":[\"127.0.0.1:0\"]}' --java none --install-dir nodes"
+                + " --dataset blobs --aggregator average --nb-workers 2 --checkpoint-dir "
+                + dir);
+    deploy.await("failed: --java none");
+
+    assertEquals(1, deploy.status(), deploy::text);
+    assertFalse(Files.exists(dir));
+    assertFalse(deploy.text().contains("result:"), deploy::text);
+  }
+
+  @Test
+  void aStoppedTaskDoesNotAdviseADeployment() throws Exception {
+    int[] ports = FreePorts.take(2);
+    String task =
+        "env TF_CONFIG='{\"cluster\":{\"ps\":[\"127.0.0.1:%d\"],\"worker\":[\"127.0.0.1:%d\"]},\"task\":{\"type\":\"%s\",\"index\":0}}'"
+            + " garrison task --insecure --dataset blobs --model logistic --aggregator average"
+            + " --nb-workers 2 --max-step 10000000 --checkpoint-dir run";
+    run(task.formatted(ports[0], ports[1], "worker"));
+    RunningProgram server = run(task.formatted(ports[0], ports[1], "ps"));
+    server.await("step ");
+    server.terminate();
+
+    assertEquals(143, server.status(), server::text);
+    assertTrue(server.text().contains("resume: give the command again, with"), server::text);
   }
 
   private RunningProgram run(String command) throws IOException {

@@ -13,14 +13,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Does the usual short tasks once, so that bin/share-classes can archive the classes they load. */
-final class ArchiveRuns extends ConsoleProgram {
+public final class ArchiveRuns extends ConsoleProgram {
   private ArchiveRuns() {}
 
   /** Takes a folder for the runs. */
   public static void main(String[] words) throws IOException, InterruptedException {
     Terminal.writeToItDirectly();
-    StopSignal stop = StopSignal.install();
-    Path folder = Files.createDirectories(Path.of(words[0]));
+    perform(StopSignal.install(), Files.createDirectories(Path.of(words[0])));
+  }
+
+  /** Does the tasks in a folder. */
+  public static void perform(StopSignal stop, Path folder)
+      throws IOException, InterruptedException {
     train(
         stop,
         List.of("--dataset", "digits"),
@@ -34,7 +38,8 @@ final class ArchiveRuns extends ConsoleProgram {
     }
   }
 
-  private static void train(StopSignal stop, List<String> data, String options, Path folder)
+  /** Trains with some words and further options, which are split at spaces. */
+  public static void train(StopSignal stop, List<String> data, String options, Path folder)
       throws InterruptedException {
     List<String> words = new ArrayList<>(data);
     words.addAll(Splitter.on(' ').splitToList(options));

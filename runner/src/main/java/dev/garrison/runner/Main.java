@@ -20,6 +20,7 @@ import dev.garrison.runner.client.RemoteRun;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.process.ConsoleLog;
 import dev.garrison.runner.process.ConsoleProgram;
+import dev.garrison.runner.process.DeployedRunner;
 import dev.garrison.runner.process.Libraries;
 import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.provenance.Build;
@@ -61,7 +62,16 @@ public final class Main extends ConsoleProgram {
    */
   public static void main(String[] words) throws InterruptedException {
     ConsoleLog.chooseTimes(Stream.of(words).anyMatch(word -> word.matches("--sites(=.*)?")));
-    exit(() -> run(StopSignal.install(), words));
+    exit(() -> mayBegin() ? run(StopSignal.install(), words) : 0);
+  }
+
+  /** A deployer's runner loads what every run needs, and waits for its cluster. */
+  private static boolean mayBegin() {
+    if (!DeployedRunner.isThisProcess()) {
+      return true;
+    }
+    withLibraries(List.of()).close();
+    return DeployedRunner.awaitCluster();
   }
 
   /**
@@ -124,8 +134,12 @@ public final class Main extends ConsoleProgram {
                   || request.action() instanceof Request.Version);
       return PluginRegistry.load(needless ? List.of() : Kinds.ALL, request.plugins());
     }
+    return withLibraries(request.plugins());
+  }
+
+  private static PluginRegistry withLibraries(List<Path> plugins) {
     return Libraries.tensorFlowDuring(
-        () -> Libraries.log4jDuring(() -> PluginRegistry.load(Kinds.ALL, request.plugins())));
+        () -> Libraries.log4jDuring(() -> PluginRegistry.load(Kinds.ALL, plugins)));
   }
 
   private static int act(

@@ -13,6 +13,7 @@ public final class ChildJvm {
           "-agentlib:jdwp",
           "-Xrunjdwp",
           "-Dcom.sun.management.jmxremote",
+          DeployedRunner.OPTION,
           "-Dgarrison.terminal=",
           "-Dgarrison.stderr=");
 

@@ -16,6 +16,7 @@ import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.outcome.OutcomeBuilder;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.outcome.SimulatedWorkers;
+import dev.garrison.runner.process.DeployedRunner;
 import dev.garrison.runner.records.WorkerTotals;
 import dev.garrison.runner.stored.PrivacyClaim;
 import dev.garrison.runner.transport.Evaluator;
@@ -107,9 +108,10 @@ final class Conclusion {
 
   /** Says how to make the missing steps. A run that another program placed needs that one again. */
   private String resumption(Path folder) {
-    boolean hasOwnCluster =
-        run.config.cluster().filter(cluster -> !cluster.spec().hasFreePorts()).isPresent();
-    if ((run.config.behaviour().endWithInput() && !hasOwnCluster)
+    boolean canBeDeployed =
+        DeployedRunner.isThisProcess()
+            && run.config.cluster().filter(cluster -> !cluster.spec().hasFreePorts()).isPresent();
+    if ((run.config.behaviour().endWithInput() && !canBeDeployed)
         || run.config.peers().isPresent()) {
       return "give the command again, with %s %s %s %d as its folder and length"
           .formatted(
@@ -129,9 +131,8 @@ final class Conclusion {
     OptionValues options = run.config.options();
     List<String> words = new ArrayList<>(List.of(folder.toString()));
     words.addAll(options.without(Sets.difference(options.given(), outputs)).words());
-    // The program that placed this run takes the cluster down with it
-    String command =
-        run.config.behaviour().endWithInput() ? "garrison deploy " : "garrison resume ";
+    // The deployer takes the cluster down with it
+    String command = canBeDeployed ? "garrison deploy " : "garrison resume ";
     return command + ShellWords.join(words);
   }
 
