@@ -35,10 +35,10 @@ final class ArchiveCluster extends ConsoleProgram {
   private ArchiveCluster() {}
 
   /** Takes a folder for the runs. */
-  public static void main(String[] words) throws IOException, InterruptedException {
+  public static void main(String[] args) throws IOException, InterruptedException {
     Terminal.writeToItDirectly();
     StopSignal stop = StopSignal.install();
-    Path folder = Files.createDirectories(Path.of(words[0]));
+    Path folder = Files.createDirectories(Path.of(args[0]));
     ArchiveRuns.perform(stop, folder);
     try (Closer resources = Closer.create();
         ScratchFolder secrets = ScratchFolder.create()) {
