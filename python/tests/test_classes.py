@@ -7,7 +7,7 @@ from torch.nn import functional
 from torch.utils.data import TensorDataset
 
 from garrison import GarrisonError, simulate
-from garrison.torch import balanced_sampler, logit_offset, train_privately
+from garrison.torch import balanced_sampler, logit_offset, soft_balancing, train_privately
 
 
 def test_the_sampler_draws_present_classes_equally_often():
@@ -16,6 +16,14 @@ def test_the_sampler_draws_present_classes_equally_often():
     # Four standard errors
     assert (labels[drawn] == 3).mean() == pytest.approx(0.5, abs=0.045)
     assert drawn == list(balanced_sampler(labels)) != list(balanced_sampler(labels, 1))
+
+
+def test_soft_balancing_draws_a_tiny_class_less_and_bounds_the_offset():
+    labels = np.array([0] * 3995 + [2] * 5)
+    sampler, offset = soft_balancing(labels, 3)
+    # Four standard errors
+    assert (labels[list(sampler)] == 2).mean() == pytest.approx(5 / 48, abs=0.02)
+    assert offset(torch.zeros(1, 3)).exp()[0].tolist() == pytest.approx([1, 0.07, 5 / 43])
 
 
 def test_offsets_are_the_log_shares_of_the_batches():
@@ -56,3 +64,29 @@ def test_simulated_workers_add_the_same_offsets(width):
     run = simulate(model, sets, loss, test=sets[0], logit_offset=True, **options)
     sum(loss(logit_offset(y, max(2, width))(model(x)), y) / 2 for y in labels).backward()
     torch.testing.assert_close(run.model.weight, model.weight - model.weight.grad)
+
+
+@pytest.mark.usefixtures("simulations")
+@pytest.mark.parametrize(
+    ("last", "loss", "chosen"),
+    [
+        (nn.Identity(), lambda out, y: functional.cross_entropy(out, y), "soft"),
+        (nn.Softmax(1), lambda out, y: functional.nll_loss(out.log(), y), "balanced-training"),
+        pytest.param(
+            nn.Identity(),
+            lambda out, y: functional.mse_loss(out, functional.one_hot(y, 3).float()),
+            "balanced-training",
+            marks=pytest.mark.long,
+        ),
+    ],
+)
+def test_the_default_adds_offsets_only_where_the_loss_takes_them(last, loss, chosen, capfd):
+    torch.manual_seed(0)
+    sets = [
+        TensorDataset(torch.eye(3)[[k, k - 1]], torch.tensor([k, (k - 1) % 3])) for k in range(3)
+    ]
+    test = TensorDataset(torch.eye(3), torch.arange(3))
+    model = nn.Sequential(nn.Linear(3, 3), last)
+    run = simulate(model, sets * 2, loss, test=test, f=1, lr=2, batch_size=2, max_step=40)
+    assert f"--class-weights {chosen} " in capfd.readouterr().out
+    assert run.model(torch.eye(3)).argmax(1).tolist() == [0, 1, 2]

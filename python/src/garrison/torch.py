@@ -21,7 +21,12 @@ with extra("torch"):
     import torch
 
     from garrison._exports.at_site import write_export
-    from garrison._sites.classes import balanced_sampler, logit_offset, refusing_offsets
+    from garrison._sites.classes import (
+        balanced_sampler,
+        logit_offset,
+        refusing_offsets,
+        soft_balancing,
+    )
     from garrison._sites.model.torch_file import save
 
 if TYPE_CHECKING:
@@ -35,6 +40,7 @@ __all__ = [
     "logit_offset",
     "save",
     "set_tensors",
+    "soft_balancing",
     "train_privately",
 ]
 

@@ -62,6 +62,17 @@ class Objective:
             raise GarrisonError("loss: expected a tensor of one number; return the batch's mean")
         return loss
 
+    def takes_offsets(self, outputs: Any, targets: Any) -> bool:
+        """Whether `shifted` keeps the loss's meaning, unlike that of a loss on probabilities."""
+        if self._is_binary:
+            return True
+        if torch.allclose(outputs.float().sum(1), outputs.new_ones(()).float()):
+            # A loss on probabilities may raise an error for anything else
+            return False
+        shifted = self.shifted(outputs, np.zeros(self.classes, np.float32))
+        losses = (self.loss(values, targets).float() for values in (outputs, shifted))
+        return bool(torch.isclose(*losses, rtol=0.01))
+
     def shifted(self, outputs: Any, offsets: NDArray[np.float32]) -> Any:
         """The outputs with a value added to each class's logit."""
         if not self._is_binary:

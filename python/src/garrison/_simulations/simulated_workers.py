@@ -91,6 +91,8 @@ class SimulatedWorkers:
                 self._gradient(jvm)
             case "offset-gradient":
                 self._gradient(jvm, self._objective.classes)
+            case "takes-offsets":
+                jvm.write(self._takes_offsets())
             case "evaluate":
                 self._evaluate(jvm)
             case "client" if self._client:
@@ -158,6 +160,11 @@ class SimulatedWorkers:
         with own_randomness(), torch.no_grad():
             inputs, targets = self._on_device(self._first_batch())
             self._loss(forward(self._model, inputs), targets)
+
+    def _takes_offsets(self) -> bool:
+        with own_randomness(), torch.no_grad():
+            inputs, targets = self._on_device(self._first_batch())
+            return self._objective.takes_offsets(forward(self._model, inputs), targets)
 
     def _try_lists_then_tuples(self, batch: Any) -> tuple[Any, Objective]:
         """Settles `keep_tuples`. Models were written for both forms, since releases gave both."""

@@ -1,5 +1,6 @@
 """Makes the updates of PyTorch sites alike when their classes differ."""
 
+import math
 from collections.abc import Callable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar
@@ -12,7 +13,36 @@ from garrison._errors import GarrisonError
 
 # As in ClassCounts.java
 _SMOOTHING = 1e-3
+# As in SoftBalance.java
+_FULL_WEIGHT = 128
+_FLOOR = 0.07
 _PRIVATE = ContextVar("private", default=False)
+
+
+def soft_balancing(
+    labels: Any, classes: int, seed: int = 0
+) -> tuple[WeightedRandomSampler, Callable[[torch.Tensor], torch.Tensor]]:
+    """Balances a site's classes as the recommended defence does, like `--class-weights soft`.
+
+    Args:
+        labels: The class number of each example in the data set.
+        classes: How many classes the model has, including those that this site lacks.
+        seed: Decides the draws.
+
+    Returns:
+        A `sampler` for a `DataLoader`, and a function for `loss(offset(model(x)), y)`. Use both.
+        They are like those of `balanced_sampler` and `logit_offset`, but a class of few examples
+        is drawn less often, and the offset is bounded.
+
+    Raises:
+        GarrisonError: If the labels are not class numbers below `classes`.
+    """
+    numbers = _numbers(labels)
+    counts = _counts(numbers, classes)
+    most = min(math.ceil(_FULL_WEIGHT / classes), int(counts.max()))
+    turns = counts.clamp(math.ceil(_FLOOR * most), most) * counts.sign()
+    sampler = _sampler((turns / counts)[numbers], seed)
+    return sampler, _adding((turns / most).clamp(min=_FLOOR).log())
 
 
 def balanced_sampler(labels: Any, seed: int = 0) -> WeightedRandomSampler:
@@ -29,9 +59,7 @@ def balanced_sampler(labels: Any, seed: int = 0) -> WeightedRandomSampler:
         GarrisonError: If the labels are not class numbers.
     """
     _, classes, counts = _numbers(labels).unique(return_inverse=True, return_counts=True)
-    weights = (1 / counts.double())[classes].tolist()
-    draws = torch.Generator().manual_seed(seed)
-    return WeightedRandomSampler(weights, len(weights), generator=draws)
+    return _sampler((1 / counts.double())[classes], seed)
 
 
 def logit_offset(
@@ -52,12 +80,24 @@ def logit_offset(
     Raises:
         GarrisonError: If the labels are not class numbers below `classes`.
     """
-    numbers = _numbers(labels)
+    counts = _counts(_numbers(labels), classes)
+    drawn = counts.sign() if balanced else counts
+    return _adding((drawn / drawn.sum() + _SMOOTHING / classes).log())
+
+
+def _sampler(weights: torch.Tensor, seed: int) -> WeightedRandomSampler:
+    draws = torch.Generator().manual_seed(seed)
+    return WeightedRandomSampler(weights.tolist(), len(weights), generator=draws)
+
+
+def _counts(numbers: torch.Tensor, classes: int) -> torch.Tensor:
     if classes < (least := max(2, int(numbers.max()) + 1)):
         raise GarrisonError(f"classes: expected at least {least}, got {classes}; count them all")
-    counts = numbers.bincount(minlength=classes).double()
-    drawn = counts.sign() if balanced else counts
-    offsets = (drawn / drawn.sum() + _SMOOTHING / classes).log()
+    return numbers.bincount(minlength=classes).double()
+
+
+def _adding(offsets: torch.Tensor) -> Callable[[torch.Tensor], torch.Tensor]:
+    classes = len(offsets)
 
     def offset(logits: torch.Tensor) -> torch.Tensor:
         if _PRIVATE.get():

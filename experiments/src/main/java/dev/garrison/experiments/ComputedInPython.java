@@ -33,6 +33,9 @@ public interface ComputedInPython extends Graphless {
   /** Whether its loss takes the parameters that a round of local steps began with. */
   boolean usesRoundStart();
 
+  /** Returns whether its loss takes logits as the cross-entropy does, so that offsets suit it. */
+  boolean takesOffsets();
+
   /** Returns the initial weights of a seed; empty if all seeds have those of the model's file. */
   Optional<float[]> drawWeights(Seed seed, int dimension);
 

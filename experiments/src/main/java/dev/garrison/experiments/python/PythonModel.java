@@ -50,6 +50,17 @@ record PythonModel(
   }
 
   @Override
+  public boolean takesOffsets() {
+    return PythonCaller.current()
+        .call(
+            python -> {
+              python.writeText("takes-offsets");
+              python.flush();
+              return python.readInt() != 0;
+            });
+  }
+
+  @Override
   public boolean fits(DataShape data) {
     return true;
   }

@@ -303,9 +303,11 @@ class ShardedExamplesTest {
       all.fill(0, expected);
       own.fill(1, streamed);
       assertEquals(labels(expected), labels(streamed));
-      try (BatchStream balanced = data.batches(new int[] {0}, new Seed(1), BatchOrder.BALANCED)) {
-        balanced.read(2, streamed);
-        assertEquals(labels(expected), labels(streamed));
+      for (BatchOrder order : List.of(BatchOrder.BALANCED, BatchOrder.SOFTLY_BALANCED)) {
+        try (BatchStream balanced = data.batches(new int[] {0}, new Seed(1), order)) {
+          balanced.read(2, streamed);
+          assertEquals(labels(expected), labels(streamed));
+        }
       }
 
       Pictures.writeImagenet(file, 3, 3);

@@ -47,7 +47,7 @@ final class PartitionOptions {
     }
     if (Flags.CLASS_WEIGHTS.unusual(options).isPresent() && spec.name().equals(Tensors.NAME)) {
       throw Flags.CLASS_WEIGHTS.refusal(
-          "each site draws its own batches; leave it out, and use garrison.torch.balanced_sampler there");
+          "each site draws its own batches; leave it out, and use garrison.torch.soft_balancing or balanced_sampler there");
     }
     // Sites have no partition, and get a stage instead
     return Flags.balancesFully(options) && !spec.name().equals("sites")

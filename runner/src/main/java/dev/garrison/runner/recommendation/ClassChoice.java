@@ -99,7 +99,7 @@ final class ClassChoice {
     }
     return note
         + (run.experiment().model() instanceof Graphless model && !model.labels().isEmpty()
-            ? "; train with garrison.torch.balanced_sampler there, and correct the predictions with logit_offset"
+            ? "; train with garrison.torch.soft_balancing there"
             : "; for a classifier, docs/reference/python.md has a remedy");
   }
 
@@ -132,11 +132,16 @@ final class ClassChoice {
   /** Soft balancing brings its own offset, so it must not replace a user's offset or order. */
   private static boolean suitsSoftBalancing(Choices run) {
     Experiment experiment = run.experiment();
-    Model model = experiment.model();
     return !Flags.LOGIT_OFFSET.isGiven(run.given)
         && experiment.partition().order() == BatchOrder.SHUFFLED
-        && !(model instanceof ModelWithGradient)
-        && model.objective(experiment.train().shape()) instanceof CrossEntropy;
+        && takesOffsets(experiment.model(), experiment.train().shape());
+  }
+
+  private static boolean takesOffsets(Model model, DataShape shape) {
+    if (model instanceof ComputedInPython python) {
+      return python.takesOffsets();
+    }
+    return !(model instanceof ModelWithGradient) && model.objective(shape) instanceof CrossEntropy;
   }
 
   private static void warnOfWorkersWithFewClasses(Choices run) {

@@ -37,7 +37,7 @@ class ClassChoiceTest {
       String notes =
           Recommendation.of(registry, Request.arguments(options.split(" ", -1))).notes().toString();
       assertTrue(notes.contains("sites draw their own batches"), notes);
-      assertFalse(notes.contains("balanced_sampler"), notes);
+      assertFalse(notes.contains("soft_balancing"), notes);
     }
   }
 }

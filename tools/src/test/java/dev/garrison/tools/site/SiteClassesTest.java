@@ -24,7 +24,7 @@ class SiteClassesTest extends SiteCommands {
 
   @ParameterizedTest
   @Tag("gate")
-  @ValueSource(strings = {"--class-weights balanced", "--logit-offset"})
+  @ValueSource(strings = {"--class-weights soft", "--class-weights balanced", "--logit-offset"})
   @QuickCases(1)
   void sitesActAsTheirRehearsalDoesAndAResumeNeedsTheOption(String option) throws Exception {
     List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
@@ -42,7 +42,7 @@ class SiteClassesTest extends SiteCommands {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"--class-weights balanced", "--logit-offset"})
+  @ValueSource(strings = {"--class-weights soft", "--class-weights balanced", "--logit-offset"})
   void aRegressionRefusesThem(String option) throws Exception {
     schema("csv,file:@a.csv,label:x,task:regression");
     assertEquals(2, Main.run(stop, words(training("--aggregator median " + option + served()))));
