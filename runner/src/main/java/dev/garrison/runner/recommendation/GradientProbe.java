@@ -1,8 +1,10 @@
 package dev.garrison.runner.recommendation;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.math.IntMath;
 import com.google.common.primitives.Floats;
+import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
@@ -58,7 +60,7 @@ final class GradientProbe implements AutoCloseable {
 
   private final StartingPoint start;
   private final GradientComputer computer;
-  private final List<int[]> shares;
+  private final List<HeldOutRows> scored;
   private final List<BatchSampler> whole;
   private final List<BatchSampler> heldOut;
   private final TrialData training;
@@ -70,10 +72,19 @@ final class GradientProbe implements AutoCloseable {
     this.start = start;
     Dataset data = examples(run, start.experiment());
     List<int[]> all = shares(run, data);
-    shares = all.stream().limit(count).toList();
     BatchOrder order = run.balancesClasses() ? BatchOrder.BALANCED : BatchOrder.SHUFFLED;
-    whole = samplers(data, order, count, row -> true);
-    heldOut = samplers(data, order, count, row -> row % HOLD_OUT_EVERY == 1);
+    whole = samplers(data, order, count, Lists.transform(all, share -> select(share, row -> true)));
+    List<int[]> held =
+        Lists.transform(all, share -> select(share, row -> row % HOLD_OUT_EVERY == 1));
+    scored =
+        run.balancesClasses()
+            ? HeldOutRows.mostTelling(
+                Lists.transform(held, rows -> HeldOutRows.balanced(data, rows)),
+                count,
+                (double) SCORED_EXAMPLES / count)
+            : held.stream().limit(count).map(HeldOutRows::plain).toList();
+    heldOut =
+        samplers(data, order, count, Lists.transform(scored, share -> Ints.toArray(share.rows())));
     List<int[]> kept =
         all.stream().map(share -> select(share, row -> row % HOLD_OUT_EVERY != 1)).toList();
     // Soft balancing comes with the trial's options
@@ -120,12 +131,12 @@ final class GradientProbe implements AutoCloseable {
     return run.shares(data).orElseGet(() -> List.of(IntStream.range(0, data.size()).toArray()));
   }
 
-  private List<BatchSampler> samplers(
-      Dataset data, BatchOrder order, int count, IntPredicate selected) {
+  private static List<BatchSampler> samplers(
+      Dataset data, BatchOrder order, int count, List<int[]> shares) {
     return IntStream.range(0, count)
         .mapToObj(
             k -> {
-              int[] rows = select(shares.get(k % shares.size()), selected);
+              int[] rows = shares.get(k % shares.size());
               return new BatchSampler(data, rows, SEED.derive("batches", k), order);
             })
         .toList();
@@ -179,9 +190,9 @@ final class GradientProbe implements AutoCloseable {
     }
   }
 
-  /** Returns how many different examples {@link #score} reads. */
+  /** Returns how many independent examples a {@link #score} is worth. */
   long scoredExamples(int maxBatches) {
-    long rows = shares.stream().mapToLong(share -> share.length).sum() / HOLD_OUT_EVERY;
+    long rows = Math.round(scored.stream().mapToDouble(HeldOutRows::worth).sum());
     return Math.min(rows, (long) batches(maxBatches) * workers() * batch.size());
   }
 
