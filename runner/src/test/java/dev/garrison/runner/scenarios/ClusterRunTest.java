@@ -147,7 +147,8 @@ class ClusterRunTest {
         "--experiment blobs --aggregator zeno --f 4 --nb-real-byz-workers 4 --attack sign-flip",
         "--experiment blobs --aggregator median --f 2 --nb-real-byz-workers 2 --attack little"
             + " --worker-momentum 0.9 --look-ahead always --flush-momentum --participation 0.8"
-            + " --checkpoint-delta 7"
+            + " --checkpoint-delta 7",
+        "--experiment blobs --partition dirichlet,alpha:0.3 --aggregator median --class-weights soft"
       })
   @QuickCases({1, 3, 5, 8, 9})
   void hasTheBitsOfOneProcess(String defence) throws IOException {

@@ -108,11 +108,11 @@ class ProbabilitiesTest extends SiteCommands {
 
   @Test
   void theUsersOwnBalancingTrainsAlikeAndStaysBalanced() throws Exception {
-    run(SKEWED + TASK + "--checkpoint-dir @chosen");
+    run(SKEWED + TASK + "--checkpoint-dir @undone --class-weights balanced-training");
     run(SKEWED + TASK + "--checkpoint-dir @own --class-weights balanced");
 
     assertEquals(
-        Iterables.getLast(metrics("chosen")).checksum(),
+        Iterables.getLast(metrics("undone")).checksum(),
         Iterables.getLast(metrics("own")).checksum());
     assertTrue(means("own", "test")[0] < 0.5);
     assertTrue(printed.err().contains(WARNING), printed::err);
