@@ -9,6 +9,7 @@ import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.files.Durable;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.process.Quietly;
 import dev.garrison.runner.trainers.StopSignal;
@@ -32,6 +33,9 @@ final class Campaign {
 
   /** Set by Python's {@code redteam} to the folder before this one, if it chooses new folders. */
   private static final String PREVIOUS = "GARRISON_PYTHON_PREVIOUS";
+
+  /** The file in a finished rival's folder with the options that were chosen for it. */
+  private static final String OPTIONS = "options.txt";
 
   private final Arguments typed;
   private final PluginRegistry registry;
@@ -114,33 +118,41 @@ final class Campaign {
     }
     try {
       String[] words = rival.words(typed, plan.request().reportDir());
-      Plan other =
-          silently(
-              () ->
-                  Plan.of(
-                      RedTeamRequest.parse(words)
-                          .orElseThrow()
-                          .withDefence(registry, new RunWarnings()),
-                      registry,
-                      OptionalDouble.empty()));
-      try (KeptTrials kept = new KeptTrials(other, () -> Setting.ofRival(other, plan), false)) {
+      RedTeamRequest request = silently(() -> RedTeamRequest.parse(words).orElseThrow());
+      Plan open = silently(() -> Plan.of(request, registry, OptionalDouble.empty()));
+      Path options = request.reportDir().resolve(OPTIONS);
+      try (KeptTrials kept = new KeptTrials(open, () -> Setting.ofRival(open, plan), false)) {
+        // Measuring a rate takes as long as several runs, so a finished rival does without
+        boolean isDone = kept.found().size() == open.keys().size() && Files.exists(options);
+        Plan fitted = isDone ? open : silently(() -> fit(request));
         RedTeamRun team =
             new RedTeamRun(
-                other,
+                fitted,
                 kept,
                 Engine.of(typed),
                 judging,
                 new RunWarnings(),
                 stop,
                 Optional.of(rival));
-        team.makeRivalsTrials(own.scores());
-        if (team.hasTrials() && team.findings().isComplete()) {
-          rivals.add(entry(rival.label, rival.title, other, team));
+        if (!isDone) {
+          Files.deleteIfExists(options);
+          team.makeRivalsTrials(own.scores());
+          if (!team.hasTrials() || !team.findings().isComplete()) {
+            return;
+          }
+          Durable.write(options, defenceOptions(fitted) + "\n");
         }
+        String stored = Files.readString(options).strip();
+        rivals.add(new Standings.Entry(rival.label, rival.title, stored, team.findings()));
       }
     } catch (UserException | RunFailedException e) {
       absences.add("There is no comparison with %s (%s).".formatted(rival.title, e.getMessage()));
     }
+  }
+
+  private Plan fit(RedTeamRequest rival) {
+    return Plan.of(
+        rival.withDefence(registry, new RunWarnings()), registry, OptionalDouble.empty());
   }
 
   /** Drops what a rival's choices print, which would read as if it were about the user's rule. */
@@ -159,17 +171,15 @@ final class Campaign {
   }
 
   private Standings standings(RedTeamRun team) {
-    String name = verdict.defence().rules();
-    Standings.Entry own =
-        DefenceSpec.isLeftOpen(typed)
-            ? entry(Rival.RECOMMENDED.label, Rival.RECOMMENDED.title, plan, team)
-            : entry(name, name, plan, team);
-    return new Standings(own, rivals, absences);
+    boolean isOpen = DefenceSpec.isLeftOpen(typed);
+    String label = isOpen ? Rival.RECOMMENDED.label : verdict.defence().rules();
+    String title = isOpen ? Rival.RECOMMENDED.title : label;
+    return new Standings(
+        new Standings.Entry(label, title, defenceOptions(plan), team.findings()), rivals, absences);
   }
 
-  private static Standings.Entry entry(String label, String title, Plan plan, RedTeamRun team) {
-    List<String> options = new DefenceSpec(plan.request().shared()).options().words();
-    return new Standings.Entry(label, title, ShellWords.join(options), team.findings());
+  private static String defenceOptions(Plan plan) {
+    return ShellWords.join(new DefenceSpec(plan.request().shared()).options().words());
   }
 
   private void reportWhatThereIs(RedTeamRun team, RuntimeException failure) {

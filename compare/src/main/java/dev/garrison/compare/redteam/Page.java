@@ -16,8 +16,6 @@ import java.util.OptionalDouble;
 
 /** The red team's report as a self-contained HTML file. */
 final class Page {
-  private static final String DESCRIPTION = "what it does";
-
   private Page() {}
 
   /**
@@ -76,17 +74,11 @@ final class Page {
   }
 
   private static void table(Html page, String heading, TextTable table) {
-    List<List<Html.Part>> rows = new ArrayList<>();
-    int prose = table.columns().indexOf(DESCRIPTION);
-    for (List<String> texts : table.rows()) {
-      List<Html.Part> row = new ArrayList<>(Lists.transform(texts, Html::text));
-      if (prose >= 0) {
-        row.set(prose, Html.prose(texts.get(prose)));
-      }
-      rows.add(row);
-    }
-    if (!rows.isEmpty()) {
-      page.table(heading, table.columns(), rows);
+    if (!table.rows().isEmpty()) {
+      page.table(
+          heading,
+          table.columns(),
+          Lists.transform(table.rows(), row -> Lists.transform(row, Html::text)));
     }
   }
 
@@ -99,7 +91,6 @@ final class Page {
         List.of(
             "attack",
             seeds > 1 ? "mean" : "final",
-            DESCRIPTION,
             "remarks",
             "success",
             "on the clean model",
@@ -117,7 +108,6 @@ final class Page {
           List.of(
               (row.label(findings.rows()) + " " + notes.marks(row)).strip(),
               decimals(row.mean()),
-              report.summaries().get(row.attack()),
               AttackTable.remarks(row, seeds),
               AttackTable.rate(row, Detail::success),
               AttackTable.rate(row, Detail::baseline),
@@ -131,10 +121,15 @@ final class Page {
               decimals(row.best()),
               String.format(Locale.ROOT, "%.1f", row.seconds())));
     }
-    table(
-        page,
-        "The final " + findings.metric() + " under each attack",
-        new TextTable(columns, rows).withoutEmpty(columns));
+    TextTable table = new TextTable(columns, rows).withoutEmpty(columns);
+    List<List<Html.Part>> described = new ArrayList<>();
+    for (int k = 0; k < rows.size(); k++) {
+      List<Html.Part> cells = new ArrayList<>(Lists.transform(table.rows().get(k), Html::text));
+      String summary = report.summaries().get(findings.rows().get(k).attack());
+      cells.set(0, cells.get(0).and(Html.subtitle(summary)));
+      described.add(cells);
+    }
+    page.table("The final " + findings.metric() + " under each attack", table.columns(), described);
   }
 
   /** Returns sentences on missing runs, and on the bounds that the command has set. */

@@ -100,15 +100,18 @@ record Setting(
    */
   static Setting ofRival(Plan rival, Plan own) {
     Set<String> used = words(rival.request().shared() + " " + rival.selection().attacks());
-    Map<String, String> plugins =
-        Maps.filterKeys(
-            rival.registry().codeHashes(List.of(Object.class)),
-            name -> {
-              Matcher rule = RULE.matcher(name);
-              return !rule.matches() || used.contains(rule.group(1));
-            });
+    Map<String, String> parts =
+        new TreeMap<>(
+            Maps.filterKeys(
+                rival.registry().codeHashes(List.of(Object.class)),
+                name -> {
+                  Matcher rule = RULE.matcher(name);
+                  return !rule.matches() || used.contains(rule.group(1));
+                }));
+    // Its rate is yet to be chosen, with the first seed
+    parts.put(Flags.SEED.toString(), Long.toString(rival.request().firstSeed()));
     Set<String> chain = words(new DefenceSpec(own.request().shared()).options().toString());
-    return of(rival, plugins, Sets.difference(chain, used));
+    return of(rival, parts, Sets.difference(chain, used));
   }
 
   private static Set<String> words(String options) {
@@ -116,10 +119,10 @@ record Setting(
   }
 
   /**
-   * @param plugins the hashes of the user's Java code
+   * @param parts what counts beside the options and the data, like hashes of the user's Java code
    * @param unused names of Python code that no run uses
    */
-  private static Setting of(Plan plan, Map<String, String> plugins, Set<String> unused) {
+  private static Setting of(Plan plan, Map<String, String> parts, Set<String> unused) {
     PluginRegistry registry = plan.registry();
     RedTeamRequest request = plan.request();
     SortedMap<String, String> values = new TreeMap<>();
@@ -129,7 +132,7 @@ record Setting(
     add(values, request.attacked());
     plan.attackerData().ifPresent(data -> values.put(ATTACKER_DATA, data.word()));
     values.remove(PLUGINS);
-    values.putAll(plugins);
+    values.putAll(parts);
     RunConfig config = plan.config(plan.keys().get(0));
     InitialWeights.of(config).ifPresent(weights -> values.put("--init-from", weights.hash()));
     Experiment experiment =

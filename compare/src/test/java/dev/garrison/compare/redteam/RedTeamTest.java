@@ -90,7 +90,7 @@ class RedTeamTest {
     assertTrue(csv.stream().anyMatch(line -> line.startsWith("reverse,6,0.")), csv.toString());
     assertEquals(4, Files.readAllLines(report("redteam-attacks.csv")).size());
     String page = Files.readString(report("redteam.html"));
-    assertTrue(page.contains("<th scope=\"row\">reverse</th>"), page);
+    assertTrue(page.contains("<th scope=\"row\">reverse <small>minus"), page);
     assertTrue(page.contains("<code>garrison redteam --experiment logreg "), page);
     assertTrue(Files.size(report("redteam.png")) > 0);
     assertTrue(

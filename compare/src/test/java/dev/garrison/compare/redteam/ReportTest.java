@@ -91,10 +91,10 @@ class ReportTest {
             "is 0.4167 without an attack, and 0.0000 under its worst attack, own&lt;b&gt;,z:1.",
             "3 of 4 runs were done.",
             "Required: 0.4000; below are own&lt;b&gt;,z:1 0.0000; none 0.3333.",
-            "none</th><td>0.4167</td><td><span class=\"prose\">nothing</span></td><td>skipped 7</td>"
+            "none <small>nothing</small></th><td>0.4167</td><td>skipped 7</td>"
                 + "<td></td><td>0.1179</td><td>0.3333 (1)</td><td>0.5000</td><td>0.6250</td>"
                 + "<td>1.6</td></tr>",
-            "sends &lt;b&gt;</span></td><td>diverged 1/1, 1 of 2 seeds</td><td>-0.3333</td>")) {
+            "sends &lt;b&gt;</small></th><td>0.0000</td><td>diverged 1/1, 1 of 2 seeds</td><td>-0.3333</td>")) {
       assertTrue(page.contains(part), part + " in " + page);
     }
     assertTrue(
@@ -105,7 +105,7 @@ class ReportTest {
   void withoutAPictureTheRestIsThere() {
     String page = Page.html(report("bin/redteam"), Optional.empty());
     assertFalse(page.contains("<img"), page);
-    assertTrue(page.contains("<th scope=\"row\">none</th>"), page);
+    assertTrue(page.contains("<th scope=\"row\">none <small>"), page);
   }
 
   @Test

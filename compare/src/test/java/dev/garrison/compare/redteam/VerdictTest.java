@@ -71,7 +71,7 @@ class VerdictTest {
     assertFalse(outcome.err().replace("warn: no heat map", "").contains("warn:"), outcome.err());
 
     String page = Files.readString(folder.resolve("r/redteam.html"));
-    assertTrue(page.indexOf(">recommended</th>") < page.indexOf(">none</th>"), page);
+    assertTrue(page.indexOf(">recommended</th>") < page.indexOf(">none <small>"), page);
     for (String words : List.of("undoes all earlier updates", "a faint pattern", "sends nothing")) {
       assertTrue(outcome.out().contains(words) && page.contains(words), words);
     }

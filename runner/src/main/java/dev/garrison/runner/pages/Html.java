@@ -50,9 +50,9 @@ public final class Html {
     return new Part(escape(text.toString()));
   }
 
-  /** Returns text that may wrap within a table's cell. */
-  public static Part prose(String text) {
-    return new Part("<span class=\"prose\">" + escape(text) + "</span>");
+  /** Returns small print for below the name of a table's row. */
+  public static Part subtitle(String text) {
+    return new Part("<small>" + escape(text) + "</small>");
   }
 
   /** A command or a value, which may be wrapped anywhere. */
