@@ -8,11 +8,11 @@ import java.util.function.BiConsumer;
 
 /**
  * Turns the examples of an evaluation into tensors, and keeps those of one small set that is
- * evaluated repeatedly. Any thread.
+ * evaluated repeatedly. Thread-safe.
  */
 final class ConvertedExamples implements AutoCloseable {
   /** Each value is kept in a batch and in a tensor, so these take 80 MB. */
-  private static final long MOST_VALUES = 10_000_000;
+  private static final long MAX_VALUES = 10_000_000;
 
   private record Converted(Batch batch, BatchTensors tensors) {}
 
@@ -30,7 +30,7 @@ final class ConvertedExamples implements AutoCloseable {
       close();
       boolean fits =
           examples.access() == ExampleAccess.RANDOM
-              && (long) examples.size() * examples.shape().features() <= MOST_VALUES;
+              && (long) examples.size() * examples.shape().features() <= MAX_VALUES;
       wanted = new WeakReference<>(fits ? examples : null);
     }
   }
@@ -65,7 +65,7 @@ final class ConvertedExamples implements AutoCloseable {
         throw e;
       }
     }
-    kept.forEach(one -> action.accept(one.batch(), one.tensors()));
+    kept.forEach(part -> action.accept(part.batch(), part.tensors()));
     return true;
   }
 
@@ -105,7 +105,7 @@ final class ConvertedExamples implements AutoCloseable {
 
   @Override
   public synchronized void close() {
-    kept.forEach(one -> one.tensors().close());
+    kept.forEach(part -> part.tensors().close());
     kept.clear();
     lastBatchSize = 0;
   }

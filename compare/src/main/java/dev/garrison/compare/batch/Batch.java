@@ -1,10 +1,12 @@
 package dev.garrison.compare.batch;
 
 import com.google.common.base.Throwables;
+import com.google.common.collect.Lists;
 import com.google.common.io.MoreFiles;
 import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.compare.sweep.store.Engine;
+import dev.garrison.compare.sweep.store.KeptProcesses;
 import dev.garrison.compare.sweep.store.Manifest;
 import dev.garrison.compare.sweep.store.RunStore;
 import dev.garrison.compare.sweep.store.StoredRun;
@@ -16,6 +18,7 @@ import dev.garrison.runner.trainers.StopSignal;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -98,17 +101,32 @@ public final class Batch {
    */
   public void makeOn(Engine engine, Class<?> main, int processes, boolean retries, StopSignal stop)
       throws IOException {
+    List<List<String>> commands = engine.commands(main, list, needed(processes), open.size());
+    supervise(Lists.transform(commands, Supervisor.Starter::of), engine.isLocal(), retries, stop);
+  }
+
+  /** Makes the runs in processes that stay for a later batch. A run whose process died fails. */
+  public void makeIn(KeptProcesses kept, int processes, StopSignal stop) throws IOException {
+    int count = needed(processes);
+    supervise(Collections.nCopies(count, kept.starter(list, count)), true, false, stop);
+  }
+
+  private int needed(int processes) {
+    return Math.max(1, Math.min(processes, open.size()));
+  }
+
+  private void supervise(
+      List<Supervisor.Starter> starters, boolean local, boolean retries, StopSignal stop)
+      throws IOException {
     List<StoredRun> runs = open.stream().map(one -> one.run).toList();
-    List<List<String>> commands =
-        engine.commands(main, list, Math.max(1, Math.min(processes, runs.size())), runs.size());
     StopSignal end = new StopSignal();
     follow(
         stop,
         end,
         () -> {
-          ProcessLock probe = engine.isLocal() ? null : LockProbe.hold(list);
+          ProcessLock probe = local ? null : LockProbe.hold(list);
           try (probe;
-              Supervisor supervisor = new Supervisor(commands, runs, retries, progress::println)) {
+              Supervisor supervisor = new Supervisor(starters, runs, retries, progress::println)) {
             supervisor.run(end);
           }
           return null;

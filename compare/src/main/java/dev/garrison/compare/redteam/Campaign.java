@@ -4,6 +4,7 @@ import com.google.common.io.MoreFiles;
 import dev.garrison.compare.batch.RunWarnings;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.sweep.store.Engine;
+import dev.garrison.compare.sweep.store.KeptProcesses;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
@@ -42,6 +43,7 @@ final class Campaign {
   private final StopSignal stop;
   private final Judging judging;
   private final RunWarnings warnings = new RunWarnings();
+  private final KeptProcesses workers = new KeptProcesses(TrialProcess.class);
   private final Plan plan;
   private final Verdict verdict;
   private final List<Standings.Entry> rivals = new ArrayList<>();
@@ -78,9 +80,11 @@ final class Campaign {
   int run() throws IOException {
     Path dir = plan.request().reportDir();
     Path previous = Optional.ofNullable(System.getenv(PREVIOUS)).map(Path::of).orElse(dir);
-    try (KeptTrials kept = new KeptTrials(plan, () -> Setting.of(plan), true)) {
+    try (KeptTrials kept = new KeptTrials(plan, () -> Setting.of(plan), true);
+        workers) {
       RedTeamRun team =
-          new RedTeamRun(plan, kept, Engine.of(typed), judging, warnings, stop, Optional.empty());
+          new RedTeamRun(
+              plan, kept, Engine.of(typed), workers, judging, warnings, stop, Optional.empty());
       if (System.getenv(ONLY_CHECK) != null) {
         team.check();
         return 0;
@@ -130,6 +134,7 @@ final class Campaign {
                 fitted,
                 kept,
                 Engine.of(typed),
+                workers,
                 judging,
                 new RunWarnings(),
                 stop,

@@ -1,5 +1,6 @@
 package dev.garrison.compare.redteam;
 
+import com.google.common.math.LongMath;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.process.Machine;
 import java.util.Locale;
@@ -25,11 +26,14 @@ public final class Processes {
    *
    * @param config configuration of one of the runs; this process has already tried one, which shows
    *     the memory needed
+   * @param kept the processes of an earlier batch, which have their memory already
    * @param warnings called if the user requests more than fit into memory
    */
-  static int count(RedTeamRequest request, RunConfig config, int runs, Consumer<String> warnings) {
+  static int count(
+      RedTeamRequest request, RunConfig config, int runs, int kept, Consumer<String> warnings) {
     long need = Machine.peakMemory().orElse(UNKNOWN_NEED);
-    long available = Machine.availableMemory();
+    long free = Machine.availableMemory();
+    long available = LongMath.saturatedAdd(free, kept * withReserve(need));
     if (request.processes().isPresent()) {
       int asked = Math.min(runs, request.processes().getAsInt());
       if (asked > 1 && asked > fitting(Integer.MAX_VALUE, runs, available, need)) {
@@ -39,7 +43,7 @@ public final class Processes {
                 "warn: --processes %d: each needs about %.1f GiB, and %.1f GiB are free",
                 asked,
                 need / (double) GIB,
-                available / (double) GIB));
+                free / (double) GIB));
       }
       return asked;
     }
@@ -58,8 +62,12 @@ public final class Processes {
    * @param need bytes that one process needs; a quarter is added as a reserve
    */
   public static int fitting(int cores, int runs, long available, long need) {
-    long room = available / (need + need / 4);
+    long room = available / withReserve(need);
     return (int) Math.max(1, Math.min(room, Math.min(cores, runs)));
+  }
+
+  private static long withReserve(long need) {
+    return need + need / 4;
   }
 
   /**

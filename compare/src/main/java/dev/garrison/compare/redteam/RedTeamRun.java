@@ -6,6 +6,7 @@ import dev.garrison.compare.batch.Batch;
 import dev.garrison.compare.batch.BatchProgress;
 import dev.garrison.compare.batch.RunWarnings;
 import dev.garrison.compare.sweep.store.Engine;
+import dev.garrison.compare.sweep.store.KeptProcesses;
 import dev.garrison.compare.sweep.store.Manifest;
 import dev.garrison.compare.sweep.store.Manifests;
 import dev.garrison.compare.sweep.store.StoredRun;
@@ -68,6 +69,7 @@ final class RedTeamRun implements Batch.Listener {
   }
 
   private final Engine engine;
+  private final KeptProcesses workers;
   private final StopSignal stop;
   private final PrintStream err = System.err;
 
@@ -107,6 +109,7 @@ final class RedTeamRun implements Batch.Listener {
    * Begins with the runs that are kept.
    *
    * @param kept closed by the caller
+   * @param workers this machine's processes, also closed by the caller
    * @param warnings has those that were shown before the runs
    * @param stop ends the red team early
    * @param rival empty for the user's own defence
@@ -115,6 +118,7 @@ final class RedTeamRun implements Batch.Listener {
       Plan plan,
       KeptTrials kept,
       Engine engine,
+      KeptProcesses workers,
       Judging judging,
       RunWarnings warnings,
       StopSignal stop,
@@ -122,6 +126,7 @@ final class RedTeamRun implements Batch.Listener {
     this.plan = plan;
     this.kept = kept;
     this.engine = engine;
+    this.workers = workers;
     this.judging = judging;
     this.warnings = warnings;
     this.stop = stop;
@@ -369,9 +374,10 @@ final class RedTeamRun implements Batch.Listener {
   }
 
   private int fitting(RunConfig config) {
-    return engine.isLocal()
-        ? Processes.count(plan.request(), config, open.size(), this::sayOnce)
-        : Math.min(open.size(), plan.request().processes().orElse(engine.usualProcesses()));
+    if (!engine.isLocal()) {
+      return Math.min(open.size(), plan.request().processes().orElse(engine.usualProcesses()));
+    }
+    return Processes.count(plan.request(), config, open.size(), workers.size(), this::sayOnce);
   }
 
   private int announced(int processes) {
@@ -396,10 +402,14 @@ final class RedTeamRun implements Batch.Listener {
     stop.whenAsked(end::ask);
     progress = new BatchProgress(done + open.size() + later, done, plan.request().progress());
     Batch batch = Batch.of(store, manifests(), progress, this);
-    if (engine.isLocal() && processes == 1) {
-      batch.makeHere(SweepWorker::new, end);
+    if (!engine.isLocal()) {
+      batch.makeOn(engine, TrialProcess.class, processes, true, end);
+    } else if (processes > 1) {
+      batch.makeIn(workers, processes, end);
     } else {
-      batch.makeOn(engine, TrialProcess.class, processes, !engine.isLocal(), end);
+      // This process may need their memory
+      workers.close();
+      batch.makeHere(SweepWorker::new, end);
     }
     if (end.isAsked() || batch.isOver()) {
       Durable.discard(store);

@@ -1,5 +1,6 @@
 package dev.garrison.compare.redteam;
 
+import dev.garrison.compare.sweep.store.KeptProcesses;
 import dev.garrison.compare.sweep.store.SweepWorker;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Program;
@@ -8,6 +9,8 @@ import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.runner.process.EndSignals;
 import dev.garrison.runner.trainers.StopSignal;
 import java.nio.file.Path;
+import java.util.Iterator;
+import java.util.List;
 import java.util.function.Function;
 
 /** The program of a red team's processes on its own machine. They have nothing to save. */
@@ -17,7 +20,8 @@ public final class TrialProcess extends ConsoleProgram {
   /**
    * Makes the runs of a list. The end of standard input ends the process at once.
    *
-   * @param words {@code work LIST}, as for {@code bin/sweep}
+   * @param words {@code work LIST}, as for {@code bin/sweep}, or the argument of {@link
+   *     KeptProcesses}
    */
   public static void main(String[] words) {
     work(words, "garrison redteam", SweepWorker::new);
@@ -34,15 +38,21 @@ public final class TrialProcess extends ConsoleProgram {
     EndSignals.handle(status -> {});
     EndSignals.ignoreWarnings();
     // While TensorFlow's threads work, only a halt ends the process safely
-    EndOfInput.watch(() -> Runtime.getRuntime().halt(0));
+    Runnable halt = () -> Runtime.getRuntime().halt(0);
     int status =
         Program.run(
             () -> {
-              if (words.length < 2 || !words[0].equals("work")) {
+              Iterator<Path> lists;
+              if (List.of(words).equals(List.of(KeptProcesses.ARGUMENT))) {
+                lists = KeptProcesses.lists(halt);
+              } else if (words.length >= 2 && words[0].equals("work")) {
+                EndOfInput.watch(halt);
+                lists = List.of(Path.of(words[1])).iterator();
+              } else {
                 throw new UserException(
                     "expected work LIST; " + starter + " starts this program by itself");
               }
-              worker.apply(new StopSignal()).work(Path.of(words[1]), Integer.MAX_VALUE);
+              worker.apply(new StopSignal()).work(lists, Integer.MAX_VALUE);
               return 0;
             });
     Runtime.getRuntime().halt(status);

@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * Hands the built and checked model of a run to the next one that has the same. A model belongs to
- * one run at a time. Any thread.
+ * one run at a time. Thread-safe.
  */
 public final class KeptModel implements AutoCloseable, Bindings.HostsOwn {
   /**

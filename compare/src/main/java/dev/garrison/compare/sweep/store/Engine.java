@@ -96,13 +96,9 @@ public record Engine(String kind, List<String> hosts, String submit) {
    */
   public List<List<String>> commands(Class<?> main, Path list, int processes, int runs) {
     if (isLocal()) {
-      int cores = Math.max(1, Runtime.getRuntime().availableProcessors() / processes);
       return Collections.nCopies(
           processes,
-          ChildJvm.command(
-              List.of("-XX:ActiveProcessorCount=" + cores),
-              main,
-              List.of("work", list.toString(), "--end-with-stdin")));
+          localCommand(main, List.of("work", list.toString(), "--end-with-stdin"), processes));
     }
     Path home = Path.of(System.getProperty("garrison.home"));
     List<String> words = new ArrayList<>(List.of("env", SUPERVISED + "=1"));
@@ -146,6 +142,12 @@ public record Engine(String kind, List<String> hosts, String submit) {
                           work + " --limit 1 --end-with-stdin"));
         };
     return scripts.map(script -> List.of("bash", "-c", script)).toList();
+  }
+
+  /** The command of one of so many processes, which share this machine's cores. */
+  static List<String> localCommand(Class<?> main, List<String> words, int processes) {
+    int cores = Math.max(1, Runtime.getRuntime().availableProcessors() / processes);
+    return ChildJvm.command(List.of("-XX:ActiveProcessorCount=" + cores), main, words);
   }
 
   static int arrayTasks(int processes) {

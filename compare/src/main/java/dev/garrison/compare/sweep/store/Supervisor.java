@@ -3,6 +3,7 @@ package dev.garrison.compare.sweep.store;
 import com.google.common.collect.Lists;
 import dev.garrison.runner.process.FolderLock;
 import dev.garrison.runner.trainers.StopSignal;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -11,6 +12,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -31,19 +33,50 @@ public final class Supervisor implements AutoCloseable {
   private static final int SIGNALLED = 128;
   private static final int KILLED = SIGNALLED + 9;
 
+  /**
+   * A process's way through the list.
+   *
+   * @param status its exit status, or 0 if it is through and lives on
+   * @param input closing it has the process save and end
+   */
+  public record Work(CompletableFuture<Integer> status, Closeable input) {}
+
+  /** Sets a process to work on the list. */
+  @FunctionalInterface
+  public interface Starter {
+    /** Does not wait for the process. */
+    Work start() throws IOException;
+
+    /** Starts a new process each time. */
+    static Starter of(List<String> command) {
+      return () -> {
+        Process process =
+            new ProcessBuilder(command)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.INHERIT)
+                .start();
+        return new Work(process.onExit().thenApply(Process::exitValue), process.getOutputStream());
+      };
+    }
+  }
+
   private static final class Slot {
-    final List<String> command;
-    Process process;
+    final Starter starter;
+    Work work;
     long progress = -1;
     int strikes;
     long started;
 
-    Slot(List<String> command) {
-      this.command = command;
+    Slot(Starter starter) {
+      this.starter = starter;
     }
 
     boolean isAlive() {
-      return process != null && process.isAlive();
+      return work != null && !work.status().isDone();
+    }
+
+    int status() {
+      return work.status().join();
     }
   }
 
@@ -55,11 +88,8 @@ public final class Supervisor implements AutoCloseable {
 
   /** Without {@code retries}, a run whose process died fails, and ends the work. */
   public Supervisor(
-      List<List<String>> commands,
-      List<StoredRun> runs,
-      boolean retries,
-      Consumer<String> warnings) {
-    this.slots = commands.stream().map(Slot::new).toList();
+      List<Starter> starters, List<StoredRun> runs, boolean retries, Consumer<String> warnings) {
+    this.slots = starters.stream().map(Slot::new).toList();
     this.open = new ArrayDeque<>(runs);
     this.retries = retries;
     this.warnings = warnings;
@@ -111,11 +141,11 @@ public final class Supervisor implements AutoCloseable {
   /** Fails a run whose process died; returns whether there was one. */
   private boolean failAbandoned() throws IOException {
     for (Slot slot : slots) {
-      if (slot.process != null && !slot.isAlive() && slot.process.exitValue() != 0) {
+      if (slot.work != null && !slot.isAlive() && slot.status() != 0) {
         Optional<StoredRun> begun =
             unclaimed(run -> Files.exists(run.folder().resolve(StoredRun.LOG)));
         if (begun.isPresent()) {
-          begun.get().fail("the process that made it " + death(slot.process.exitValue()), "");
+          begun.get().fail("the process that made it " + death(slot.status()), "");
           return true;
         }
       }
@@ -145,25 +175,21 @@ public final class Supervisor implements AutoCloseable {
         // Other processes' progress says nothing for one that cannot start, or has other files
         slot.strikes =
             progress == slot.progress
-                    || (slot.process != null
-                        && Set.of(2, 127, UNREACHABLE).contains(slot.process.exitValue())
+                    || (slot.work != null
+                        && Set.of(2, 127, UNREACHABLE).contains(slot.status())
                         && System.nanoTime() - slot.started < SETTLED.toNanos())
                 ? slot.strikes + 1
                 : 0;
         slot.progress = progress;
-        if (slot.process != null && slot.process.exitValue() != 0) {
+        if (slot.work != null && slot.status() != 0) {
           warnings.accept(
               "warn: a process ended with status %d; its run resumes in another"
-                  .formatted(slot.process.exitValue()));
+                  .formatted(slot.status()));
         }
         if (slot.strikes < STRIKES) {
           slot.started = System.nanoTime();
-          slot.process =
-              new ProcessBuilder(slot.command)
-                  .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                  .redirectError(ProcessBuilder.Redirect.INHERIT)
-                  .start();
-          var unused = slot.process.onExit().thenRun(events::release);
+          slot.work = slot.starter.start();
+          var unused = slot.work.status().thenRun(events::release);
         }
       }
       any |= slot.strikes < STRIKES;
@@ -173,18 +199,18 @@ public final class Supervisor implements AutoCloseable {
 
   /** A host that SSH cannot reach gets a while to come back. */
   private static boolean hasRested(Slot slot) {
-    return slot.process == null
-        || slot.process.exitValue() != UNREACHABLE
+    return slot.work == null
+        || slot.status() != UNREACHABLE
         || System.nanoTime() - slot.started > OUTAGE.toNanos();
   }
 
   /** Has the processes save and end, and waits for that. */
   @Override
   public void close() throws IOException {
-    List<Process> alive = slots.stream().filter(Slot::isAlive).map(slot -> slot.process).toList();
-    for (Process process : alive) {
-      process.getOutputStream().close();
+    List<Slot> alive = slots.stream().filter(Slot::isAlive).toList();
+    for (Slot slot : alive) {
+      slot.work.input().close();
     }
-    alive.forEach(process -> process.onExit().join());
+    alive.forEach(Slot::status);
   }
 }

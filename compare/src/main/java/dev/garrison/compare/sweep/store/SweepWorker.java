@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -80,27 +81,37 @@ public final class SweepWorker {
    * @throws UserException if this machine has other code or data than the one that planned
    */
   public void work(Path list, int limit) throws IOException {
+    work(List.of(list).iterator(), limit);
+  }
 
+  /** Goes through each list once, with the same plugins and model. The limit is that of a list. */
+  public void work(Iterator<Path> lists, int limit) throws IOException {
+    try {
+      while (lists.hasNext()) {
+        goThrough(lists.next(), limit);
+      }
+    } finally {
+      model.close();
+      byPlugins.values().forEach(Manifests::close);
+      byPlugins.clear();
+    }
+  }
+
+  private void goThrough(Path list, int limit) throws IOException {
     // A run that kills its process must not keep the others waiting, so those that were tried come
     // last
     Map<StoredRun, Long> tried =
         Maps.toMap(
             RunStore.listed(list).stream().filter(StoredRun::isOpen).toList(),
             run -> run.folder().resolve(StoredRun.LOG).toFile().lastModified());
-    try {
-      int made = 0;
-      for (StoredRun run :
-          tried.keySet().stream().sorted(Comparator.comparing(tried::get)).toList()) {
-        current = new StopSignal();
-        if (stop.isAsked() || made == limit) {
-          return;
-        }
-        made += take(run) ? 1 : 0;
+    int made = 0;
+    for (StoredRun run :
+        tried.keySet().stream().sorted(Comparator.comparing(tried::get)).toList()) {
+      current = new StopSignal();
+      if (stop.isAsked() || made == limit) {
+        return;
       }
-    } finally {
-      model.close();
-      byPlugins.values().forEach(Manifests::close);
-      byPlugins.clear();
+      made += take(run) ? 1 : 0;
     }
   }
 
