@@ -96,7 +96,7 @@ class AdviseTest {
     assertLinesMatch(
         List.of(
             "defence +worst +sd +under +clean +backdoor +baseline +ms +attacks +seeds",
-            "median .* 15 +1",
+            "median .* 16 +1",
             "average .*",
             ">>>>",
             "Clean runs chose the learning rate .*",
