@@ -35,11 +35,15 @@ public final class KnownDefence implements Aggregator {
   private final Optional<Supplier<Aggregator>> twinFactory;
 
   private Optional<KnownDefence> twin = Optional.empty();
+  private Optional<KnownDefence> forgetful = Optional.empty();
 
   /**
    * Builds the copy that a trial runs on; empty if the defence has no state, or cannot be copied.
    */
   private final Optional<Supplier<Aggregator>> copies;
+
+  /** Whether such a copy gets the defence's state. */
+  private final boolean remembers;
 
   private final Optional<ProjectedTrials> projected;
   private final LearntSeparation separation = new LearntSeparation();
@@ -54,6 +58,7 @@ public final class KnownDefence implements Aggregator {
     this.projected = ProjectedTrials.of(defence);
     this.twinFactory = Optional.empty();
     this.copies = Optional.empty();
+    this.remembers = true;
   }
 
   /**
@@ -64,6 +69,11 @@ public final class KnownDefence implements Aggregator {
    *     trial if the defence has state
    */
   public KnownDefence(Aggregator defence, Supplier<Aggregator> another) {
+    this(defence, another, true);
+  }
+
+  private KnownDefence(Aggregator defence, Supplier<Aggregator> another, boolean remembers) {
+    this.remembers = remembers;
     this.defence = defence;
     this.projected = ProjectedTrials.of(defence);
     this.copies =
@@ -85,6 +95,14 @@ public final class KnownDefence implements Aggregator {
       twin = twinFactory.map(factory -> new KnownDefence(factory.get()));
     }
     return twin;
+  }
+
+  /** Returns the defence as it was before its first step, or itself if it cannot be copied. */
+  KnownDefence withoutMemory() {
+    if (forgetful.isEmpty()) {
+      forgetful = copies.map(factory -> new KnownDefence(defence, factory, false));
+    }
+    return forgetful.orElse(this);
   }
 
   /**
@@ -114,6 +132,9 @@ public final class KnownDefence implements Aggregator {
       return defence;
     }
     Aggregator copy = copies.get().get();
+    if (!remembers) {
+      return copy;
+    }
     Streams.forEachPair(
         Pipeline.statefulParts(defence).stream(),
         Pipeline.statefulParts(copy).stream(),
@@ -190,7 +211,9 @@ public final class KnownDefence implements Aggregator {
 
   /** How often the adversary ran it or its twin, steps that would have been skipped included. */
   public long runs() {
-    return runs + twin.map(KnownDefence::runs).orElse(0L);
+    return runs
+        + twin.map(KnownDefence::runs).orElse(0L)
+        + forgetful.map(KnownDefence::runs).orElse(0L);
   }
 
   @Override

@@ -31,6 +31,7 @@ public final class LocalAttacks {
       ImmutableSet.of(
           "dev.garrison.attacks.AbsentClass",
           "dev.garrison.attacks.HiddenLabelFlip",
+          "dev.garrison.attacks.SavedLabelFlip",
           "dev.garrison.attacks.HiddenBackdoor");
 
   private LocalAttacks() {}

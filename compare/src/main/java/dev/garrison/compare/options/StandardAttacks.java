@@ -4,16 +4,22 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.Traits.Trait;
 import dev.garrison.attacks.Attack;
 import dev.garrison.attacks.Backdoor;
 import dev.garrison.attacks.HiddenBackdoor;
 import dev.garrison.attacks.LateResonance;
+import dev.garrison.attacks.SavedLabelFlip;
 import dev.garrison.cluster.attack.LocalAttacks;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.defence.DefenceProperties;
+import dev.garrison.runner.options.Flags;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -56,12 +62,16 @@ public final class StandardAttacks {
   public static final ImmutableList<String> NAMES =
       ImmutableList.<String>builder().addAll(UNTARGETED).add(BACKDOOR).build();
 
+  /** The member that runs only against a rule that judges the workers' sums. */
+  private static final String AGAINST_SUMS = "saved-label-flip";
+
   /** The members that a regression leaves out. */
   public static final ImmutableSet<String> NEEDING_CLASSES =
-      ImmutableSet.of("hidden-label-flip", "absent-class");
+      ImmutableSet.of("hidden-label-flip", "absent-class", AGAINST_SUMS);
 
   /** The version that each member joined, if it is later than the earliest. */
-  private static final ImmutableMap<String, Integer> SINCE = ImmutableMap.of("absent-class", 6);
+  private static final ImmutableMap<String, Integer> SINCE =
+      ImmutableMap.of("absent-class", 6, AGAINST_SUMS, 6);
 
   private static final ImmutableList<String> TRIGGER =
       ImmutableList.of("columns", "target", "source");
@@ -76,11 +86,24 @@ public final class StandardAttacks {
     return "the standard set, version " + version;
   }
 
-  /** Returns the {@link #NAMES} of a version, from {@link #EARLIEST_VERSION} on. */
-  public static List<String> names(int version) {
-    return NAMES.stream()
+  /** Returns a version's members for a run's rule, from {@link #EARLIEST_VERSION} on. */
+  public static List<String> names(int version, PluginRegistry registry, OptionValues run) {
+    List<String> names = new ArrayList<>(NAMES);
+    if (judgesSums(registry, run)) {
+      names.add(UNTARGETED.size(), AGAINST_SUMS);
+    }
+    return names.stream()
         .filter(name -> SINCE.getOrDefault(name, EARLIEST_VERSION) <= version)
         .toList();
+  }
+
+  private static boolean judgesSums(PluginRegistry registry, OptionValues run) {
+    return Flags.AGGREGATOR
+        .find(run)
+        .filter(rule -> registry.knows(Aggregator.KIND, rule.name()))
+        .map(rule -> registry.describe(Aggregator.KIND, rule.name()).type())
+        .filter(type -> DefenceProperties.has(type, Trait.REMEMBERS_ONLY_SUMS))
+        .isPresent();
   }
 
   /**
@@ -115,7 +138,8 @@ public final class StandardAttacks {
    */
   public static String timed(PluginRegistry registry, String attack, LongSupplier steps) {
     PluginSpec spec = PluginSpec.parse(attack);
-    return registry.isOneOf(spec, LateResonance.class) && !spec.args().containsKey("period")
+    return registry.isOneOf(spec, LateResonance.class, SavedLabelFlip.class)
+            && !spec.args().containsKey("period")
         ? spec.set("period", Long.toString(steps.getAsLong())).toString()
         : attack;
   }

@@ -90,7 +90,7 @@ record AttackSelection(
     }
     members.add(RedTeamRequest.NONE);
     Map<String, String> obstacles = new LinkedHashMap<>();
-    for (String name : StandardAttacks.names(version)) {
+    for (String name : StandardAttacks.names(version, registry, request.shared())) {
       StandardAttacks.obstacle(registry, name, oneServer)
           .ifPresent(why -> obstacles.put(name, why));
       if (sets.contains(STANDARD) && !obstacles.containsKey(name)) {

@@ -110,6 +110,27 @@ class TargetsTest {
   }
 
   @Test
+  void onlyARuleThatJudgesSumsMeetsTheAttackOnThem() {
+    String attack = "saved-label-flip";
+    assertFalse(plan("--attacks standard").attacks().contains(attack));
+    assertFalse(planOfDeltas("standard-5").attacks().contains(attack));
+    Plan anchored = planOfDeltas("standard");
+    assertTrue(anchored.attacks().contains(attack));
+    assertEquals(
+        attack + ",period:7",
+        anchored.config(new TrialKey(attack, 1)).attack().orElseThrow().toString());
+  }
+
+  private static Plan planOfDeltas(String set) {
+    String options =
+        "--dataset blobs --model logistic --nb-workers 5 --f 1 --local-steps 2 --aggregator anchored --lr 1 --local-learning-rate 0.1 --max-step 7 --attacks ";
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
+      RedTeamRequest request = RedTeamRequest.parse((options + set).split(" ", -1)).orElseThrow();
+      return Plan.of(request, registry, OptionalDouble.empty());
+    }
+  }
+
+  @Test
   void theStandardSetIsFixedAndTakesTheNamedTrigger() {
     assertEquals(6, StandardAttacks.VERSION);
     assertEquals(

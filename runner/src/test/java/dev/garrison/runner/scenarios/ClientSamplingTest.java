@@ -61,6 +61,7 @@ class ClientSamplingTest {
             "shrink",
             "hidden-label-flip",
             "absent-class",
+            "saved-label-flip",
             "anti-cge")) {
       try (Stepper run =
           new Stepper(

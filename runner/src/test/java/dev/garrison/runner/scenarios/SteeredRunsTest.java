@@ -40,6 +40,8 @@ class SteeredRunsTest {
         "hidden-label-flip",
         "absent-class",
         "absent-class --participation 6",
+        "saved-label-flip,period:4",
+        "saved-label-flip,period:4 --participation 6",
         HIDDEN,
         HIDDEN + ",blind:true",
         HIDDEN + ",blind:true --local-steps 2 --local-learning-rate 0.1",
