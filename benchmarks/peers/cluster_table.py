@@ -134,7 +134,7 @@ def await_archive(programs: Path, command: str) -> None:
     Side(programs, {}).seconds([command, "--help"], ".")
     logged = f"{os.environ.get('GARRISON_JAVA_OPTS', '')} -Xlog:class+load"
     classes = run_process([programs / "garrison", command, "--help"], GARRISON_JAVA_OPTS=logged).out
-    if not re.search(r" dev\.garrison\.\w+\.Main source: shared objects file", classes):
+    if not re.search(r" dev\.garrison\.\S+ source: shared objects file", classes):
         print("warn: it has none, and starts more slowly; after a build, that can take ten minutes", file=sys.stderr)
 
 
