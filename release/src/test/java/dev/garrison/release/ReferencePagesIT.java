@@ -114,13 +114,13 @@ class ReferencePagesIT {
     assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, javac));
     train(
         0,
-        "--plugins @plugins --aggregator noting --pre-aggregators reputation --record-proposals 1 --checkpoint-dir @a --predictions @predictions.csv");
+        "--plugins @plugins --lr 0.001 --aggregator noting --pre-aggregators reputation --record-proposals 1 --checkpoint-dir @a --predictions @predictions.csv");
     train(
         0,
-        "--aggregator median --assignment groups --pre-aggregators vote --nb-real-byz-workers 1 --attack zero --checkpoint-dir @b");
+        "--lr 0.001 --aggregator median --assignment groups --pre-aggregators vote --nb-real-byz-workers 1 --attack zero --checkpoint-dir @b");
     train(
         0,
-        "--trainer peer-to-peer --nb-real-byz-workers 1 --attack false-averages --checkpoint-dir @c");
+        "--lr 0.001 --trainer peer-to-peer --nb-real-byz-workers 1 --attack false-averages --checkpoint-dir @c");
     train(0, "--trainer ensemble --f 1 --checkpoint-dir @d");
     train(
         0,
@@ -151,7 +151,9 @@ class ReferencePagesIT {
   @Test
   void exitStatusesAreThoseOfThePrograms() throws Exception {
     Outcome diverged =
-        train(3, "--aggregator average --nb-real-byz-workers 1 --attack nan --checkpoint-dir -");
+        train(
+            3,
+            "--lr 0.001 --aggregator average --nb-real-byz-workers 1 --attack nan --checkpoint-dir -");
     assertEquals(
         described("Exit statuses"),
         IntStream.of(

@@ -13,7 +13,6 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.recommendation.Recommendation;
@@ -117,9 +116,12 @@ public record RedTeamRequest(
             !HostFlags.NO_PROGRESS.isGiven(arguments)));
   }
 
-  /** All runs, and the controls too, share one recommendation if the request names no rule. */
+  /**
+   * All runs, and the controls too, share one recommendation if the request names no rule or no
+   * rate.
+   */
   RedTeamRequest withDefence(PluginRegistry registry, RunWarnings warnings) {
-    if (!DefenceSpec.isLeftOpen(shared)) {
+    if (!Recommendation.isNeeded(shared)) {
       return this;
     }
     Recommendation recommended =

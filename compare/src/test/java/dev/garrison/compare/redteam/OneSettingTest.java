@@ -25,16 +25,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A single run, a sweep and a red team deal the examples alike. Losses are compared to the bit. */
+/**
+ * A single run, a sweep and a red team deal the examples and measure the rate alike, to the bit.
+ */
 @Tag("gate")
 class OneSettingTest {
   private static final String SETTING =
       "--dataset digits --model jvm-logistic --partition sorted --nb-workers 5 --f 1"
-          + " --aggregator median --lr 0.5 --max-step 10 --seed 3 --no-progress ";
+          + " --aggregator median --max-step 10 --seed 3 --no-progress ";
   private static final String GRID =
       """
       {"experiment": "digits", "model": "jvm-logistic", "partition": "sorted", "nb-workers": 5,
-       "nb-decl-byz-workers": 1, "aggregator": "median", "learning-rate": 0.5, "max-step": 10,
+       "nb-decl-byz-workers": 1, "aggregator": "median", "max-step": 10,
        "seeds": [3], "attack": %s}
       """;
   private static final String ONE_ATTACKER = "--nb-real-byz-workers 1 ";

@@ -20,7 +20,7 @@ class SkippedRunsTest {
         Files.writeString(
             dir.resolve("grid.json"),
             """
-    {"experiment": "logreg", "aggregator": ["krum", "median"], "nb-workers": 5,
+    {"experiment": "logreg", "learning-rate": 0.001, "aggregator": ["krum", "median"], "nb-workers": 5,
      "nb-decl-byz-workers": 1, "attack": "silent", "nb-real-byz-workers": 1, "max-step": 2,
      "evaluation-period": -1}
     """);

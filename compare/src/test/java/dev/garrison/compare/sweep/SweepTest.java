@@ -78,7 +78,8 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   void repeatsOnlyWhatAnEditTouchesAndOutlivesAFailure() throws IOException {
     String[] words =
         words(
-            plugin("") + "'max-step': 3, aggregator: [median, krum, bulyan], attack: [mine, zero]",
+            plugin("")
+                + "'max-step': 3, 'learning-rate': 0.001, aggregator: [median, krum, bulyan], attack: [mine, zero]",
             "--processes",
             "1");
     assertTrue(
@@ -102,7 +103,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   @Test
   void aRunIsTheSameHoweverItsArgumentsAreWritten() throws IOException {
     String grid =
-        "'max-step': 1, aggregator: median, optimizer: ['sgdw', 'sgdw,weight-decay:0.00010'],"
+        "'max-step': 1, 'learning-rate': 0.001, aggregator: median, optimizer: ['sgdw', 'sgdw,weight-decay:0.00010'],"
             + " model: ['mlp', 'mlp,hidden:100'],"
             + " partition: ['similarity,gamma:1', 'similarity,gamma:1.0', 'similarity,gamma:0.5']";
     String plan = sweep(0, words(grid, "--plan")).out();
@@ -119,7 +120,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
                     "if (step == 12 && new java.io.File(\""
                         + folder
                         + "/died\").createNewFile()) Runtime.getRuntime().halt(137);")
-                + "'max-step': 20, 'checkpoint-delta': 5, 'worker-momentum': 0.5, aggregator: median, attack: [mine, 'constant,value:1']",
+                + "'max-step': 20, 'checkpoint-delta': 5, 'worker-momentum': 0.5, 'learning-rate': 0.001, aggregator: median, attack: [mine, 'constant,value:1']",
             "--processes",
             "1"));
     assertTrue(
@@ -131,7 +132,11 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
   @Test
   @Tag("long")
   void twoSweepsMakeEachRunOnce() throws Exception {
-    String[] words = words("'max-step': 5, aggregator: median, seeds: 8", "--processes", "1");
+    String[] words =
+        words(
+            "'max-step': 5, 'learning-rate': 0.001, aggregator: median, seeds: 8",
+            "--processes",
+            "1");
     try (RunningProgram one = new RunningProgram(OwnJvm.brief(Sweep.class, words))) {
       one.await("8 runs");
       sweep(0, words);
@@ -152,7 +157,7 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
     String grid =
         plugin(
                 "if (step == 3) new java.io.FileOutputStream(java.io.FileDescriptor.err).write(\"under way\\n\".getBytes());")
-            + "'max-step': 99999999, aggregator: median, attack: mine";
+            + "'max-step': 99999999, 'learning-rate': 0.001, aggregator: median, attack: mine";
     try (RunningProgram sweep =
         new RunningProgram(OwnJvm.brief(Sweep.class, words(grid, "--serve", "127.0.0.1:0")))) {
       URI page = URI.create(sweep.await("live: ").substring("live: ".length()));
@@ -189,7 +194,12 @@ class Helper { static void at(long step, float[] row) throws Exception { java.ut
             OwnJvm.with(
                 List.of("-Dgarrison.home=."),
                 Sweep.class,
-                words("aggregator: median", "--on", "ssh:far", "--submit", "false")));
+                words(
+                    "'learning-rate': 0.001, aggregator: median",
+                    "--on",
+                    "ssh:far",
+                    "--submit",
+                    "false")));
     assertEquals(1, outcome.status());
     assertTrue(outcome.err().contains("giving up"), outcome.err());
   }

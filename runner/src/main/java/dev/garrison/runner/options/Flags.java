@@ -206,7 +206,7 @@ public final class Flags {
       METHOD
           .schedule(
               "learning-rate",
-              "a number, or a schedule; default 0.001, and 1 for sgd with --local-steps; under the recommended defence, a number is the peak of its falling schedule")
+              "a number, or a schedule; by default, short trials choose it, but it is 1 for sgd with --local-steps; under the recommended defence, a number is the peak of its falling schedule")
           .orElse("fixed")
           .alsoCalled("lr")
           .recorded(Recorded.ALWAYS)

@@ -36,13 +36,19 @@ public final class MissingF {
   }
 
   private static List<String> idleParts(PluginRegistry registry, OptionValues options) {
-    if (Flags.NB_DECL_BYZ_WORKERS.isGiven(options)
-        || Flags.ROUND_F.isGiven(options)
-        || !Abilities.ofTrainer(options).allows(Feature.SERVER_RULE)) {
+    if (Flags.NB_DECL_BYZ_WORKERS.isGiven(options) || Flags.ROUND_F.isGiven(options)) {
       return List.of();
     }
+    PluginSpec trainer = Flags.TRAINER.get(options);
+    boolean peers = PeerAlgorithmOption.appliesTo(trainer);
+    if (peers
+        ? PeerAlgorithmOption.statesLiars(trainer)
+        : !Abilities.ofTrainer(options).allows(Feature.SERVER_RULE)) {
+      return List.of();
+    }
+    RunOption<?> rule = peers ? Flags.TRAINER : Flags.AGGREGATOR;
     Map<String, List<PluginSpec>> chain = new LinkedHashMap<>();
-    for (String option : List.of(Flags.PRE_AGGREGATORS.name(), Flags.AGGREGATOR.name())) {
+    for (String option : List.of(Flags.PRE_AGGREGATORS.name(), rule.name())) {
       chain.put(
           option,
           options.all(option).stream()
@@ -51,6 +57,9 @@ public final class MissingF {
     }
     List<String> idle = new ArrayList<>(OutlierRules.among(registry, chain, 1));
     idle.removeAll(OutlierRules.among(registry, chain, 0));
+    if (peers && PeerAlgorithmOption.clipsByLiars(trainer)) {
+      idle.add(PeerAlgorithmOption.CLIPPING);
+    }
     return idle;
   }
 }

@@ -12,6 +12,9 @@ public final class PeerAlgorithmOption {
   /** The algorithm that f chooses. */
   public static final String ROBUST = "ios";
 
+  /** The algorithm whose radius follows from f, unless it has a {@code tau}. */
+  static final String CLIPPING = "ss-clip";
+
   private static final String PLAIN = "gossip";
 
   private PeerAlgorithmOption() {}
@@ -19,6 +22,18 @@ public final class PeerAlgorithmOption {
   /** Returns whether a trainer takes the argument. */
   public static boolean appliesTo(PluginSpec trainer) {
     return trainer.name().equals("peer-to-peer");
+  }
+
+  /** Returns whether the trainer's own arguments tell the nodes how many neighbours may lie. */
+  public static boolean statesLiars(PluginSpec trainer) {
+    return trainer.args().containsKey("b")
+        || "true".equalsIgnoreCase(trainer.args().get("known-b"));
+  }
+
+  /** Returns whether the algorithm clips at a radius that is infinite without liars. */
+  static boolean clipsByLiars(PluginSpec trainer) {
+    PluginSpec algorithm = PluginSpec.parse(trainer.args().getOrDefault(ALGORITHM, PLAIN));
+    return algorithm.name().equals(CLIPPING) && !algorithm.args().containsKey("tau");
   }
 
   /** Returns whether the options name the algorithm that f chooses. */

@@ -10,7 +10,7 @@ final class LocalRateChoice {
     if (run.config.rounds().localSteps() == 0 || !run.isOpen(Flags.LOCAL_LEARNING_RATE)) {
       return;
     }
-    double guess = run.isRegression() ? 0.02 : RateChoice.CAUTIOUS;
+    double guess = run.isRegression() ? RateChoice.OF_REGRESSION : RateChoice.CAUTIOUS;
     double rate =
         GradientProbe.with(run, probe -> measured(run, probe, guess))
             .orElseGet(() -> assumed(run, guess));

@@ -63,13 +63,18 @@ public final class PeerDefaults {
     return options;
   }
 
+  /** Returns whether the run is that of one peer, whose file the others need not have. */
+  static boolean mayHoldOwnData(RunConfig config) {
+    Set<String> arguments = config.experiment().args().keySet();
+    return HostFlags.PEERS.isGiven(config.options())
+        && (arguments.contains("file") || arguments.contains("path"));
+  }
+
   /** Peers may hold copies of one file, and a privacy budget would be spent once for each. */
   private static boolean hasOwnFile(RunConfig config) {
     OptionValues options = config.options();
-    Set<String> arguments = Flags.EXPERIMENT.get(options).args().keySet();
-    return HostFlags.PEERS.isGiven(options)
-        && (arguments.contains("file") || arguments.contains("path"))
-        && !arguments.contains(Flags.PARTITION.name())
+    return mayHoldOwnData(config)
+        && !Flags.EXPERIMENT.get(options).args().containsKey(Flags.PARTITION.name())
         && !Flags.PARTITION.isGiven(options)
         && !config.experiment().args().containsKey(Flags.SOURCE.name())
         && !Flags.PRIVACY.isGiven(options);
@@ -82,9 +87,7 @@ public final class PeerDefaults {
   private static void checkGraph(PluginRegistry registry, RunConfig config) {
     PluginSpec trainer = config.trainer();
     int f = config.population().declared();
-    if (f == 0
-        || trainer.args().containsKey("b")
-        || "true".equalsIgnoreCase(trainer.args().get("known-b"))) {
+    if (f == 0 || PeerAlgorithmOption.statesLiars(trainer)) {
       return;
     }
     Seed seed = config.numerics().seed();

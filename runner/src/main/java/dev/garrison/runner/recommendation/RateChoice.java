@@ -31,6 +31,9 @@ final class RateChoice {
   /** The rate where nothing bounds the gradients, or where trained weights are to be kept. */
   static final double CAUTIOUS = 0.1;
 
+  /** The same for a regression, whose gradients grow with its errors. */
+  static final double OF_REGRESSION = 0.02;
+
   /** The rate where each step moves every weight by about the rate. */
   private static final double PER_WEIGHT = 0.005;
 
@@ -191,8 +194,41 @@ final class RateChoice {
     return peak * (own > 0 ? Doubles.constrainToRange(clip(size) / own, CAUTIOUS, 1) : CAUTIOUS);
   }
 
-  /** The rate at which the optimizer's steps are about as long as plain SGD's at rate 1. */
+  /** Returns the first guess of a constant rate, for updates that nothing may clip. */
+  double constantGuess() {
+    double known = knownOptimizerRate();
+    double unit = known > 0 ? known : PER_WEIGHT;
+    if (run.codec().packsSigns()) {
+      unit = Math.min(unit, PER_WEIGHT);
+    }
+    double guess;
+    if (run.sendsDeltas()) {
+      guess = unit;
+    } else if (run.isPrivate()) {
+      // A falling rate has half its peak on average
+      double peak = privateRate(run.lastStep(0));
+      guess = (unit < 1 ? Math.min(unit, peak) : peak) / 2;
+    } else {
+      guess = unit * (run.isRegression() && run.usesPlainSgd() ? OF_REGRESSION : CAUTIOUS);
+    }
+    return Math.min(guess, maxRateUnderDecay());
+  }
+
   private double optimizerRate() {
+    double rate = knownOptimizerRate();
+    if (rate <= 0) {
+      throw Flags.LEARNING_RATE.refusal(
+          "missing; no rate is known for --optimizer %s, so give its peak, like --lr 0.01"
+              .formatted(run.config.optimizer()));
+    }
+    return rate;
+  }
+
+  /**
+   * The rate at which the optimizer's steps are about as long as plain SGD's at rate 1; 0 if the
+   * optimizer is unknown.
+   */
+  private double knownOptimizerRate() {
     String name = run.registry.describe(Optimizer.KIND, run.config.optimizer().name()).name();
     double rate =
         switch (name) {
@@ -206,11 +242,6 @@ final class RateChoice {
           case "signsgd", "signum" -> PER_WEIGHT;
           default -> 0;
         };
-    if (rate <= 0) {
-      throw Flags.LEARNING_RATE.refusal(
-          "missing; no rate is known for --optimizer %s, so give its peak, like --lr 0.01"
-              .formatted(run.config.optimizer()));
-    }
     return rate / optimizer.rateFactor(run.config.rounds().participants());
   }
 

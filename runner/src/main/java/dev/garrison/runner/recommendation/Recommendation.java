@@ -18,6 +18,7 @@ import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.stored.RetiredForms;
 import dev.garrison.runner.stored.SavedRun;
+import dev.garrison.runner.stored.ServerRate;
 import dev.garrison.runner.trainers.parts.RunRules;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,14 +28,19 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The recommended defence for one run, as ordinary options. The run stores those, so a later
- * recommendation never changes it. Immutable.
+ * The recommended defence for one run, or only the rate if the run names its rule, as ordinary
+ * options. The run stores those, so a later recommendation never changes it. Immutable.
  *
  * @param chosen the options to add; only a plain learning rate replaces a given one
  * @param notes what the choices imply, a line each
  * @param warnings where the run is not known to be safe, each with its remedy
  */
 public record Recommendation(OptionValues chosen, List<String> notes, List<String> warnings) {
+  /** Returns whether a run leaves its defence or its rate open. */
+  public static boolean isNeeded(OptionValues options) {
+    return DefenceSpec.isLeftOpen(options) || ServerRate.isLeftOpen(options);
+  }
+
   /** Fits the recommendation to a new run. Reads its data. */
   public static Recommendation of(PluginRegistry registry, OptionValues options) {
     RunConfig config = RunConfig.of(RunOptions.anew(options));
@@ -49,7 +55,23 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
    */
   public static Recommendation of(
       PluginRegistry registry, RunConfig config, Supplier<Experiment> experiment) {
-    return of(new Choices(registry, config, RunKind.FULL_FORM, experiment));
+    Choices run = new Choices(registry, config, RunKind.FULL_FORM, experiment);
+    boolean onlyRate = !DefenceSpec.isLeftOpen(run.given) && ServerRate.isLeftOpen(run.given);
+    return onlyRate ? ofRate(run) : of(run);
+  }
+
+  private static Recommendation ofRate(Choices run) {
+    Optional<SavedRun> saved =
+        run.config.resumed().filter(stored -> latestStep(run, stored.folder()).isPresent());
+    if (saved.isEmpty()) {
+      NamedRuleRate.make(run);
+    } else {
+      // A stored run that names no rate has the default of its schedule
+      Flags.LEARNING_RATE
+          .find(saved.get().options())
+          .ifPresent(rate -> run.choose(Flags.LEARNING_RATE, rate));
+    }
+    return new Recommendation(run.chosen(), List.copyOf(run.notes), List.copyOf(run.warnings));
   }
 
   /** Fits it to a run of a kind, and reads the data only if a choice depends on them. */
@@ -126,16 +148,11 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
 
   /** Takes the defence of the run in the folder; false if there is none to resume. */
   private static boolean resume(Choices run) {
-    Optional<Path> folder =
-        run.config
-            .outputs()
-            .runDir()
-            .filter(dir -> !run.config.outputs().isNew() && !run.config.resuming().overwrite());
     Optional<SavedRun> saved =
-        folder
-            .flatMap(SavedRun::findIntact)
+        run.config
+            .resumed()
             .filter(stored -> Flags.AGGREGATOR.isGiven(stored.options()) == run.config.isServed());
-    Optional<Long> step = saved.flatMap(stored -> latestStep(run, folder.orElseThrow()));
+    Optional<Long> step = saved.flatMap(stored -> latestStep(run, stored.folder()));
     if (step.isEmpty()) {
       return false;
     }

@@ -155,7 +155,7 @@ public final class SavedRun {
           options = ServerRate.asIn(identity, OneDnnSetting.inherit(options, identity));
           options = new AddedArguments(registry).complete(options, identity);
           options = new RetiredForms(registry).removedFrom(options);
-          options = EarlierDefaults.namedIn(options, this, registry);
+          options = ServerRate.namedIn(EarlierDefaults.namedIn(options, this, registry));
           options = PeerAlgorithmOption.namedIn(MissingF.answered(registry, options));
           return new StoredData(registry).migrate(AttackerDataOption.namedIn(options), this);
         });

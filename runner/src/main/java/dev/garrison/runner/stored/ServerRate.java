@@ -6,14 +6,15 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.options.Abilities;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.PeerAlgorithmOption;
 import dev.garrison.runner.options.PluginTree;
 
 /**
- * The server's rate under local steps. Workers then send differences of models, which plain SGD
- * applies whole unless a rate is given, as FedAvg does.
+ * The rate of a run that gives none. Under local steps, workers send differences of models, which
+ * plain SGD applies whole, as FedAvg does. Other new runs measure their rate.
  */
 public final class ServerRate {
-  /** The default for gradients, which runs of format 2 had for differences too. */
+  /** The rate of a stored run that names none, in format 2 also for differences. */
   private static final double OF_GRADIENTS = 0.001;
 
   private ServerRate() {}
@@ -24,6 +25,23 @@ public final class ServerRate {
         && Flags.LEARNING_RATE.names().stream().noneMatch(options::has)
         && Flags.OPTIMIZER.get(options).name().matches("sgd|dev\\.garrison\\..*\\.Sgd")
         && Abilities.ofTrainer(options).declares(Feature.SERVER_RULE);
+  }
+
+  /** Whether a run of a server, of peers or of an ensemble uses a rate that nothing states. */
+  public static boolean isLeftOpen(OptionValues options) {
+    if (Flags.LEARNING_RATE.names().stream().anyMatch(options::has) || isImplied(options)) {
+      return false;
+    }
+    if (PeerAlgorithmOption.appliesTo(Flags.TRAINER.get(options))) {
+      return !Flags.LOCAL_STEPS.isGiven(options);
+    }
+    Abilities trainer = Abilities.ofTrainer(options);
+    return trainer.declares(Feature.SERVER_RULE) || trainer.declares(Feature.ENSEMBLE);
+  }
+
+  /** Returns a stored run's options with the rate that it had, if a new run would measure one. */
+  static OptionValues namedIn(OptionValues stored) {
+    return isLeftOpen(stored) ? stored.with(Flags.LEARNING_RATE.name(), OF_GRADIENTS) : stored;
   }
 
   /** The schedule that options mean in a new run. */

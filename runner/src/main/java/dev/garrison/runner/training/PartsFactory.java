@@ -3,7 +3,6 @@ package dev.garrison.runner.training;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.MissingF;
 import dev.garrison.runner.process.EndOfInput;
 import dev.garrison.runner.recommendation.AttackerDataChoice;
@@ -59,7 +58,7 @@ final class PartsFactory {
     boolean own = experiment.isPresent();
     RunConfig dealt = AttackerDataChoice.complete(asked, this::read);
     Optional<Recommendation> recommended =
-        DefenceSpec.isLeftOpen(asked.options())
+        Recommendation.isNeeded(asked.options())
             ? Optional.of(Recommendation.of(registry, dealt, this::read))
             : Optional.empty();
     RunConfig complete = recommended.map(one -> one.applyTo(dealt)).orElse(dealt);

@@ -4,13 +4,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.Sets;
-import dev.garrison.aggregators.Aggregator;
-import dev.garrison.aggregators.PreAggregator;
 import dev.garrison.aggregators.python.PythonPreAggregator;
 import dev.garrison.aggregators.python.PythonRule;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.bytecode.UserCode;
@@ -28,6 +25,7 @@ import dev.garrison.runner.config.AttackerData;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.options.PluginTree;
 import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.options.Scope;
 import dev.garrison.runner.process.Quietly;
@@ -42,6 +40,7 @@ import dev.garrison.runner.trainers.server.AsynchronousTrainer;
 import dev.garrison.runner.trainers.server.ParameterServerTrainer;
 import dev.garrison.runner.transport.InProcess;
 import dev.garrison.runner.weights.StartingPoint;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -179,20 +178,30 @@ public record TrialRun(OptionValues options) {
   private static OptionValues withoutOutsideRules(PluginRegistry registry, OptionValues run) {
     List<String> stages =
         run.all(Flags.PRE_AGGREGATORS.name()).stream()
-            .filter(stage -> !isOutside(registry, PreAggregator.KIND, PluginSpec.parse(stage)))
+            .filter(stage -> !isOutside(registry, Flags.PRE_AGGREGATORS, PluginSpec.parse(stage)))
             .toList();
     OptionValues options = run.without(Flags.names(Flags.PRE_AGGREGATORS));
-    if (isOutside(registry, Aggregator.KIND, Flags.STATE_AGGREGATOR.get(run))) {
+    if (isOutside(registry, Flags.STATE_AGGREGATOR, Flags.STATE_AGGREGATOR.get(run))) {
       options = options.without(Flags.names(Flags.STATE_AGGREGATOR));
     }
     return stages.isEmpty() ? options : options.with(Flags.PRE_AGGREGATORS.name(), stages);
   }
 
-  private static boolean isOutside(PluginRegistry registry, PluginKind<?> kind, PluginSpec spec) {
-    Class<?> type = registry.describe(kind, spec.name()).type();
-    return UserCode.isOutside(type)
-        || type == PythonPreAggregator.class
-        || type == PythonRule.class;
+  /** Returns whether an option's rule, or one that is nested in it, is the user's code. */
+  public static boolean isOutside(PluginRegistry registry, RunOption<?> option, PluginSpec spec) {
+    List<Class<?>> types = new ArrayList<>();
+    PluginTree.Rewrite collect =
+        (plugin, given, nested) -> {
+          types.add(plugin.type());
+          return given;
+        };
+    new PluginTree(registry).rewrite(option.name(), spec, collect);
+    return types.stream()
+        .anyMatch(
+            type ->
+                UserCode.isOutside(type)
+                    || type == PythonPreAggregator.class
+                    || type == PythonRule.class);
   }
 
   private static PluginSpec compressed(

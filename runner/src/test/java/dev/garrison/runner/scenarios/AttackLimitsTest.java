@@ -37,7 +37,11 @@ class AttackLimitsTest {
       })
   void attacksSearchAgainstADefenceWithState(String defence) {
     String command =
-        LEAST + "--experiment-args features:4 --aggregator " + defence + ATTACK + "optimal-little";
+        LEAST
+            + "--experiment-args features:4 --lr 0.001 --aggregator "
+            + defence
+            + ATTACK
+            + "optimal-little";
     try (Stepper run = new Stepper(command)) {
       assertTrue(run.start().advance(3).reports.stream().allMatch(step -> step.defenceRuns() > 0));
       assertEquals(List.of(), run.trainer.attackRemarks());
@@ -50,14 +54,14 @@ class AttackLimitsTest {
       delimiter = '|',
       textBlock =
           """
-      --aggregator median | false-averages | did not apply: no running averages
-      --aggregator median | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
-      --aggregator median --experiment-args features:200 | optimal-little,columns:64 | searched on a sample
-      --aggregator median --pre-aggregators reputation | optimal-empire | searched as if no worker were evicted
-      --aggregator median --trainer asynchronous | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
-      --trainer peer-to-peer,graph:complete | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
-      --aggregator cge | adaptive | tailored to the trimmed mean
-      --trainer peer-to-peer,graph:complete | optimal-little | could not search
+      --lr 0.001 --aggregator median | false-averages | did not apply: no running averages
+      --lr 0.001 --aggregator median | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
+      --lr 0.001 --aggregator median --experiment-args features:200 | optimal-little,columns:64 | searched on a sample
+      --lr 0.001 --aggregator median --pre-aggregators reputation | optimal-empire | searched as if no worker were evicted
+      --lr 0.001 --aggregator median --trainer asynchronous | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
+      --lr 0.001 --trainer peer-to-peer,graph:complete | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
+      --lr 0.001 --aggregator cge | adaptive | tailored to the trimmed mean
+      --lr 0.001 --trainer peer-to-peer,graph:complete | optimal-little | could not search
       """)
   void theReportSaysWhatAnAttackCouldNotDo(String defence, String attack, String remark) {
     String out = train(defence + ATTACK + attack).out();
@@ -74,7 +78,7 @@ class AttackLimitsTest {
       median-of-means,buckets:5 | false
       """)
   void aDefaultThatDoesNotProtectIsWarnedOf(String rule, boolean warned) {
-    String said = train("--aggregator " + rule).err();
+    String said = train("--lr 0.001 --aggregator " + rule).err();
     assertEquals(warned, said.contains("warn: median-of-means: With the default"), said);
   }
 }

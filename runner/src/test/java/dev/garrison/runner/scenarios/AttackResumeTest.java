@@ -20,22 +20,22 @@ class AttackResumeTest {
   private static final String RUN =
       "--experiment blobs,features:4,model:logistic --seed 4 --no-progress --evaluation-delta -1"
           + " --nb-workers 9 --f 2 --nb-real-byz-workers 2 ";
-  private static final String PEERS = "--trainer peer-to-peer,graph:double-ring";
+  private static final String PEERS = "--lr 0.001 --trainer peer-to-peer,graph:double-ring";
 
   @TempDir private Path folder;
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "--attack mimic --aggregator median --participation 6 --round-f 2",
-        "--attack influence --aggregator median",
-        "--attack drift --aggregator foolsgold",
-        "--attack resonance --aggregator anchored --participation 6 --round-f 2",
-        "--attack resonance --aggregator anchored,clamp:false --codec rand-k,ratio:0.5",
-        "--attack optimal-empire --aggregator foolsgold",
+        "--attack mimic --lr 0.001 --aggregator median --participation 6 --round-f 2",
+        "--attack influence --lr 0.001 --aggregator median",
+        "--attack drift --lr 0.001 --aggregator foolsgold",
+        "--attack resonance --lr 0.001 --aggregator anchored --participation 6 --round-f 2",
+        "--attack resonance --lr 0.001 --aggregator anchored,clamp:false --codec rand-k,ratio:0.5",
+        "--attack optimal-empire --lr 0.001 --aggregator foolsgold",
         "--attack mimic " + PEERS + ",algorithm:gossip",
         "--attack ascent " + PEERS + ",algorithm:(robust,rule:median)",
-        "--attack mimic --aggregator median --trainer replicated-servers"
+        "--attack mimic --lr 0.001 --aggregator median --trainer replicated-servers"
       })
   void aResumedRunHasTheSameBits(String options) throws IOException {
     Map<String, float[]> whole = train("whole", options, 9);

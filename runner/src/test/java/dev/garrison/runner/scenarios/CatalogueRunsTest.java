@@ -80,7 +80,7 @@ class CatalogueRunsTest {
   @Test
   void aRuleOnTheMaskGivesWhatItGivesOnUnpackedRows() throws IOException {
     String options =
-        "--aggregator median --codec rand-k --attack little --nb-real-byz-workers 1 --max-step 4";
+        "--lr 0.001 --aggregator median --codec rand-k --attack little --nb-real-byz-workers 1 --max-step 4";
     assertEquals(
         checksums(run("short", options)),
         checksums(run("long", options + " --pre-aggregators server-momentum,beta:0")));
@@ -100,7 +100,7 @@ class CatalogueRunsTest {
         "median --codec rand-k --trainer asynchronous"
       })
   void refusesSparseRowsWhereTheyMakeNoSense(String setting) {
-    Outcome outcome = attempt("run", "--max-step 1 --aggregator " + setting);
+    Outcome outcome = attempt("run", "--max-step 1 --lr 0.001 --aggregator " + setting);
     assertEquals(2, outcome.status());
     assertTrue(outcome.err().startsWith("error: --codec"), outcome.err());
   }
@@ -116,7 +116,8 @@ class CatalogueRunsTest {
       })
   void acceptsSparseRowsWhereZerosDoNoHarm(String rule) throws IOException {
     assertEquals(
-        1, checksums(run("run", "--max-step 1 --codec top-k --aggregator " + rule)).size());
+        1,
+        checksums(run("run", "--max-step 1 --codec top-k --lr 0.001 --aggregator " + rule)).size());
   }
 
   @Test
@@ -124,7 +125,7 @@ class CatalogueRunsTest {
     Path run =
         run(
             "run",
-            "--aggregator median --pre-aggregators reputation --attack reverse --nb-real-byz-workers 1 --byzantine-ids 0 --max-step 9");
+            "--lr 0.001 --aggregator median --pre-aggregators reputation --attack reverse --nb-real-byz-workers 1 --byzantine-ids 0 --max-step 9");
     assertTrue(
         Files.readAllLines(run.resolve("workers.csv")).get(1).matches("0,9,0,0,0,3,.*,evicted,1"));
   }
@@ -154,24 +155,24 @@ class CatalogueRunsTest {
 
   @Test
   void aRunFromBeforeChecksumsKeepsItsRows() throws IOException {
-    Path file = run("run", "--aggregator median --max-step 2").resolve("metrics.csv");
+    Path file = run("run", "--lr 0.001 --aggregator median --max-step 2").resolve("metrics.csv");
     Files.writeString(file, Files.readString(file).replaceAll(",\\w+\n", "\n"));
     assertEquals(
         List.of(0, 0, 16),
-        checksums(run("run", "--aggregator median --max-step 1")).stream()
+        checksums(run("run", "--lr 0.001 --aggregator median --max-step 1")).stream()
             .map(String::length)
             .toList());
   }
 
   @Test
   void aRunKilledAfterItsLastCheckpointCompletesItsFiles() throws IOException {
-    Path run = run("run", "--aggregator median --until-step 3");
+    Path run = run("run", "--lr 0.001 --aggregator median --until-step 3");
     Files.delete(run.resolve("report.html"));
     Files.writeString(run.resolve("eval"), "");
     Files.writeString(
         run.resolve("run.json"),
         Files.readString(run.resolve("run.json")).replace("ended", "nothing"));
-    run("run", "--aggregator median --until-step 3");
+    run("run", "--lr 0.001 --aggregator median --until-step 3");
     assertEquals(3, checksums(run).size());
     assertEquals(3, EvaluationFile.read(run.resolve("eval")).get(0).step());
     assertTrue(Files.readString(run.resolve("report.html")).contains("--max-step 3"));
@@ -180,7 +181,7 @@ class CatalogueRunsTest {
   @Test
   void aReputationThatOnlyReportsChangesNothing() throws IOException {
     String options =
-        "--aggregator median --attack optimal-little --nb-real-byz-workers 1 --max-step 9";
+        "--lr 0.001 --aggregator median --attack optimal-little --nb-real-byz-workers 1 --max-step 9";
     assertEquals(
         checksums(run("plain", options)),
         checksums(run("reported", options + " --pre-aggregators reputation,act:false")));

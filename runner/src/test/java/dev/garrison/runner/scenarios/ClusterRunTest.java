@@ -104,7 +104,7 @@ class ClusterRunTest {
   void healthyWorkersOfAnAsynchronousServerAreNeverMissingAlsoAfterAResume() throws IOException {
     List<String> words =
         words(
-            "--dataset blobs --model jvm-logistic --trainer asynchronous --aggregator median --staleness-power 1 --nb-workers 7 --max-step 10 --evaluation-delta -1",
+            "--dataset blobs --model jvm-logistic --trainer asynchronous --lr 0.001 --aggregator median --staleness-power 1 --nb-workers 7 --max-step 10 --evaluation-delta -1",
             folder,
             "--server",
             secured().canonical(),
@@ -266,7 +266,7 @@ class ClusterRunTest {
     try (RunningProgram runner =
         Runs.start(
             words(
-                "--experiment logreg --aggregator median --nb-workers 3 --max-step 0 --trace"
+                "--experiment logreg --lr 0.001 --aggregator median --nb-workers 3 --max-step 0 --trace"
                     + " --no-progress --insecure --udp 1",
                 folder.resolve("run"),
                 "--server",
@@ -291,7 +291,7 @@ class ClusterRunTest {
                 "workers", job(List.of(worker)),
                 "eval", job(List.of(evaluator.port()))));
     String command =
-        "--experiment logreg --aggregator average --nb-workers 3 --max-step %d --no-progress"
+        "--experiment logreg --lr 0.001 --aggregator average --nb-workers 3 --max-step %d --no-progress"
             + " --evaluation-delta 5 --evaluation-period -1 --summary-dir - --step-timeout 60";
     Path here = folder.resolve("here");
     Path there = folder.resolve("there");
@@ -330,7 +330,8 @@ class ClusterRunTest {
                 "eval",
                 ImmutableList.of(HostAndPort.fromParts("192.0.2.1", 7000))));
     Path dir = folder.resolve("refused");
-    String command = "--experiment logreg --aggregator average --nb-workers 1 --max-step 1";
+    String command =
+        "--experiment logreg --lr 0.001 --aggregator average --nb-workers 1 --max-step 1";
     Outcome outcome = Runs.run(words(command, dir, "--insecure", "--server", spec.canonical()));
     assertEquals(2, outcome.status(), outcome.err());
     assertTrue(outcome.err().contains("192.0.2.1"), outcome.err());
@@ -351,7 +352,7 @@ class ClusterRunTest {
     try (RunningProgram runner =
         Runs.start(
             words(
-                "--experiment logreg --aggregator average --nb-workers 2 --insecure --no-progress",
+                "--experiment logreg --lr 0.001 --aggregator average --nb-workers 2 --insecure --no-progress",
                 dir,
                 "--server",
                 cluster(List.of(nobody)).canonical()))) {
@@ -370,7 +371,7 @@ class ClusterRunTest {
     Outcome outcome =
         Runs.run(
             words(
-                "--experiment logreg --aggregator average --nb-workers 2 --nb-real-byz-workers 1"
+                "--experiment logreg --lr 0.001 --aggregator average --nb-workers 2 --nb-real-byz-workers 1"
                     + " --insecure --no-progress --attack "
                     + OnlyHere.class.getName(),
                 dir,
@@ -387,13 +388,13 @@ class ClusterRunTest {
   @Test
   @Tag("long")
   void nodesFollowTheServersChoiceOfKernels() throws IOException {
-    hasTheBitsOfOneProcess("--experiment digits --aggregator average --onednn auto");
+    hasTheBitsOfOneProcess("--experiment digits --lr 0.001 --aggregator average --onednn auto");
   }
 
   @Test
   @Tag("long")
   void nodesUseLargeTilesAndFlushTheirMomentum() throws IOException {
     hasTheBitsOfOneProcess(
-        "--experiment digits --model cnnet --batch-size 4 --aggregator average --onednn large-tiles --worker-momentum 0.01 --flush-momentum --codec sign --evaluation-delta -1");
+        "--experiment digits --model cnnet --batch-size 4 --lr 0.001 --aggregator average --onednn large-tiles --worker-momentum 0.01 --flush-momentum --codec sign --evaluation-delta -1");
   }
 }

@@ -29,7 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 class DegradedRunsTest {
   private static final String TINY =
       "--experiment logreg --no-progress --summary-dir - --evaluation-delta 100";
-  private static final String KRUM = " --aggregator krum --nb-workers 5 --f 1 --until-step ";
+  private static final String KRUM =
+      " --lr 0.001 --aggregator krum --nb-workers 5 --f 1 --until-step ";
   private static final String SILENT = " --nb-real-byz-workers 1 --attack silent";
 
   @TempDir private Path dir;
@@ -87,7 +88,8 @@ class DegradedRunsTest {
   void aDivergenceIsRecorded() {
     assertEquals(
         3,
-        run(" --aggregator average --nb-workers 3 --nb-real-byz-workers 1 --attack nan").status());
+        run(" --lr 0.001 --aggregator average --nb-workers 3 --nb-real-byz-workers 1 --attack nan")
+            .status());
     assertEquals(Optional.of("diverged"), recorded());
   }
 
@@ -119,7 +121,7 @@ class DegradedRunsTest {
     stop.ask();
     Path export = dir.resolve("export");
     Path predictions = dir.resolve("predictions.csv");
-    String options = " --aggregator average --nb-workers 3 --max-step ";
+    String options = " --lr 0.001 --aggregator average --nb-workers 3 --max-step ";
     assertEquals(0, run(options + 2).status());
 
     String outputs = " --export-dir " + export + " --predictions " + predictions;
@@ -150,7 +152,8 @@ class DegradedRunsTest {
     StopSignal stop = new StopSignal();
     stop.ask();
     Path export = dir.resolve("export");
-    for (String options : List.of(" --aggregator average --nb-workers 3", peers() + " --node 1")) {
+    for (String options :
+        List.of(" --lr 0.001 --aggregator average --nb-workers 3", peers() + " --node 1")) {
       Outcome outcome =
           Runs.run(
               stop, words("run", options + " --overwrite --max-step 9 --export-dir " + export));

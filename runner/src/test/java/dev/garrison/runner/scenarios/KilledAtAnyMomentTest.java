@@ -46,6 +46,7 @@ class KilledAtAnyMomentTest {
   private static List<String> words(Path dir) {
     return List.of(
         "--experiment=logreg,batch-size:8",
+        "--lr=0.001",
         "--aggregator=median",
         "--nb-workers=5",
         "--nb-decl-byz-workers=1",

@@ -58,9 +58,11 @@ class OptimizerRunsTest {
   @Test
   @Tag("gate")
   void signumIsSignsgdOnTheWorkersMomentum() throws IOException {
-    float[] signum = trained("signum", "--aggregator majority-vote --optimizer signum");
+    float[] signum = trained("signum", "--lr 0.001 --aggregator majority-vote --optimizer signum");
     float[] signsgd =
-        trained("signsgd", "--aggregator majority-vote --optimizer signsgd --worker-momentum 0.9");
+        trained(
+            "signsgd",
+            "--lr 0.001 --aggregator majority-vote --optimizer signsgd --worker-momentum 0.9");
     assertArrayEquals(signsgd, signum);
     assertEquals(0.9, momentum("signum"), 1e-7);
   }
@@ -102,7 +104,7 @@ class OptimizerRunsTest {
     Path dir = folder.resolve("counted");
     Outcome outcome =
         Runs.run(
-            ("--experiment logreg,batch-size:500 --nb-workers 4 --aggregator average --no-progress"
+            ("--experiment logreg,batch-size:500 --nb-workers 4 --lr 0.001 --aggregator average --no-progress"
                     + " --max-epoch 3 --evaluation-epoch 1 --evaluation-period -1 --evaluation-wait"
                     + " --checkpoint-period -1 --summary-period -1 --checkpoint-dir "
                     + dir)

@@ -180,7 +180,7 @@ class PeerToPeerTest {
   void theLogHasEveryNodeAtEveryEvaluationAlsoAfterAStop() throws IOException {
     String command =
         "--experiment blobs,features:4,model:logistic,partition:holdout --trainer peer-to-peer --nb-workers 4 --nb-real-byz-workers 1"
-            + " --byzantine-ids 3 --attack silent --evaluation-delta 2 --evaluation-period -1 --evaluation-wait --no-progress --until-step ";
+            + " --byzantine-ids 3 --attack silent --lr 0.001 --evaluation-delta 2 --evaluation-period -1 --evaluation-wait --no-progress --until-step ";
     for (int until : new int[] {4, 5}) {
       Outcome outcome =
           Runs.run(
@@ -240,11 +240,15 @@ class PeerToPeerTest {
         "pace: node 1 is attacked");
     assertError("graph:ring", EIGHT + " --step-timeout 1", "--step-timeout: has no meaning");
     assertError("graph:ring,algorithm:pdmm-isvr", EIGHT, "--local-steps: with this algorithm");
-    assertError("graph:double-ring,algorithm:nna,exchange:random", EIGHT, "nna compares a node's");
+    assertError(
+        "graph:double-ring,algorithm:nna,exchange:random",
+        EIGHT + " --f 0",
+        "nna compares a node's");
     assertError("pytorch-seed:1", EIGHT, "pytorch-seed: goes with a spread above 0");
     assertError("graph:ring,interval:3", EIGHT, "interval: goes with exchange:random");
     assertError("graph:ring,pace:8=2", EIGHT, "pace: expected nodes from 0 to 7");
-    assertError("graph:ring,algorithm:ss-clip,tua:1", EIGHT, "write algorithm:(ss-clip,tua:1)");
+    assertError(
+        "graph:ring,algorithm:ss-clip,tua:1", EIGHT + " --f 0", "write algorithm:(ss-clip,tua:1)");
     assertError("graph:ring", EIGHT + " --nb-real-byz-workers 1 --attack slow", "take silent");
     assertError("graph:star,algorithm:nna,b:1", EIGHT, "b: nna does not stand 1 Byzantine");
     assertError("graph:torus", EIGHT, "torus: 3 rows need a multiple");
@@ -287,7 +291,7 @@ class PeerToPeerTest {
     "learn, rand-k, take float32",
     "mozi, top-k, take float32",
     "pdmm-isvr, rand-k --local-steps 2 --local-learning-rate fixed --nb-real-byz-workers 1 --attack echo, lies of colluding",
-    "trim, top-k, take rand-k",
+    "trim, top-k --f 0, take rand-k",
     "'(robust,rule:median)', top-k, take rand-k"
   })
   void aCodecThatWouldNotActIsRefused(String algorithm, String codec, String reason) {

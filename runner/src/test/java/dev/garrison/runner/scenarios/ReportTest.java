@@ -40,7 +40,7 @@ class ReportTest {
     String page =
         report(
             0,
-            "--dataset linreg --aggregator multi-krum --f 2 --nb-real-byz-workers 2 --byzantine-ids 3,7 --attack reverse");
+            "--dataset linreg --lr 0.001 --aggregator multi-krum --f 2 --nb-real-byz-workers 2 --byzantine-ids 3,7 --attack reverse");
     String top = page.substring(page.indexOf("<main>"), page.indexOf("<h2>"));
     assertTrue(top.matches("(?s)<main>\n<p class=\"lead.*Test RMSE .* Test loss .*"), top);
     assertTrue(top.contains("2 of 9 workers look faulty"), top);
@@ -60,7 +60,7 @@ class ReportTest {
   @Test
   @NeedsFonts
   void itsFirstSectionShowsTheLearningCurve() throws IOException {
-    String page = report(0, "--dataset linreg --aggregator multi-krum --f 2");
+    String page = report(0, "--dataset linreg --lr 0.001 --aggregator multi-krum --f 2");
     String firstSection = page.split("<h2>", -1)[1];
     assertTrue(firstSection.matches("(?s)Training</h2>.*<img alt=\"loss\".*"), page);
   }
@@ -68,7 +68,9 @@ class ReportTest {
   @Test
   void aDivergedRunDoesNotShowAnEarlierScoreAsItsResult() throws IOException {
     String page =
-        report(3, "--dataset logreg --aggregator average --nb-real-byz-workers 1 --attack nan");
+        report(
+            3,
+            "--dataset logreg --lr 0.001 --aggregator average --nb-real-byz-workers 1 --attack nan");
     assertTrue(
         page.contains("<main>\n<p class=\"lead alarm\">The model diverged at step 1."), page);
     assertFalse(page.contains("Test accuracy"), page);

@@ -59,7 +59,7 @@ class ResumingTest {
 
   @Test
   void itsDescriptionSaysWhenARunIsOver() throws IOException {
-    String run = RUN + "--aggregator average --max-step ";
+    String run = RUN + "--lr 0.001 --aggregator average --max-step ";
     assertEquals(0, run(run + 3).status());
     JsonObject first = description();
     assertEquals(3, first.get("last-step").getAsLong());
@@ -79,7 +79,7 @@ class ResumingTest {
     Outcome outcome =
         run(
             RUN
-                + "--aggregator average --max-step 20 --checkpoint-delta 1 --checkpoint-period -1"
+                + "--lr 0.001 --aggregator average --max-step 20 --checkpoint-delta 1 --checkpoint-period -1"
                 + " --checkpoint-keep 30");
     assertEquals(0, outcome.status(), outcome.err());
     assertEquals(21, new CheckpointStore(dir(), 1, 1).steps().size());
@@ -90,7 +90,7 @@ class ResumingTest {
     Path classes = OwnAttack.compile(folder);
     String run =
         RUN
-            + "--aggregator median --nb-decl-byz-workers 1 --nb-real-byz-workers 1 --attack own"
+            + "--lr 0.001 --aggregator median --nb-decl-byz-workers 1 --nb-real-byz-workers 1 --attack own"
             + " --max-step 2 --plugins "
             + classes;
     assertEquals(0, run(run).status());
@@ -188,7 +188,7 @@ class ResumingTest {
     }
     String text =
         "--experiment imagenet,model:logistic,image-size:16,batch-size:2,data-dir:%s"
-            + " --aggregator average --nb-workers 2 --summary-dir - --max-step 1";
+            + " --lr 0.001 --aggregator average --nb-workers 2 --summary-dir - --max-step 1";
     assertEquals(0, run(text.formatted(images)).status());
 
     // The same data elsewhere are the same data
@@ -212,7 +212,7 @@ class ResumingTest {
 
   @Test
   void whatHasAnotherMemoryThanBeforeBeginsAnew() {
-    String text = RUN + "--aggregator average --max-step 2 --optimizer ";
+    String text = RUN + "--lr 0.001 --aggregator average --max-step 2 --optimizer ";
     assertEquals(0, run(text + "sgd").status());
 
     Outcome changed =
@@ -226,7 +226,7 @@ class ResumingTest {
   @Test
   void theSameCommandGivenAgainEndsAtOnceWhenAllStepsAreDone() throws IOException {
     Path export = folder.resolve("model");
-    String text = RUN + "--aggregator average --export-dir " + export + " --until-step ";
+    String text = RUN + "--lr 0.001 --aggregator average --export-dir " + export + " --until-step ";
     Outcome half = run(text + 3);
     assertEquals(3, half.result("step"), half.err());
     MoreFiles.deleteRecursively(export, RecursiveDeleteOption.ALLOW_INSECURE);
@@ -252,7 +252,7 @@ class ResumingTest {
 
   @Test
   void resultsWithoutACheckpointAreNeverWrittenOverUnlessAskedFor() throws IOException {
-    String text = RUN + "--aggregator average --max-step 4";
+    String text = RUN + "--lr 0.001 --aggregator average --max-step 4";
     String off = text + " --checkpoint-period -1 --checkpoint-delta -1";
     assertEquals(0, run(off).status());
     Files.writeString(dir().resolve("notes.txt"), "mine");

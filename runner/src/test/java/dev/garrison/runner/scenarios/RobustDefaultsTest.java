@@ -60,6 +60,32 @@ class RobustDefaultsTest {
     assertTrue(refused.err().contains("graph:complete with at least 4 workers"), refused.err());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "ios",
+        "faba",
+        "gts",
+        "nna",
+        "monna",
+        "trim",
+        "cs-plus",
+        "ss-clip",
+        "(robust,rule:trimmed-mean)",
+        "gossip --pre-aggregators nnm"
+      })
+  void peersThatAverageWithoutFAskForIt(String algorithm) {
+    Outcome refused = run("--trainer peer-to-peer,graph:complete,algorithm:" + algorithm);
+    assertEquals(2, refused.status());
+    assertTrue(refused.err().contains("--f 0 for none"), refused.err());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"ios --f 0", "ios,b:1", "(ss-clip,tau:1)", "lower-median"})
+  void peersThatNeedNoFurtherAnswerTrain(String algorithm) {
+    assertLearns("--lr 0.1 --trainer peer-to-peer,graph:complete,algorithm:" + algorithm);
+  }
+
   @Test
   void zeroIsAnAnswerAndTheMedianNeedsNone() {
     assertLearns("--lr 0.1 --aggregator trimmed-mean --f 0");

@@ -63,7 +63,7 @@ class RunTest {
     Path dir = folder.resolve("run");
     Outcome outcome =
         run(
-            "--experiment logreg --aggregator krum --nb-workers 5 --nb-decl-byz-workers 1"
+            "--experiment logreg --lr 0.001 --aggregator krum --nb-workers 5 --nb-decl-byz-workers 1"
                 + " --max-step 30 --evaluation-delta 10 --seed 3",
             dir);
 
@@ -123,7 +123,7 @@ class RunTest {
     Outcome outcome =
         Runs.run(
             RunFiles.words(
-                "--experiment logreg --aggregator average --nb-workers 3 --max-step 5"
+                "--experiment logreg --lr 0.001 --aggregator average --nb-workers 3 --max-step 5"
                     + " --checkpoint-dir - --no-progress --evaluation-file "
                     + folder.resolve("deep/eval")));
 
@@ -136,7 +136,7 @@ class RunTest {
   void theNumberOfAggregationThreadsDoesNotChangeABit() throws IOException {
     String text =
         "--experiment digits,model:mlp,batch-size:8 --pre-aggregators clipping,threshold:1"
-            + " --aggregator trimmed-mean --nb-workers 7 --nb-decl-byz-workers 2"
+            + " --lr 0.001 --aggregator trimmed-mean --nb-workers 7 --nb-decl-byz-workers 2"
             + " --nb-real-byz-workers 2 --attack little --worker-momentum 0.9 --max-step 12"
             + " --summary-dir - --aggregation-threads ";
     Path one = folder.resolve("one");
@@ -152,7 +152,7 @@ class RunTest {
   @Tag("long")
   void dropoutDrawsTheSameInARunThatWasResumed() throws IOException {
     String text =
-        "--experiment digits,model:torchnet,batch-size:2 --aggregator average --nb-workers 3"
+        "--experiment digits,model:torchnet,batch-size:2 --lr 0.001 --aggregator average --nb-workers 3"
             + " --evaluation-period -1 --summary-dir - --max-step ";
     Path whole = folder.resolve("whole");
     Path halves = folder.resolve("halves");
@@ -168,7 +168,7 @@ class RunTest {
   @Tag("gate")
   void anotherSeedGivesOtherParameters() throws IOException {
     String text =
-        "--experiment logreg --aggregator average --nb-workers 3 --max-step 3 --summary-dir -";
+        "--experiment logreg --lr 0.001 --aggregator average --nb-workers 3 --max-step 3 --summary-dir -";
     assertEquals(0, run(text + " --seed 1", folder.resolve("a")).status());
     assertEquals(0, run(text + " --seed 2", folder.resolve("b")).status());
     assertNotEquals(
@@ -196,7 +196,7 @@ class RunTest {
         Runs.run(
             stop,
             RunFiles.words(
-                "--experiment logreg --aggregator average --nb-workers 3 --max-step 0"
+                "--experiment logreg --lr 0.001 --aggregator average --nb-workers 3 --max-step 0"
                     + " --no-progress --checkpoint-dir "
                     + dir));
 
@@ -213,7 +213,7 @@ class RunTest {
     Outcome outcome =
         Runs.run(
             RunFiles.words(
-                "--experiment logreg --aggregator krum --nb-workers 5 --nb-decl-byz-workers 1"
+                "--experiment logreg --lr 0.001 --aggregator krum --nb-workers 5 --nb-decl-byz-workers 1"
                     + " --nb-real-byz-workers 1 --attack silent --max-step 7 --checkpoint-dir -"
                     + " --no-progress"));
 
@@ -233,7 +233,7 @@ class RunTest {
     Outcome outcome =
         Runs.run(
             RunFiles.words(
-                "--experiment logreg --aggregator median --nb-workers 5 --nb-decl-byz-workers 1"
+                "--experiment logreg --lr 0.001 --aggregator median --nb-workers 5 --nb-decl-byz-workers 1"
                     + " --nb-real-byz-workers 1 --byzantine-ids 3 --attack garbage --max-step 14"
                     + " --no-progress --checkpoint-dir "
                     + dir));
@@ -295,7 +295,7 @@ class RunTest {
   @Tag("gate")
   void whatASearchingAttackCostsIsReported() throws IOException {
     String text =
-        "--experiment logreg --aggregator trimmed-mean --nb-workers 5 --nb-decl-byz-workers 1"
+        "--experiment logreg --lr 0.001 --aggregator trimmed-mean --nb-workers 5 --nb-decl-byz-workers 1"
             + " --nb-real-byz-workers 1 --max-step 4 --summary-dir - --trace --attack ";
     Path dir = folder.resolve("searched");
     Outcome searched = run(text + "optimal-little,evaluations:6", dir);
@@ -326,7 +326,7 @@ class RunTest {
     Path dir = folder.resolve("span");
     Outcome outcome =
         run(
-            "--experiment digits --pre-aggregators bucketing,size:2 --aggregator multi-krum"
+            "--experiment digits --pre-aggregators bucketing,size:2 --lr 0.001 --aggregator multi-krum"
                 + " --nb-workers 12 --nb-decl-byz-workers 1 --nb-real-byz-workers 1 --max-step 8"
                 + " --summary-dir - --attack optimal-little",
             dir);
@@ -341,7 +341,7 @@ class RunTest {
     Outcome outcome =
         Runs.run(
             RunFiles.words(
-                "--experiment logreg --aggregator average --nb-workers 3 --max-step 2"
+                "--experiment logreg --lr 0.001 --aggregator average --nb-workers 3 --max-step 2"
                     + " --l1-regularize 0.01 --l2-regularize 0.01 --checkpoint-dir - --trace"
                     + " --no-progress --use-gpu --use-tpu --reuse-tpu"));
 
@@ -370,7 +370,7 @@ class RunTest {
     Outcome outcome =
         Runs.run(
             RunFiles.words(
-                "--experiment logreg,batch-size:4000 --aggregator average --nb-workers 4"
+                "--experiment logreg,batch-size:4000 --lr 0.001 --aggregator average --nb-workers 4"
                     + " --max-step 1 --no-progress --checkpoint-dir -"));
 
     assertEquals(0, outcome.status(), outcome.err());
@@ -389,7 +389,7 @@ class RunTest {
     Outcome outcome =
         Runs.run(
             RunFiles.words(
-                "--experiment logreg --aggregator average --nb-workers 3 --max-step 2"
+                "--experiment logreg --lr 0.001 --aggregator average --nb-workers 3 --max-step 2"
                     + " --no-progress --checkpoint-dir - --export-dir "
                     + export));
 
@@ -403,7 +403,7 @@ class RunTest {
         Runs.run(
             RunFiles.words(
                 "--server {\"local\":[\"127.0.0.1:7000\"]} --ps-job-name local --wk-job-name local"
-                    + " --ev-job-name local --experiment logreg --aggregator average --nb-workers 4"
+                    + " --ev-job-name local --experiment logreg --lr 0.001 --aggregator average --nb-workers 4"
                     + " --reuse-gpu --max-step 10 --evaluation-period -1 --checkpoint-period -1"
                     + " --summary-period -1 --evaluation-delta 5 --checkpoint-delta -1"
                     + " --summary-delta -1 --no-wait --checkpoint-dir "

@@ -169,8 +169,8 @@ class SharedPartsTest {
         REPLICAS + " --pre-aggregators kardam | kardam must know the model behind each gradient",
         PEERS + " --pre-aggregators reputation | reputation follows a server",
         "--trainer peer-to-peer --pre-aggregators bucketing | they merge models",
-        "--trainer peer-to-peer,exchange:random --pre-aggregators nnm | take exchange:round",
-        "--trainer peer-to-peer,algorithm:mozi --pre-aggregators nnm | take algorithm:robust",
+        "--trainer peer-to-peer,exchange:random --pre-aggregators nnm --f 0 | take exchange:round",
+        "--trainer peer-to-peer,algorithm:mozi --pre-aggregators nnm --f 0 | take algorithm:robust",
         "--trainer peer-to-peer,algorithm:(robust,rule:fltrust) | not available here"
       })
   void aRefusalNamesItsCause(String options, String message) {

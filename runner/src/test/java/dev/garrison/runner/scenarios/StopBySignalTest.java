@@ -27,6 +27,8 @@ class StopBySignalTest {
     return List.of(
         "--experiment",
         "logreg",
+        "--lr",
+        "0.001",
         "--aggregator",
         "average",
         "--nb-workers",

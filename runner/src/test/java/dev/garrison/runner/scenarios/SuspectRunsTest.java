@@ -69,7 +69,8 @@ class SuspectRunsTest {
   @Tag("gate")
   void aRunSaysThatItIsTooShortToJudgeUntilItIsLongEnough() throws IOException {
     String dir = folder.toString();
-    String options = "--aggregator median" + ONE + "blind-inversion,factor:2 --until-step ";
+    String options =
+        "--lr 0.001 --aggregator median" + ONE + "blind-inversion,factor:2 --until-step ";
     String said = lines("not judged: ", 0, dir, options + 7).toString();
     assertTrue(said.contains("too short to judge any worker"), said);
     assertTrue(
@@ -80,7 +81,7 @@ class SuspectRunsTest {
   @Test
   @Tag("gate")
   void workersThatTookPartTooRarelyAreNamedAsNotJudged() {
-    String options = "--aggregator median --participation 4 --until-step 16" + LIAR;
+    String options = "--lr 0.001 --aggregator median --participation 4 --until-step 16" + LIAR;
     String said = lines("not judged: ", 0, folder.toString(), options).toString();
     assertTrue(said.matches(".*too short to judge workers \\d, \\d.*"), said);
   }
@@ -89,7 +90,7 @@ class SuspectRunsTest {
   @Tag("gate")
   void aRunThatKeepsOnlyTheAttackerSaysWhomItExcluded() throws IOException {
     String options =
-        "--aggregator krum --until-step 12 --nb-real-byz-workers 1 --byzantine-ids 5 --attack little,z:0.1";
+        "--lr 0.001 --aggregator krum --until-step 12 --nb-real-byz-workers 1 --byzantine-ids 5 --attack little,z:0.1";
     String line =
         "The defence excluded workers 0, 1, 2, 3, 4, 6, 7, 8 at 12 of 12 steps. The lowest share is that of worker 5, with 0 of 12 steps.";
     assertEquals(List.of("excluded: " + line), lines("excluded: ", 0, folder.toString(), options));
@@ -105,7 +106,7 @@ class SuspectRunsTest {
   @Tag("gate")
   void aRuleThatOnlyWeighsDoesNotClearThoseWithoutInfluence() throws IOException {
     String options =
-        "--dataset blobs,model:jvm-logistic --nb-workers 9 --f 2 --aggregator caf --max-step 100 --nb-real-byz-workers 2 --attack min-max";
+        "--dataset blobs,model:jvm-logistic --nb-workers 9 --f 2 --lr 0.001 --aggregator caf --max-step 100 --nb-real-byz-workers 2 --attack min-max";
     Outcome outcome = Runs.run(RunFiles.words(options, "--checkpoint-dir", folder.toString()));
     assertEquals(0, outcome.status(), outcome.err());
     String page = Files.readString(folder.resolve(RunPage.FILE));
@@ -115,7 +116,7 @@ class SuspectRunsTest {
 
   @Test
   void anAttackedRunWithoutAFolderSaysThatItNamesNobody() {
-    String options = "--aggregator median --max-step 1";
+    String options = "--lr 0.001 --aggregator median --max-step 1";
     assertEquals(1, lines("not judged: ", 0, "-", options + LIAR).size());
     assertEquals(List.of(), lines("not judged: ", 0, "-", options));
   }
@@ -128,7 +129,7 @@ class SuspectRunsTest {
         suspects(
             3,
             "run",
-            "--until-step 9 --aggregator average --nb-real-byz-workers 1 --byzantine-ids 5 --attack nan"));
+            "--until-step 9 --lr 0.001 --aggregator average --nb-real-byz-workers 1 --byzantine-ids 5 --attack nan"));
   }
 
   @Test
@@ -136,7 +137,7 @@ class SuspectRunsTest {
     String line = "Worker 3 is absent: missing at 9 of 9 steps.";
     assertEquals(
         List.of("suspects: " + line),
-        suspects(0, "run", "--until-step 9 --aggregator median" + ONE + "silent"));
+        suspects(0, "run", "--until-step 9 --lr 0.001 --aggregator median" + ONE + "silent"));
     Files.delete(folder.resolve("run").resolve(ProposalStatsFile.NAME));
     String page = RunPage.of(folder.resolve("run")).orElseThrow().toString();
     for (String text :
@@ -153,7 +154,8 @@ class SuspectRunsTest {
   @Test
   @Tag("gate")
   void resumingAndThreadsChangeNoRecord() throws IOException {
-    String options = "--aggregator median --pre-aggregators nnm" + LIAR + " --until-step ";
+    String options =
+        "--lr 0.001 --aggregator median --pre-aggregators nnm" + LIAR + " --until-step ";
     suspects(0, "halves", options + "11 --aggregation-threads 1");
     assertEquals(suspects(0, "whole", options + 30), suspects(0, "halves", options + 30));
     List<ProposalStats> rows = ProposalStatsFile.read(folder.resolve("whole"));

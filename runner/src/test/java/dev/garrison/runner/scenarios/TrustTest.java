@@ -47,7 +47,7 @@ class TrustTest {
   void aResumedRunOfFltrustEndsWithTheSameBits() throws IOException {
     // The attack runs the rule twenty times a step, with the server's gradient of that step
     String text =
-        "--experiment logreg,batch-size:8 --aggregator fltrust --nb-workers 9"
+        "--experiment logreg,batch-size:8 --lr 0.001 --aggregator fltrust --nb-workers 9"
             + " --nb-decl-byz-workers 2 --nb-real-byz-workers 2 --attack optimal-little"
             + " --optimizer momentum --trusted-examples 30 --seed 7 --summary-dir - --max-step ";
     Path whole = folder.resolve("whole");
@@ -66,7 +66,7 @@ class TrustTest {
   @Test
   void whoTheServersExamplesAreDecidesTheResult() throws IOException {
     String text =
-        "--experiment logreg --aggregator fltrust --nb-workers 3 --summary-dir - --max-step 2"
+        "--experiment logreg --lr 0.001 --aggregator fltrust --nb-workers 3 --summary-dir - --max-step 2"
             + " --trusted-examples ";
     Path few = folder.resolve("few");
     Path many = folder.resolve("many");
@@ -98,7 +98,7 @@ class TrustTest {
     // Four of nine send nothing usable; that the trusted one does would skip the step
     Outcome outcome =
         run(
-            "--experiment logreg --aggregator monna --trusted-workers 6,2 --nb-workers 9"
+            "--experiment logreg --lr 0.001 --aggregator monna --trusted-workers 6,2 --nb-workers 9"
                 + " --nb-decl-byz-workers 4 --nb-real-byz-workers 4 --attack nan --max-step 5",
             dir.toString());
 
@@ -117,7 +117,7 @@ class TrustTest {
     String text =
         "--experiment "
             + SelfAttacking.class.getName()
-            + " --aggregator average --nb-workers 3 --max-step 1 --trusted-workers ";
+            + " --lr 0.001 --aggregator average --nb-workers 3 --max-step 1 --trusted-workers ";
     Outcome refused = run(text + 1, "-");
 
     assertEquals(2, refused.status());

@@ -31,7 +31,7 @@ class ReplayTest {
             () ->
                 dev.garrison.runner.Main.run(
                     new StopSignal(),
-                    ("--experiment blobs,features:8 --aggregator krum --nb-workers 5 --nb-decl-byz-workers 1 --nb-real-byz-workers 1 --attack reverse --checkpoint-dir "
+                    ("--experiment blobs,features:8 --lr 0.001 --aggregator krum --nb-workers 5 --nb-decl-byz-workers 1 --nb-real-byz-workers 1 --attack reverse --checkpoint-dir "
                             + folder
                             + " "
                             + more)

@@ -72,7 +72,7 @@ class ResetRecordTest {
 
   private void train(String codec, int steps, Runnable fault) {
     String words =
-        "--dataset blobs --model jvm-logistic --nb-workers 3 --aggregator average --worker-momentum 0.9 --insecure --no-wait --step-timeout none --codec %s --until-step %d --checkpoint-dir %s --server {\"ps\":[\"127.0.0.1:0\"],\"workers\":[\"127.0.0.1:%d\"]}"
+        "--dataset blobs --model jvm-logistic --nb-workers 3 --lr 0.001 --aggregator average --worker-momentum 0.9 --insecure --no-wait --step-timeout none --codec %s --until-step %d --checkpoint-dir %s --server {\"ps\":[\"127.0.0.1:0\"],\"workers\":[\"127.0.0.1:%d\"]}"
             .formatted(codec, steps, folder, port);
     ProgressView view =
         new ProgressView() {

@@ -197,6 +197,7 @@ class MonitorTest {
         RunConfig.builder()
             .experiment("linreg")
             .aggregator("median")
+            .learningRate("0.001")
             .workers(5)
             .declaredByzantine(1)
             .localAttack("blind-inversion,factor:100", 1)

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
@@ -13,6 +14,7 @@ import dev.garrison.core.Plugin;
     name = "cs-plus",
     summary = "gossip clipped to the distance of the nearest messages",
     paper = "Gaucher, Dieuleveut, Hendrikx 2025, Byzantine-Robust Gossip, ICML")
+@KeepsOutliers(onlyAtZeroF = true)
 public final class CsPlus implements WeightingRule {
   /** Sums of weights that are equal but for rounding count as equal. */
   private static final double ROUNDING = 1e-9;

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
@@ -13,6 +14,7 @@ import java.util.Arrays;
     name = "faba",
     summary = "without the b messages that are farthest from the neighbours' mean",
     paper = "Xia, Tao, Hao, Li 2019, FABA, IJCAI")
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Faba implements WeightingRule {
   @Override
   public double[] shares(Neighbourhood seen) {

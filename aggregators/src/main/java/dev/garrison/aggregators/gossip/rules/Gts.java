@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
@@ -13,6 +14,7 @@ import java.util.stream.IntStream;
     name = "gts",
     summary = "gossip without the farthest messages; their weight stays at the node",
     paper = "Gaucher, Dieuleveut, Hendrikx 2025, Byzantine-Robust Gossip, ICML")
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Gts implements WeightingRule {
   @Override
   public double[] shares(Neighbourhood seen) {

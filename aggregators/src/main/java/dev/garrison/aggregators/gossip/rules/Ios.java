@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
@@ -13,6 +14,7 @@ import java.util.Arrays;
     name = "ios",
     summary = "drops the message farthest from the mean, b times",
     paper = "Wu, Chen, Ling 2023, IOS, IEEE Transactions on Signal Processing")
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Ios implements WeightingRule {
   @Override
   public double[] shares(Neighbourhood seen) {

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Arg;
@@ -18,6 +19,7 @@ import java.util.stream.IntStream;
     name = "monna",
     summary = "nna over the first messages to arrive, a random sample",
     paper = "Farhadkhani et al. 2023, Robust Collaborative Learning with Linear Gradient Overhead")
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Monna implements WeightingRule {
   /** Which nodes a Byzantine message reaches in time. */
   public enum Reach {

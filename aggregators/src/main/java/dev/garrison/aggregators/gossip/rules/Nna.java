@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.gossip.WeightingRule;
 import dev.garrison.core.Plugin;
@@ -12,6 +13,7 @@ import java.util.Arrays;
     name = "nna",
     summary = "the mean of the node's own model and the messages nearest to it",
     paper = "Farhadkhani et al. 2023, Robust Collaborative Learning with Linear Gradient Overhead")
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Nna implements WeightingRule {
   @Override
   public double[] shares(Neighbourhood seen) {

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.rules;
 
+import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.NeedsDenseRows;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
@@ -20,6 +21,7 @@ import java.util.Arrays;
     paper =
         "Fang, Yang, Bajwa 2022, BRIDGE, IEEE Transactions on Signal and Information Processing")
 @NeedsDenseRows
+@KeepsOutliers(onlyAtZeroF = true)
 public final class Trim implements MixingRule {
   private static final int BLOCK = 256;
 

@@ -74,6 +74,9 @@ public final class Manifests implements AutoCloseable {
   private static final Set<String> COUNTING =
       Flags.in(Scope.LENGTH, Scope.EVALUATION, Scope.DEADLINE, Scope.RECORDING);
 
+  private static final Set<String> PER_RUN =
+      Flags.names(Flags.SEED, Flags.ATTACK, Flags.NB_REAL_BYZ_WORKERS, Flags.ATTACKER_DATA);
+
   private record Source(
       DataFingerprint fingerprint,
       DataShape shape,
@@ -91,6 +94,7 @@ public final class Manifests implements AutoCloseable {
   private final Build build = Build.read();
   private final Map<String, String> absentData = new TreeMap<>();
   private final Map<String, Experiment> lastRead = new HashMap<>();
+  private final Map<List<?>, Optional<Recommendation>> recommendations = new HashMap<>();
   private final Set<String> printed = new HashSet<>();
   private boolean downloads = true;
 
@@ -200,14 +204,20 @@ public final class Manifests implements AutoCloseable {
     return downloads ? Optional.of(reading.get()) : Downloads.without(reading);
   }
 
-  /** Spells the recommended defence out, so that the run's key and its stored options have it. */
+  /**
+   * Spells the recommended defence or rate out, so that the run's key and its stored options have
+   * it.
+   */
   OptionValues withDefence(OptionValues options, Path folder) {
-    if (!DefenceSpec.isLeftOpen(options)) {
+    if (!Recommendation.isNeeded(options)) {
       return options;
     }
     RunConfig config = config(options, folder);
     Optional<Recommendation> found =
-        ifDataAtHand(() -> Recommendation.of(registry, config, () -> experiment(config)));
+        recommendations.computeIfAbsent(
+            decidingOptions(options, config),
+            key ->
+                ifDataAtHand(() -> Recommendation.of(registry, config, () -> experiment(config))));
     found.stream()
         .flatMap(
             one ->
@@ -216,6 +226,12 @@ public final class Manifests implements AutoCloseable {
         .filter(printed::add)
         .forEach(System.err::println);
     return found.map(one -> options.with(one.chosen())).orElse(options);
+  }
+
+  /** A named rule's trial knows neither seed nor attack, but an epoch's length depends on both. */
+  private List<?> decidingOptions(OptionValues options, RunConfig config) {
+    boolean isShared = !DefenceSpec.isLeftOpen(options) && !Flags.MAX_EPOCH.isGiven(options);
+    return List.of(sourceKey(config), isShared ? options.without(PER_RUN) : options);
   }
 
   /** Keeps the last data set, which neighbouring cells mostly share. */
@@ -246,7 +262,9 @@ public final class Manifests implements AutoCloseable {
    */
   Optional<String> obstacle(OptionValues options, Path folder) {
     try (PluginChecks checks = new PluginChecks(line -> System.err.println("warn: " + line))) {
-      RunConfig config = config(withDefence(options, folder), folder);
+      // A named rule is checked before its rate is tried
+      RunConfig config =
+          config(DefenceSpec.isLeftOpen(options) ? withDefence(options, folder) : options, folder);
       if (config.hasOneServer()) {
         Defences.of(checks.attachTo(registry), config, ParameterRanges.whole())
             .check(registry, config);

@@ -1,0 +1,88 @@
+package dev.garrison.runner.recommendation;
+
+import dev.garrison.core.OptionValues;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.RunOptions;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.PeerAlgorithmOption;
+import dev.garrison.runner.trials.TrialRun;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Chooses the learning rate of a run that names its rule, or that has peers. The rest of its
+ * defence stays as it is named, and the rate is constant, as a given number is.
+ */
+final class NamedRuleRate {
+  /** The rung of a tenth of the guess, where the search starts for weights that fit already. */
+  private static final int FITTED_RUNG = -2;
+
+  /** The options that only some rules take. */
+  private static final Set<String> OF_THE_RULE =
+      Flags.names(
+          Flags.AGGREGATOR,
+          Flags.TRUSTED_WORKERS,
+          Flags.TRUSTED_EXAMPLES,
+          Flags.EXCLUDE_AFTER,
+          Flags.WEIGHTS,
+          Flags.WEIGHT_CAP);
+
+  /** The options that mean something else at a server. */
+  private static final Set<String> OF_PEERS =
+      Flags.names(Flags.TRAINER, Flags.PRE_AGGREGATORS, Flags.CODEC);
+
+  private NamedRuleRate() {}
+
+  static void make(Choices run) {
+    double guess = new RateChoice(run).constantGuess();
+    double rate = measured(run, guess).orElseGet(() -> assumed(run, guess));
+    run.choose(Flags.LEARNING_RATE, FallingRate.roundedText(rate));
+  }
+
+  private static double assumed(Choices run, double guess) {
+    if (!run.isPrivate()) {
+      run.notes.add(
+          "no trial can be made here, so the rate is a guess that suits scaled data; give a higher --lr if the model learns slowly, and a lower one if the loss rises");
+    }
+    return guess * StepSize.unfitted(run).rate();
+  }
+
+  private static Optional<Double> measured(Choices run, double guess) {
+    if (run.isPrivate() || run.config.isEnsemble() || PeerDefaults.mayHoldOwnData(run.config)) {
+      return Optional.empty();
+    }
+    Choices tried = new Choices(run.registry, triedRun(run), run.kind, run::experiment);
+    RateTrial.Rungs rungs =
+        (copy, rung, steps) ->
+            copy.choose(
+                Flags.LEARNING_RATE, FallingRate.roundedText(guess * RateLadder.factor(rung)));
+    Optional<Double> rung =
+        GradientProbe.with(
+            tried, probe -> new RateTrial(tried, probe, rungs).search(0, FITTED_RUNG));
+    run.notes.addAll(tried.notes);
+    return rung.map(best -> guess * RateLadder.factor(best));
+  }
+
+  /**
+   * Returns the run whose trials decide. A bundled rule at a server stands in for peers, and for a
+   * user's rule, which may keep records or state of its own.
+   */
+  private static RunConfig triedRun(Choices run) {
+    int f = run.config.rounds().declared();
+    String standIn = f > 0 && 2L * f < run.config.rounds().participants() ? "median" : "average";
+    OptionValues options = run.given;
+    if (PeerAlgorithmOption.appliesTo(run.config.trainer())) {
+      options =
+          RunOptions.repeatable(RunOptions.anew(options))
+              .without(RunOptions.ELSEWHERE)
+              .without(OF_PEERS);
+    } else if (TrialRun.isOutside(run.registry, Flags.AGGREGATOR, run.config.aggregator())) {
+      run.notes.add(
+          "your rule sees only real steps, so %s stood in for it in the rate's trial; give --lr if its results are much longer or shorter than the proposals"
+              .formatted(standIn));
+    } else {
+      return run.config;
+    }
+    return RunConfig.of(options.without(OF_THE_RULE).with(Flags.AGGREGATOR.name(), standIn));
+  }
+}
