@@ -67,7 +67,9 @@ final class FiniteRows {
     }
     f = Math.max(0, declaredF - (step.count() - count));
     requirement.checkStep(count, f);
-    limit.checkStep(IntStream.range(0, count).map(i -> step.worker(index[i])).toArray(), f);
+    int[] workers = new int[count];
+    Arrays.setAll(workers, i -> step.worker(index[i]));
+    limit.checkStep(workers, f);
   }
 
   /**

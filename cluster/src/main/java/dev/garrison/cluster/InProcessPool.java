@@ -33,6 +33,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -42,6 +43,11 @@ import java.util.function.Supplier;
 public final class InProcessPool implements WorkerPool {
   /** A step's gradients that take less than this are done before another thread could help. */
   private static final long SHORT_STEP_NANOS = 200_000;
+
+  /**
+   * Floats of the batches that all workers together may read ahead. More would leave the caches.
+   */
+  private static final int VALUES_AHEAD = 1 << 20;
 
   private final ImmutableList<LogicalWorker> workers;
   private final ImmutableIntArray batches;
@@ -54,6 +60,9 @@ public final class InProcessPool implements WorkerPool {
   private final StepTimeout timeout;
   private final WorkerTallies tallies;
   private final Map<Integer, WorkerStep> running = new HashMap<>();
+
+  /** Workers that have computed the last step, and have not read their next batch. */
+  private final Queue<LogicalWorker> unprepared = new ConcurrentLinkedQueue<>();
 
   /** The time that all threads together spent on the last step's gradients. */
   private final AtomicLong workNanos = new AtomicLong(SHORT_STEP_NANOS);
@@ -201,15 +210,34 @@ public final class InProcessPool implements WorkerPool {
 
   private void computeHere(List<WorkerStep> tasks) {
     Queue<WorkerStep> left = new ConcurrentLinkedQueue<>(tasks);
+    BooleanSupplier readAhead =
+        readingAhead(unprepared, VALUES_AHEAD / Math.max(1, workers.size()));
+    unprepared.clear();
     Helpers.share(
         workNanos.getAndSet(0) < SHORT_STEP_NANOS ? 1 : Math.min(parallelism, tasks.size()),
         () -> {
           long start = System.nanoTime();
           for (WorkerStep task = left.poll(); task != null; task = left.poll()) {
             task.run();
+            unprepared.add(task.logicalWorker());
           }
           workNanos.addAndGet(System.nanoTime() - start);
+          Helpers.whenIdle(readAhead);
         });
+  }
+
+  /**
+   * Each call reads one worker's next batch. A small model's batches take about as long as the
+   * parts of a step that only one thread can do.
+   */
+  private static BooleanSupplier readingAhead(Queue<LogicalWorker> workers, int maximum) {
+    return () -> {
+      LogicalWorker worker = workers.poll();
+      if (worker != null) {
+        worker.readAhead(maximum);
+      }
+      return worker != null;
+    };
   }
 
   /**
@@ -279,6 +307,8 @@ public final class InProcessPool implements WorkerPool {
 
   @Override
   public void close() {
+    // The rule's threads keep this queue
+    unprepared.clear();
     threads.shutdown();
     Uninterruptibles.awaitTerminationUninterruptibly(threads);
     later.shutdownNow();

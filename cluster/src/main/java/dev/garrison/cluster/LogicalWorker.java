@@ -1,6 +1,7 @@
 package dev.garrison.cluster;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.ProtocolFault;
 import dev.garrison.cluster.update.ClientRounds;
@@ -23,7 +24,8 @@ import java.util.function.IntFunction;
 
 /**
  * One of the n workers: its share of the data, the stages of its update and its local attacks. Its
- * answers depend only on the request and on its own earlier steps. One thread at a time.
+ * answers depend only on the request and on its own earlier steps. One thread at a time, but any
+ * other may call {@link #readAhead} meanwhile.
  */
 public final class LogicalWorker implements Stateful, AutoCloseable {
   /** A term of a proposal: gradients, and their weight in it. */
@@ -44,6 +46,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
   private final List<LocalAttack> attacks;
   private final SparseSender sparse;
   private final double stateDecay;
+  private boolean closed;
 
   /**
    * @param workers their number n
@@ -96,7 +99,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
    * @param row receives the proposal, length d
    * @return how to answer with the row
    */
-  public WorkerOutcome compute(
+  public synchronized WorkerOutcome compute(
       long step, LocalWork work, Parameters parameters, ComputeSlot bench, float[] row) {
     float[] averages = new float[bench.lane().stateSize()];
     long number = step + ((long) work.shift() << AUDIT_BITS);
@@ -131,8 +134,10 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
    *
    * @param maximum number of floats that this worker may keep for it; a larger batch is not read
    */
-  public void readAhead(int maximum) {
-    own.stream().findFirst().ifPresent(source -> source.gradients().readAhead(maximum));
+  public synchronized void readAhead(int maximum) {
+    if (!closed && !own.isEmpty()) {
+      own.get(0).gradients().readAhead(maximum);
+    }
   }
 
   /**
@@ -271,7 +276,7 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
 
   /** The parameters as this worker's machine has them. */
   private Parameters seen(long number, Parameters parameters) {
-    if (attacks.stream().noneMatch(LocalAttack::corruptsParameters)) {
+    if (!Iterables.any(attacks, LocalAttack::corruptsParameters)) {
       return parameters.retain();
     }
     float[] values = parameters.toArray();
@@ -281,7 +286,8 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
 
   /** Ends background work; the worker must not compute after this. */
   @Override
-  public void close() {
+  public synchronized void close() {
+    closed = true;
     own.forEach(Part::close);
   }
 

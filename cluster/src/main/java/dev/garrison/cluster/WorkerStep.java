@@ -81,6 +81,10 @@ final class WorkerStep implements Runnable {
     return worker.id();
   }
 
+  LogicalWorker logicalWorker() {
+    return worker;
+  }
+
   Future<Optional<WorkerResult>> answer() {
     return answer;
   }

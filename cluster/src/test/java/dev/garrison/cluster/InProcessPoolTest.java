@@ -23,6 +23,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ForkJoinPool;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -59,6 +61,28 @@ class InProcessPoolTest extends WorkerPoolContract {
       for (long step = 0; step < 10; step++) {
         assertArrayEquals(rows(one, step), rows(four, step), "step " + step);
       }
+    }
+  }
+
+  @Test
+  void readingAheadBetweenStepsDoesNotChangeABit() throws Exception {
+    // Without worker 0, the others' ids are not their places in the pool
+    WorkerSettings settings =
+        new WorkerSettings(
+            WORKERS, ImmutableSet.of(0), ImmutableSet.of(), Optional.empty(), 0.9f, new Seed(1));
+    ForkJoinPool threads = new ForkJoinPool(3);
+    try (WorkerPool alone = open(toy, settings, 1, FixedTimeout.none());
+        WorkerPool helped = open(toy, settings, 3, FixedTimeout.none())) {
+      for (int k = 0; k < 300; k++) {
+        // Some steps are repeated, so that a batch was read in vain
+        long step = k - k / 7;
+        assertArrayEquals(
+            rows(alone, step),
+            CompletableFuture.supplyAsync(() -> rows(helped, step), threads).get(),
+            "step " + step);
+      }
+    } finally {
+      threads.shutdown();
     }
   }
 

@@ -3,6 +3,7 @@ package dev.garrison.experiments;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import org.tensorflow.ndarray.Shape;
+import org.tensorflow.ndarray.buffer.FloatDataBuffer;
 import org.tensorflow.types.TFloat32;
 
 /**
@@ -13,6 +14,8 @@ final class BatchTensors implements AutoCloseable {
   private final int size;
   private final TFloat32 inputs;
   private final TFloat32 targets;
+  private final FloatDataBuffer inputValues;
+  private final FloatDataBuffer targetValues;
 
   BatchTensors(DataShape data, int size) {
     this.data = data;
@@ -21,28 +24,22 @@ final class BatchTensors implements AutoCloseable {
     shape[0] = size;
     inputs = TFloat32.tensorOf(Shape.of(shape));
     targets = TFloat32.tensorOf(Shape.of((long) size * data.targets()));
+    inputValues = inputs.asRawTensor().data().asFloats();
+    targetValues = targets.asRawTensor().data().asFloats();
   }
 
   /** Copies a batch in. */
   void set(Batch batch) {
     check(batch, data, size);
-    inputs.asRawTensor().data().asFloats().write(batch.inputs());
-    targets.asRawTensor().data().asFloats().write(batch.targets());
+    inputValues.write(batch.inputs());
+    targetValues.write(batch.targets());
   }
 
   /** Copies some examples of a batch of any size to the first places. */
   void set(Batch batch, int from, int count) {
     check(batch, data, batch.size());
-    inputs
-        .asRawTensor()
-        .data()
-        .asFloats()
-        .write(batch.inputs(), from * data.features(), count * data.features());
-    targets
-        .asRawTensor()
-        .data()
-        .asFloats()
-        .write(batch.targets(), from * data.targets(), count * data.targets());
+    inputValues.write(batch.inputs(), from * data.features(), count * data.features());
+    targetValues.write(batch.targets(), from * data.targets(), count * data.targets());
   }
 
   TFloat32 inputs() {

@@ -31,8 +31,8 @@ final class EqualRows {
     Map<Long, float[]> byProbe = new HashMap<>();
     float[][] shared = new float[rows.length][];
     Arrays.setAll(shared, i -> byProbe.computeIfAbsent(probe(rows[i]), first -> rows[i]));
-    int[] alike = IntStream.range(0, rows.length).filter(i -> shared[i] != rows[i]).toArray();
-    if (alike.length > 0) {
+    if (byProbe.size() < rows.length) {
+      int[] alike = IntStream.range(0, rows.length).filter(i -> shared[i] != rows[i]).toArray();
       ColumnBlocks.forEach(
           rows[0].length,
           (from, to, block) -> {

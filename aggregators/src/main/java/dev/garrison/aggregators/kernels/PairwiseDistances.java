@@ -1,6 +1,8 @@
 package dev.garrison.aggregators.kernels;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 
@@ -99,9 +101,10 @@ public final class PairwiseDistances {
   }
 
   private void measure(float[][] rows, ColumnBlocks.Body before) {
-    List<float[]> arrays = Arrays.stream(rows).distinct().toList();
+    List<float[]> arrays = new ArrayList<>(new LinkedHashSet<>(Arrays.asList(rows)));
     distinct = arrays.toArray(float[][]::new);
-    index = Arrays.stream(rows).mapToInt(arrays::indexOf).toArray();
+    index = new int[rows.length];
+    Arrays.setAll(index, i -> arrays.indexOf(rows[i]));
     n = distinct.length;
     occasion = null;
     pairs = n * (n - 1) / 2;

@@ -1,6 +1,7 @@
 package dev.garrison.aggregators.kernels;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -8,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.Phaser;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -36,6 +38,23 @@ class HelpersTest {
             pool)
         .get();
     assertEquals(3, ended.get());
+  }
+
+  @Test
+  void aHelperDoesItsSpareWorkAfterTheJobAndTheCallerDoesNot() throws Exception {
+    Phaser together = new Phaser(2);
+    CompletableFuture<Thread> idle = new CompletableFuture<>();
+    Runnable job =
+        () -> {
+          Helpers.whenIdle(() -> idle.complete(Thread.currentThread()));
+          together.arriveAndAwaitAdvance();
+        };
+    Supplier<Thread> sharing =
+        () -> {
+          Helpers.share(2, job);
+          return Thread.currentThread();
+        };
+    assertNotSame(CompletableFuture.supplyAsync(sharing, pool).get(), idle.get());
   }
 
   @Test

@@ -201,10 +201,12 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
 
   /** The pre-aggregator that keeps a record of each worker, if any. */
   public Optional<Ledger> ledger() {
-    return parts.values().stream()
-        .filter(Ledger.class::isInstance)
-        .map(Ledger.class::cast)
-        .findFirst();
+    for (Object part : parts.values()) {
+      if (part instanceof Ledger ledger) {
+        return Optional.of(ledger);
+      }
+    }
+    return Optional.empty();
   }
 
   @Override

@@ -6,6 +6,7 @@ import dev.garrison.cluster.WorkerResult;
 import dev.garrison.runner.config.Placement;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -43,8 +44,8 @@ final class HonestLoss {
    * losses, or if so many are withheld that the others may all be invented.
    */
   double of(List<WorkerResult> answers) {
-    List<WorkerResult> told =
-        answers.stream().filter(answer -> !WithheldLoss.is(answer.loss())).toList();
+    List<WorkerResult> told = new ArrayList<>(answers);
+    told.removeIf(answer -> WithheldLoss.is(answer.loss()));
     double mean = trimmedMean(told);
     boolean doubtful =
         told.size() <= unknown
@@ -55,19 +56,20 @@ final class HonestLoss {
   }
 
   private double trimmedMean(List<WorkerResult> answers) {
-    double[] losses =
-        answers.stream()
-            .filter(answer -> !faulty.contains(answer.worker()))
-            .mapToDouble(WorkerResult::loss)
-            .map(loss -> Double.isFinite(loss) ? loss : Double.POSITIVE_INFINITY)
-            .sorted()
-            .toArray();
-    if (losses.length == 0) {
+    double[] losses = new double[answers.size()];
+    int count = 0;
+    for (WorkerResult answer : answers) {
+      if (!faulty.contains(answer.worker())) {
+        losses[count++] = Float.isFinite(answer.loss()) ? answer.loss() : Double.POSITIVE_INFINITY;
+      }
+    }
+    Arrays.sort(losses, 0, count);
+    if (count == 0) {
       return Double.NaN;
     }
-    int middle = (losses.length - 1) / 2;
+    int middle = (count - 1) / 2;
     return unknown > middle
         ? losses[middle]
-        : Arrays.stream(losses, unknown, losses.length - unknown).average().orElseThrow();
+        : Arrays.stream(losses, unknown, count - unknown).average().orElseThrow();
   }
 }

@@ -5,11 +5,9 @@ import dev.garrison.cluster.StepRequest;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.runner.trainers.Attendance;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.ToLongFunction;
-import java.util.stream.IntStream;
 
 /**
  * Finds out at every step whose proposals were excluded, missing, late or malformed. Those that a
@@ -38,28 +36,24 @@ final class RollCall {
       List<WorkerResult> answers,
       Set<Integer> leftOut,
       ImmutableList<WorkerCounts> counts) {
-    Set<Integer> absent = new TreeSet<>();
+    BitSet answered = new BitSet();
+    answers.forEach(answer -> answered.set(answer.worker()));
+    ImmutableList.Builder<Integer> absent = ImmutableList.builder();
+    ImmutableList.Builder<Integer> late = ImmutableList.builder();
+    ImmutableList.Builder<Integer> malformed = ImmutableList.builder();
     for (int id = 0; id < counts.size(); id++) {
-      if (request.includes(id)) {
+      if (request.includes(id) && !answered.get(id)) {
         absent.add(id);
       }
+      if (counts.get(id).late() > before.get(id).late()) {
+        late.add(id);
+      }
+      if (counts.get(id).malformed() > before.get(id).malformed()) {
+        malformed.add(id);
+      }
     }
-    answers.forEach(answer -> absent.remove(answer.worker()));
-    Attendance attendance =
-        new Attendance(
-            ImmutableList.sortedCopyOf(leftOut),
-            ImmutableList.copyOf(absent),
-            risen(counts, WorkerCounts::late),
-            risen(counts, WorkerCounts::malformed));
     before = counts;
-    return attendance;
-  }
-
-  private ImmutableList<Integer> risen(
-      ImmutableList<WorkerCounts> counts, ToLongFunction<WorkerCounts> which) {
-    return IntStream.range(0, counts.size())
-        .filter(id -> which.applyAsLong(counts.get(id)) > which.applyAsLong(before.get(id)))
-        .boxed()
-        .collect(ImmutableList.toImmutableList());
+    return new Attendance(
+        ImmutableList.sortedCopyOf(leftOut), absent.build(), late.build(), malformed.build());
   }
 }

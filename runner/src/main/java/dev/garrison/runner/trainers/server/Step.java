@@ -1,20 +1,24 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.SignRow;
 import dev.garrison.cluster.StepResults;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.runner.trainers.parts.StepBuffers;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * All proposals of one step and their aggregate. Closing it returns the arrays to their buffers.
  */
 final class Step implements AutoCloseable {
+  private static final Comparator<WorkerResult> BY_WORKER =
+      (a, b) -> Integer.compare(a.worker(), b.worker());
+
   private final long number;
   private final StepResults round;
   private final ImmutableList<WorkerResult> honest;
@@ -46,10 +50,7 @@ final class Step implements AutoCloseable {
     this.buffers = buffers;
     this.unpacked = unpacked;
     this.aggregate = buffers.vectors().take();
-    this.all =
-        Stream.concat(honest.stream(), forged.stream())
-            .sorted(Comparator.comparingInt(WorkerResult::worker))
-            .collect(ImmutableList.toImmutableList());
+    this.all = ImmutableList.sortedCopyOf(BY_WORKER, Iterables.concat(honest, forged));
   }
 
   /** All answers in the order of worker ids, including the forged ones. */
@@ -74,7 +75,8 @@ final class Step implements AutoCloseable {
    * @param unpacked unpacks packed rows
    */
   static Proposals proposals(long number, List<WorkerResult> answers, UnpackedRows unpacked) {
-    int[] workers = answers.stream().mapToInt(WorkerResult::worker).toArray();
+    int[] workers = new int[answers.size()];
+    Arrays.setAll(workers, i -> answers.get(i).worker());
     if (answers.get(0).proposal() instanceof Payload.Signs) {
       return Proposals.ofSigns(
           number,
@@ -84,8 +86,9 @@ final class Step implements AutoCloseable {
               .toArray(SignRow[]::new),
           unpacked::of);
     }
-    return new Proposals(
-        number, workers, answers.stream().map(WorkerResult::row).toArray(float[][]::new));
+    float[][] rows = new float[workers.length][];
+    Arrays.setAll(rows, i -> answers.get(i).row());
+    return new Proposals(number, workers, rows);
   }
 
   /**
