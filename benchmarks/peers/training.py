@@ -11,7 +11,7 @@ from processes import BIN, Timing, garrison
 
 
 class Training(NamedTuple):
-    """All of Garrison's steps count, also the first. The forms are those of time_steps.py."""
+    """The forms are those of time_steps.py."""
 
     model: str
     n: int
@@ -49,10 +49,10 @@ def colour_images(folder: Path) -> str:
     return f"npz,file:{file},scale:false"
 
 
-def garrison_step(
+def train(
     training: Training, folder: Path, changes: dict[str, object] | None = None, programs: Path = BIN
-) -> Timing:
-    """By the wall clock, so with the records and checksums that every run keeps."""
+) -> tuple[list[dict[str, str]], float]:
+    """Returns the lines of the run's metrics.csv, and its peak megabytes."""
     run = folder / training.model
     options = {
         "dataset": colour_images(folder) if training.model.startswith(("cifar", "cnnet")) else grey_images(folder),
@@ -72,7 +72,14 @@ def garrison_step(
         shutil.rmtree(run)
     words = [f"--{name}={value}" for name, value in options.items() if value is not None]
     ended = garrison("train", "--no-progress", *words, programs=programs)
-    lines = list(csv.DictReader((run / "metrics.csv").read_text().splitlines()))
+    return list(csv.DictReader((run / "metrics.csv").read_text().splitlines())), ended.megabytes
+
+
+def garrison_step(
+    training: Training, folder: Path, changes: dict[str, object] | None = None, programs: Path = BIN
+) -> Timing:
+    """The mean of all steps, by the wall clock, so with the records and checksums that every run keeps."""
+    lines, megabytes = train(training, folder, changes, programs)
     first = sum(float(value) for name, value in lines[0].items() if name.endswith("_ms"))
     others = 1000 * (float(lines[-1]["wall_time_s"]) - float(lines[0]["wall_time_s"]))
-    return Timing((first + others) / len(lines), ended.megabytes)
+    return Timing((first + others) / len(lines), megabytes)
