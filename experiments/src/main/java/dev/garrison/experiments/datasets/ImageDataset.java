@@ -109,7 +109,10 @@ public final class ImageDataset implements Dataset {
   @Override
   public void read(int index, Batch batch, int slot) {
     int features = shape.features();
-    convert(pixels, index * features, batch.inputs(), slot * features, features);
+    float[] inputs = batch.inputs();
+    for (int k = 0; k < features; k++) {
+      inputs[slot * features + k] = values[pixels[index * features + k] & 0xff];
+    }
     batch.targets()[slot] = target(index);
   }
 
@@ -134,17 +137,17 @@ public final class ImageDataset implements Dataset {
         for (int slot = 0; slot < indices.length; slot++) {
           System.arraycopy(pixels, indices[slot] * features, gathered, slot * features, features);
         }
-        convert(gathered, 0, batch.inputs(), 0, gathered.length);
+        convert(gathered, batch.inputs());
       }
     };
   }
 
-  private void convert(byte[] levels, int from, float[] out, int at, int length) {
+  /** With offsets into the arrays, this loop would take twice as long. */
+  private void convert(byte[] levels, float[] out) {
     // Vectors would be a little faster, but take thousands of steps to repay their compilation
     float[] table = values;
-    for (int k = 0; k < length; k++) {
-      // This mask spares the check of the index
-      out[at + k] = table[levels[from + k] & (table.length - 1)];
+    for (int k = 0; k < levels.length; k++) {
+      out[k] = table[levels[k] & 0xff];
     }
   }
 
