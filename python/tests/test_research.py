@@ -253,7 +253,7 @@ def test_an_own_rule_gets_a_measured_rate_and_sees_only_real_steps(capfd):
     [rate] = re.findall(r"chosen: --learning-rate (\S+)", "".join(capfd.readouterr()))
     simulate(again, TEST, cross_entropy, **options, lr=rate)
     assert float(rate) > 0.01 and measured == len(calls)
-    assert np.array_equal(flat(model), flat(again))
+    assert np.array_equal(flat(model.parameters()), flat(again.parameters()))
 
 
 @long

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ContainerIT extends EngineSuite {
   private RunningProgram rank(int rank, int steps) throws IOException {
     return start(
-        "env GARRISON_JOB=j GARRISON_SIZE=2 GARRISON_RANK=%d BIN/garrison-task --lease 200 --use-gpu --experiment blobs,model:jvm-logistic --lr 0.001 --aggregator average --nb-workers 2 --checkpoint-dir run --until-step %d"
+        "env GARRISON_JOB=j GARRISON_SIZE=2 GARRISON_RANK=%d BIN/garrison-task --lease 200 --use-gpu --experiment blobs,model:jvm-logistic --aggregator average --nb-workers 2 --checkpoint-dir run --until-step %d"
             .formatted(rank, steps));
   }
 
