@@ -82,6 +82,7 @@ class SiteTest extends SiteCommands {
   @ValueSource(
       strings = {
         "--aggregator average --weights examples --weight-cap 30 --local-steps 2 --local-learning-rate 0.1 --participation 2 --codec bfloat16",
+        "--f 1 --local-steps 2 --local-learning-rate 0.1 --codec rand-k",
         "--aggregator majority-vote --codec sign --optimizer signum",
         "--aggregator median --f 1 --pre-aggregators nnm --codec top-k --worker-clip 0.1 --model mlp --l2-regularize 0.01",
         "--aggregator median --f 1 --pre-aggregators server-momentum --codec rand-k",
