@@ -22,7 +22,7 @@ public enum AttackerData {
   public static Optional<AttackerData> in(OptionValues options) {
     return Flags.ATTACKER_DATA
         .find(options)
-        .filter(word -> AttackerDataOption.fixesShards(options))
+        .filter(word -> !word.equals(AttackerDataOption.AS_NEEDED))
         .map(word -> valueOf(Ascii.toUpperCase(word)));
   }
 

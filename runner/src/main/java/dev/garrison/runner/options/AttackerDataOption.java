@@ -12,11 +12,6 @@ public final class AttackerDataOption {
 
   private AttackerDataOption() {}
 
-  /** Returns whether the options give another value than that of a stored run which names none. */
-  public static boolean fixesShards(OptionValues options) {
-    return Flags.ATTACKER_DATA.find(options).filter(word -> !word.equals(AS_NEEDED)).isPresent();
-  }
-
   /** Returns whether a run has attackers, and does not say which examples they hold. */
   public static boolean isLeftOpen(OptionValues options) {
     return Flags.ATTACK.isGiven(options)

@@ -447,7 +447,8 @@ public final class Flags {
               "copied|own|as-needed",
               "what each attacker holds: a copy of an honest part, a part of its own, or a part only if its attack trains; the first two give the honest workers the same examples under every attack and without one; by default copied, or own where examples have owners")
           .goesWith(NB_REAL_BYZ_WORKERS)
-          .recorded(Recorded.when(run -> AttackerDataOption.fixesShards(run.given)))
+          .in(Scope.RESOLVED)
+          .recorded(Recorded.when(run -> run.given.has("attacker-data")))
           .refusedWith(Circumstance.REAL_SITES, "sites have their own examples; leave it out");
 
   public static final RunOption<Double> AUDIT =
