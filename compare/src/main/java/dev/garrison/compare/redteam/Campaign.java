@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Supplier;
 
-/** One command: the defence's runs, its controls, its rivals, and the verdict. One thread. */
+/** One command: the defence's runs, its controls, its rivals, and the verdict. Not thread-safe. */
 final class Campaign {
   /** Set by Python's {@code compare}, which checks all its defences before it runs the first. */
   private static final String ONLY_CHECK = "GARRISON_PYTHON_CHECK";
