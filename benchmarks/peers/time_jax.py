@@ -40,7 +40,6 @@ def step_ms(n: int, f: int, batch: int, steps: int, hidden: int) -> float:
         scores = jax.nn.log_softmax(jax.nn.relu(x @ w1 + b1) @ w2 + b2)
         return -jnp.take_along_axis(scores, y[:, None], 1).mean()
 
-    @jax.jit
     def train(flat: Array, xs: Array, ys: Array) -> Array:
         def step(state: tuple[Array, Array], key: Array) -> tuple[tuple[Array, Array], None]:
             flat, momenta = state
@@ -51,9 +50,10 @@ def step_ms(n: int, f: int, batch: int, steps: int, hidden: int) -> float:
         (trained, _), _ = jax.lax.scan(step, (flat, jnp.zeros((n, flat.size))), jax.random.split(keys[4], steps))
         return trained
 
-    train(start, inputs, labels).block_until_ready()
+    compiled = jax.jit(train)
+    compiled(start, inputs, labels).block_until_ready()
     began = time.perf_counter()
-    train(start, inputs, labels).block_until_ready()
+    compiled(start, inputs, labels).block_until_ready()
     return (time.perf_counter() - began) / steps * 1e3
 
 
