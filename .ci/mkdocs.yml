@@ -32,7 +32,6 @@ nav:
           - docs/sweeps.md
           - docs/simulation.md
           - docs/plugins.md
-          - docs/plugin-checks.md
           - docs/graphs.md
           - docs/embedding.md
       - Your machines:
@@ -42,10 +41,9 @@ nav:
           - docs/peer-to-peer.md
           - docs/spark.md
       - Your data:
-          - docs/running.md
+          - docs/training.md
           - docs/data.md
           - docs/tables.md
-          - docs/text.md
           - docs/sources.md
           - docs/scores.md
           - docs/modes.md
@@ -89,7 +87,7 @@ nav:
       - docs/options.md
       - docs/outputs.md
       - docs/python-reference.md
-      - docs/compatibility.md
+      - docs/other-systems.md
       - docs/protocol.md
       - docs/architecture.md
       - docs/upgrading.md

@@ -50,7 +50,7 @@ class GuideExamplesTest {
     "docs/operating.md, --sites",
     "docs/privacy.md, --max-step",
     "docs/reference/sites.md, 0.0.0.0",
-    "docs/running.md, --nb-workers",
+    "docs/training.md, --nb-workers",
     "docs/schedulers.md, --f",
     "docs/scores.md, drill",
     "docs/sweeps.md, standard",

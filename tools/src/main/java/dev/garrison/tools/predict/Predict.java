@@ -40,7 +40,7 @@ public final class Predict extends ConsoleProgram {
   private static final String HEADER =
       "Applies a trained model to new examples: a run's latest checkpoint, an export, or the model in a site's home. It needs neither labels nor the training data. Several models, or those of an ensemble, vote.\n\nOptions:";
   private static final String FOOTER =
-      "\nThe output has a row per example, in order: the prediction, a probability per class, and for images the file. See docs/running.md. A vote has lead and certified in place of the probabilities, or low and high for a regression. See docs/certified.md.";
+      "\nThe output has a row per example, in order: the prediction, a probability per class, and for images the file. See docs/training.md. A vote has lead and certified in place of the probabilities, or low and high for a regression. See docs/certified.md.";
 
   private static final CommandSyntax SYNTAX =
       new CommandSyntax(
