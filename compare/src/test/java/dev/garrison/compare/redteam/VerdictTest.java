@@ -131,6 +131,16 @@ class VerdictTest {
   }
 
   @Test
+  void theShortFormHasBothRivals() throws IOException {
+    Path table = Files.writeString(folder.resolve("t.csv"), "x,y\n" + "1,a\n2,b\n".repeat(100));
+    String options =
+        " --label y --model jvm-logistic --aggregator krum --nb-workers 5 --f 1 --max-step 3 --attacks reverse";
+    String out = run("r", table + options).out();
+    assertTrue(out.contains("\n  median ") && out.contains("\n  recommended "), out);
+    assertEquals(1, out.lines().filter(line -> line.startsWith("command: ")).count(), out);
+  }
+
+  @Test
   void aRivalThatCannotRunCostsOnlyItsRow() {
     String out =
         run(
