@@ -84,7 +84,8 @@ class ReferencePagesIT {
                 .filter(option -> !known.contains(option) && !option.matches(FOREIGN)));
         unknown.add(
             Desk.all("(?<![\\w/])((?:bin|examples)/[\\w./-]*\\w)", page).stream()
-                .filter(file -> !(name.equals("docs/upgrading.md") && file.matches(REMOVED)))
+                .filter(
+                    file -> !(name.equals("docs/archive/upgrading.md") && file.matches(REMOVED)))
                 .filter(
                     file -> !file.equals("bin/java") && !Files.exists(Desk.ROOT.resolve(file))));
         unknown.add(
