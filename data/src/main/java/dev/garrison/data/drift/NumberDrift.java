@@ -10,6 +10,10 @@ import java.util.Optional;
 /**
  * Compares a column's numbers with the mean and deviation of training, in constant memory. Those
  * two are all that a schema has, so the rules allow for any skew that fits them. One thread.
+ *
+ * <p>A column is far off if over a tenth of its numbers are more than 10 deviations from the mean.
+ * It has shrunk if its mean and deviation are both below a seventh of the schema's, and its mean is
+ * over one deviation away.
  */
 public final class NumberDrift {
   /** In deviations. At most 1% of any population lies so far from its mean (Chebyshev). */

@@ -17,6 +17,10 @@ import java.util.stream.IntStream;
 
 /**
  * Checks on the rows what the {@link SourceJudge} suspects, and adds the facts. Not thread-safe.
+ *
+ * <p>Random labels of a regression are found only from 20 rows on. Another unit needs a factor of
+ * 7, or of 2 if the values hardly overlap. A jump in the errors needs 10 rows on each side. A rater
+ * is compared with other raters if 10 of its items have two other answers.
  */
 final class SourceChecks {
   /** A finding states at most this many facts. */

@@ -13,7 +13,14 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-/** Keeps a schema from the columns whose values could all change with one row. One thread. */
+/**
+ * Keeps a schema from the columns whose values could all change with one row. One thread.
+ *
+ * <p>The site's own schema may use a column that is named like row numbers, unless it has more
+ * distinct whole numbers than half the rows. A server's schema may use one if over a tenth of its
+ * cells have fractions. It may also use {@code index} or {@code idx} if half the cells repeat an
+ * earlier one, and at most three quarters exceed the cell above.
+ */
 final class PrivateColumns {
   private static final String INDEX =
       "(?i)|unnamed:[ _]\\d+.*|index(\\.\\d+|_[xy])?|idx|level_\\d|__index_level_\\d+__|_?row[ _.]?(id|no|nr|num|number|index|names?)|rn|#|\\.\\.\\.1";

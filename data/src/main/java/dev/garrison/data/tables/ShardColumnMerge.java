@@ -15,6 +15,10 @@ import java.util.stream.DoubleStream;
 /**
  * The sites' merge of one column, adapted to shards, which may be sorted by that column. An honest
  * shard may then be constant, or be the only one with a category.
+ *
+ * <p>A file floods a column if it has over 100 values that at most f files have, and twice as many
+ * values as the file with the (f+1)-th most. It must also have under 4 rows per value, unlike most
+ * files, or the column must exceed 1,000 values.
  */
 public final class ShardColumnMerge extends ColumnMerge {
   /** Any shard may bring this many values of its own. */

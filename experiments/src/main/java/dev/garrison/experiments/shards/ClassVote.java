@@ -12,7 +12,12 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 
-/** Finds the number of classes in TFRecord files, which follows from their largest label. */
+/**
+ * Finds the number of classes in TFRecord files, which follows from their largest label.
+ *
+ * <p>A file is left out if its largest label is over 4 times the (f+1)-th largest, provided that
+ * most files agree on the latter or most classes would be empty.
+ */
 final class ClassVote {
   /** Files that are sorted by class stay within this factor of the (f+1)-th largest count. */
   private static final int FACTOR = 4;

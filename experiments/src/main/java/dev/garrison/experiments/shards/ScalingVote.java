@@ -15,7 +15,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Compares the moments of the shards' numbers with each other, and with a schema. One thread. */
+/**
+ * Compares the moments of the shards' numbers with each other, and with a schema. One thread.
+ *
+ * <p>The voted mean is the median of the files' means. A file's spread is its root mean square
+ * distance from that mean, and the voted deviation is the (f+1)-th largest spread. A folder is
+ * scaled by a random sample of its rows instead, if that sample's mean is within one voted
+ * deviation, and its deviation is 1/3 to 1.5 times the voted one. A file is far off if its spread
+ * is 4 times the voted deviation, or 10 times the median spread or a given schema's deviation.
+ */
 final class ScalingVote {
   private final Vote vote;
   private final int f;

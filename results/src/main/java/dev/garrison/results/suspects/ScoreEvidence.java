@@ -7,7 +7,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
 
-/** Finds the sites that the model serves much worse than the median site. */
+/**
+ * Finds the sites that the model serves much worse than the median site.
+ *
+ * <p>Such a site has 10 times the median loss, or an accuracy that is lower by 20 points and three
+ * standard errors. Many sites or few test rows raise these limits.
+ */
 final class ScoreEvidence {
   /** About three standard errors of an accuracy on 50 examples. */
   private static final double ACCURACY_GAP = 0.2;

@@ -33,7 +33,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 
-/** Gathers a run's {@link SourceReport}. Not thread-safe. */
+/**
+ * Gathers a run's {@link SourceReport}. Not thread-safe.
+ *
+ * <p>A source with 10 held-out rows and twice the median source's RMSE is not consistent. It
+ * differs if the excess is 3 standard errors, and is otherwise not judged. An error rate needs both
+ * margins.
+ */
 public final class SourceReview {
   /** A loss of so much accuracy, or five times that share of the RMSE, is worth a warning. */
   private static final double MAX_COST = 0.03;

@@ -19,6 +19,9 @@ import org.apache.logging.log4j.LogManager;
 /**
  * Tries rates in short runs of the real trainer and defence, with and without f attackers, and
  * scores them on held-out rows. Not thread-safe.
+ *
+ * <p>The attackers run {@code resonance}, or {@code ascent} if workers keep no momentum. With
+ * balanced classes, the rows come from the workers that have the most classes.
  */
 final class RateTrial {
   /** In half as many steps, an attack has no time to upset a rate that is too high. */

@@ -9,6 +9,9 @@ import java.util.function.DoubleFunction;
  * The size of SGD's steps. The norm of the model's gradients gives a first guess, and trials
  * correct it. After a change here, run examples/recommendation/default.json. Immutable.
  *
+ * <p>The median norm g is limited to the range from 0.1 to 1. The first guess is the peak rate 3 /
+ * g, the threshold 0.2 g, and the decay g² · min(0.1, 0.002 + 12 / rows).
+ *
  * @param rate the peak learning rate
  * @param threshold the norm to which the server clips each worker's momentum; 0 if workers must
  *     clip

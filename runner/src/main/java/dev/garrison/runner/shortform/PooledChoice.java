@@ -26,6 +26,8 @@ import java.util.function.Consumer;
  * better and the user has said nothing about workers or a defence. The pooled model gets the source
  * as an input, as it would without {@code --source}, if that clearly helps.
  *
+ * <p>Clearly better means that it leads by 2 standard errors, and removes 5% of the error.
+ *
  * @param given the user's options
  * @param recommended the defence that the command has so far
  */

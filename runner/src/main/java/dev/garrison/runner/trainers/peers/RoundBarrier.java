@@ -6,7 +6,13 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.function.BooleanSupplier;
 
-/** A node's wait for its neighbours at the end of each round. One thread. */
+/**
+ * A node's wait for its neighbours at the end of each round. One thread.
+ *
+ * <p>It waits one timeout for a silent neighbour, three for one that has just connected or is
+ * itself waiting, and six if it hears nobody. After a timeout, it waits for that neighbour again
+ * only when the neighbour has completed two rounds. Each further timeout doubles that number.
+ */
 final class RoundBarrier {
   /** Least wait in the first round, in which a process still warms up. */
   private static final long WARMING = Duration.ofMinutes(1).toNanos();
