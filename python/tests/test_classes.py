@@ -88,5 +88,5 @@ def test_the_default_adds_offsets_only_where_the_loss_takes_them(last, loss, cho
     test = TensorDataset(torch.eye(3), torch.arange(3))
     model = nn.Sequential(nn.Linear(3, 3), last)
     run = simulate(model, sets * 2, loss, test=test, f=1, lr=2, batch_size=2, max_step=40)
-    assert f"--class-weights {chosen} " in capfd.readouterr().out
+    assert f"class_weights='{chosen}', " in capfd.readouterr().out
     assert run.model(torch.eye(3)).argmax(1).tolist() == [0, 1, 2]

@@ -30,7 +30,7 @@ QUICK += ["rate finder", "hf training set", "hf lookahead", "hf short epochs"]
 
 def warnings_in(caplog):
     said = (one for one in caplog.records if one.name == "garrison" and one.levelname != "INFO")
-    return [one.getMessage() for one in said if "takes any task" not in one.getMessage()]
+    return [one.getMessage() for one in said]
 
 
 def halved(weights):

@@ -13,6 +13,9 @@ from torch.nn import functional
 from torch.utils.data import TensorDataset
 
 from garrison import simulate
+from garrison._bridge.functions import Functions
+from garrison._bridge.keywords import with_keywords
+from garrison._simulations.options import with_chosen_keywords
 from garrison.torch import logit_offset, set_tensors
 
 long = pytest.mark.long
@@ -103,4 +106,6 @@ def test_the_defence_is_that_of_the_command_line(options, capfd):
     words = [f"--{name.replace('_', '-')}={value}" for name, value in given.items()]
     expected = subprocess.check_output([HOME / "bin/garrison", "train", *words], text=True)
     train(nn.Linear(2, 2), max_step=2, **options)
-    assert defence(capfd.readouterr().out) == defence(expected)
+    lines = expected.splitlines(keepends=True)
+    worded = "".join(with_keywords(with_chosen_keywords(line, Functions())) for line in lines)
+    assert defence(capfd.readouterr().out) == defence(worded)

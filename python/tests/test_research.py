@@ -250,7 +250,7 @@ def test_an_own_rule_gets_a_measured_rate_and_sees_only_real_steps(capfd):
     again.load_state_dict(model.state_dict())
     simulate(model, TEST, cross_entropy, **options)
     measured, calls[:] = len(calls), []
-    [rate] = re.findall(r"chosen: --learning-rate (\S+)", "".join(capfd.readouterr()))
+    [rate] = re.findall(r"chosen: learning_rate=([^,\s]+)", "".join(capfd.readouterr()))
     simulate(again, TEST, cross_entropy, **options, lr=rate)
     assert float(rate) > 0.01 and measured == len(calls)
     assert np.array_equal(flat(model.parameters()), flat(again.parameters()))

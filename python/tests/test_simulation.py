@@ -429,7 +429,8 @@ def test_a_run_without_a_folder_has_an_outcome_that_clears_nobody():
 def test_f_alone_selects_the_recommended_defence(capfd):
     run = simulate(net(), SETS, cross_entropy, test=TEST, f=1, attack="huge", max_step=40)
     assert run.history[-1]["accuracy"] > 0.9
-    assert "--aggregator caf --class-weights soft" in capfd.readouterr().out
+    said = capfd.readouterr().out
+    assert "aggregator='caf', class_weights='soft'" in said and " --" not in said
     stored = json.loads((run.folder / "run.json").read_text())["identity"]
     chain = [*stored["pre-aggregators"], stored["aggregator"]]
     assert ["clipping", *Rule(n=5, f=1).spec.split()] == [stage["name"] for stage in chain]

@@ -9,6 +9,7 @@ from conftest import finish, read_until, result
 from safetensors.numpy import load_file, save_file
 
 from garrison import GarrisonError, Site
+from garrison._sites.notes import note
 
 # Each vector takes two frames
 TENSORS = {
@@ -104,6 +105,24 @@ def test_a_site_that_forks_as_data_loaders_do_prints_nothing(server, start, monk
     monkeypatch.delenv("GRPC_VERBOSITY", raising=False)
     server.calls, program = [[{}, 1, 2, 3, "final"]], [sys.executable, "-Wignore", "-c"]
     assert finish(start(*program, FORKING_SITE, server.invitation, server.home)) == ""
+
+
+def test_a_healthy_federation_warns_of_nothing(federation, tmp_path, monkeypatch, caplog, capsys):
+    save_file({"w": np.zeros(1, "f4")}, tmp_path / "initial.safetensors")
+    member, servers = federation.invite("zurich"), []
+
+    def note_and_start_server(text):
+        note(text)
+        words = "--aggregator average --nb-workers 1 --max-step 2 --checkpoint-dir run"
+        servers.append(federation.listen(words))
+
+    monkeypatch.setattr("garrison._sites.network.dialler.note", note_and_start_server)
+    for round in Site(*member):
+        round.send({"w": round.tensors["w"] + 1}, 0.5)
+    [server] = servers
+    assert "warn:" not in finish(server) and not caplog.records
+    said = capsys.readouterr().err
+    assert "note: waiting for the server" in said and "note: this site takes any task" in said
 
 
 def test_a_step_that_the_only_site_sits_out_is_skipped(federation, tmp_path):

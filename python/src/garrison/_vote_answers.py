@@ -3,7 +3,6 @@
 import math
 import numbers
 import re
-import warnings
 from collections.abc import Callable, Hashable, Iterable
 from typing import Any
 
@@ -48,9 +47,6 @@ class Classes:
             self._positions[name] = position
             if position == len(self.names):
                 self.names.append(name)
-            else:
-                first = self.names[position]
-                warnings.warn(f"classes: {first!r} and {name!r} count as one class", stacklevel=3)
 
     def position(self, answer: Any) -> float:
         """Returns the position of an answer's class, or NaN if it has none."""

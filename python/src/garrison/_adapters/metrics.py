@@ -40,7 +40,6 @@ class Metrics:
         if "accuracy" in scores:
             self._is_percentage |= 1.001 < scores["accuracy"] <= 100
             if self._is_percentage:
-                self._warn_once("the accuracy exceeds 1, so it is read as a percentage")
                 scores["accuracy"] /= 100
             if math.isnan(scores["accuracy"]):
                 del scores["accuracy"]

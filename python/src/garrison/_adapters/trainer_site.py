@@ -106,7 +106,7 @@ class TrainerSite(ABC):
         rounds, steps = _total_rounds(first), first.local_steps or self._local_steps
         self.length = rounds * steps if steps else own_length
         if self.length != own_length:
-            LOG.warning("%d rounds of %d steps replace the trainer's own length", rounds, steps)
+            LOG.info("%d rounds of %d steps replace the trainer's own length", rounds, steps)
         return True
 
     def begin(self, optimization: Optimization) -> None:

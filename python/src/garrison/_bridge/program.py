@@ -1,6 +1,7 @@
 """Runs a command of `garrison` that calls this process back, through PythonCaller.java."""
 
 import os
+import re
 import signal
 import subprocess
 import sys
@@ -17,6 +18,8 @@ from garrison._errors import Diverged, GarrisonError
 _DIVERGED = 3
 # Seconds in which a run saves its state after an exception in Python
 _GRACE = 30
+# The lines of standard output that may advise an option: notes, warnings and sentences
+_PROSE = re.compile(r"(note|warn|warning): |[A-Z][a-z]* .*\.$")
 
 
 class Program:
@@ -84,7 +87,8 @@ class Program:
 
     def _out(self, pipe: IO[str]) -> None:
         with pipe:
-            for line in map(self._translate, pipe):
+            for given in map(self._translate, pipe):
+                line = with_keywords(given) if _PROSE.match(given) else given
                 self.text += line
                 print(self.shown(line), end="", flush=True)
 

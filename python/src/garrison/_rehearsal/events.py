@@ -4,8 +4,8 @@ import logging
 from pathlib import Path
 
 _PACKAGE = Path(__file__).parents[1]
-# These warnings only describe what a rehearsal has arranged
-_EXPECTED = ("%s; dialling again", "this site lies", "this site takes any task")
+# A rehearsal starts and stops the server itself
+_EXPECTED = "%s; dialling again"
 
 
 def report(folder: Path, event: str) -> None:

@@ -4,7 +4,7 @@ import json
 import re
 import shlex
 import sys
-from collections.abc import Iterable, Mapping
+from collections.abc import Container, Iterable, Mapping
 from contextlib import suppress
 from numbers import Real
 from typing import Any
@@ -99,11 +99,27 @@ def keywords(command: str, functions: Functions) -> dict[str, Any]:
             values.append(functions[word.partition(":")[2]])
         else:
             values.append(number(word))
-    if size := found.pop("experiment")[0].partition(":")[2]:
+    if size := found.pop("experiment", [""])[0].partition(":")[2]:
         found["eval_batch_size"] = [int(size)]
     if found.get("partition") == [PER_WORKER]:
         del found["partition"]
     return {name: parts[0] if len(parts) == 1 else parts or True for name, parts in found.items()}
+
+
+def with_chosen_keywords(line: str, functions: Functions) -> str:
+    """Shows the options that Garrison has chosen as arguments that can be pasted."""
+    if not line.startswith("chosen: --"):
+        return line
+    chosen = keywords(line.removeprefix("chosen: "), functions)
+    return f"chosen: {listed(chosen)}\n"
+
+
+def listed(arguments: Mapping[str, Any], variables: Container[str] = ()) -> str:
+    """The arguments as in a call. Those among `variables` stand for a variable of their name."""
+    return ", ".join(
+        f"{name}={name if name in variables else getattr(value, '__name__', repr(value))}"
+        for name, value in arguments.items()
+    )
 
 
 def with_own_names(line: str) -> str:

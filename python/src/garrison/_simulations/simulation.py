@@ -191,18 +191,13 @@ def advise(
         best.update(given)
         for name in implied:
             best.pop(name, None)
-        listed = (f"{k}={k if k in given else _named(value)}" for k, value in best.items())
-        return f"garrison.simulate(model, datasets, loss, {', '.join(listed)})\n"
+        return f"garrison.simulate(model, datasets, loss, {cli.listed(best, given)})\n"
 
     task = Task(
         model, datasets, loss, test, trigger, collate_fn, keep_tuples, model_fn, client, evaluate
     )
     _, text, *_ = _run("advise", task, options, functions, translate)
     return Advice(best or None, reports.first_table(text), text)
-
-
-def _named(value: Any) -> str:
-    return getattr(value, "__name__", repr(value))
 
 
 def _is_backdoor(attack: Any) -> bool:
@@ -276,7 +271,7 @@ def _run(
         elif not workers.exports:
             # The trained model comes back as the run's export
             words += ["--export-dir", f"{scratch}/export"]
-        program = Program(words, translate)
+        program = Program(words, lambda line: translate(cli.with_chosen_keywords(line, functions)))
         if verb == "advise":
             # The ranking is read from the text, and has the specs
             program.shown = cli.with_own_names

@@ -19,6 +19,7 @@ from garrison._sites.network.answers import Answers, notice
 from garrison._sites.network.call import Call
 from garrison._sites.network.identity import Identity
 from garrison._sites.network.session import Session
+from garrison._sites.notes import note
 from garrison._sites.results import Results
 from garrison._sites.round import Round
 from garrison._sites.storage.home import Home
@@ -192,14 +193,14 @@ class Participant:
     def _announce(self, task: Task) -> None:
         LOG.info("accepted the task: %s", "; ".join(self._describe(task)))
         if self._offer.local_attack:
-            LOG.warning("this site lies, with the attack %s", self._offer.local_attack)
+            LOG.info("this site lies, with the attack %s", self._offer.local_attack)
         if remark := self._remark(task):
             LOG.warning("%s", remark)
         allowed, planned = self._home.updates_left(), task.steps_left()
         if allowed is not None and (planned or 0) > allowed and not task.evaluate_only:
             LOG.warning("the run plans %d more steps, but max_steps leaves %d", planned, allowed)
         if not (self._home.limits.in_force() or self._home.has_budget()):
-            LOG.warning(
+            note(
                 "this site takes any task that fits its model, for any number of steps, and updates"
                 " can reveal its data; see approve and max_steps in help(garrison.Site)"
             )

@@ -100,7 +100,7 @@ class Layout:
         """Reads the frozen values, if the site has asked for them."""
         if not self.frozen_wanted:
             return
-        LOG.warning(
+        LOG.info(
             "the site's tensors lack the server's frozen weights, so it downloads those; to have"
             " another base model refused instead, give Site the PyTorch module itself"
         )

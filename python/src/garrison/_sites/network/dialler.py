@@ -13,8 +13,9 @@ from garrison._place import rehearsal_folder, rehearsal_is_over
 from garrison._sites.network import wire
 from garrison._sites.network.call import Call
 from garrison._sites.network.identity import Identity
-from garrison._sites.network.reasons import is_proxys_refusal, is_stranger, reason
+from garrison._sites.network.reasons import is_absence, is_proxys_refusal, is_stranger, reason
 from garrison._sites.network.routes import Route, routes
+from garrison._sites.notes import note
 from garrison._sites.participant import Participant, Redial, TaskRefused
 from garrison._sites.round import Round
 
@@ -69,7 +70,10 @@ class Dialler:
                 )
             if wait == _FIRST_WAIT or details != said:
                 said = details
-                LOG.warning("%s; dialling again", details)
+                if all(map(is_absence, failures)):
+                    note(f"waiting for the server at {self._address}")
+                else:
+                    LOG.warning("%s; dialling again", details)
             # Sites that lost the server together must not return together. The user's seed stays
             time.sleep(wait * random.SystemRandom().uniform(0.5, 1))
             wait = min(2 * wait, self._longest_wait)

@@ -23,6 +23,11 @@ def reason(failure: str) -> str:
     return _TIMED_OUT if timed_out else wire.printable(failure)
 
 
+def is_absence(failure: str) -> bool:
+    """Whether nobody listens there, which is normal before the server has started."""
+    return "Connection refused" in failure
+
+
 def is_proxys_refusal(failure: str) -> bool:
     return _proxy_status(failure) in _PROXY_REMEDIES
 

@@ -77,6 +77,14 @@ public final class Reasons {
     return PeerText.clean(NATIVE.matcher(text).replaceFirst(""));
   }
 
+  /**
+   * Whether a reason only says that nobody listens there. That is normal, since the programs of a
+   * run may start in any order.
+   */
+  public static boolean isAbsence(String reason) {
+    return reason.startsWith("Connection refused");
+  }
+
   private static String ofTls(String failure) {
     if (failure.contains("timed out")) {
       return "the TLS handshake timed out; the other end may be overloaded, or another program may have that port";

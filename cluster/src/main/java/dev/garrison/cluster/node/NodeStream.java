@@ -318,7 +318,6 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
     if (changed.isPresent()) {
       compute(asked.getStep(), asked.getWorkersList(), work(asked.getWork()), changed.get());
     } else {
-      LOG.warn("step {}: the parameters are not the parameter server's", asked.getStep());
       Drifted drifted = Drifted.newBuilder().setStep(asked.getStep()).build();
       outbox.send(ToServer.newBuilder().setDrifted(drifted).build());
     }

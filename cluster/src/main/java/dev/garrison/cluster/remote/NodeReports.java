@@ -2,9 +2,11 @@ package dev.garrison.cluster.remote;
 
 import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableSortedSet;
+import dev.garrison.cluster.dial.Reasons;
 import dev.garrison.cluster.dial.Route;
 import java.util.HashSet;
 import java.util.Set;
+import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -59,7 +61,7 @@ final class NodeReports {
   /** The node computes without oneDNN. */
   synchronized void fellBack() {
     if (!fellBack) {
-      LOG.warn("{}: oneDNN failed its check there, so it computes without, which is slower", node);
+      LOG.info("{}: oneDNN failed its check there, so it computes without, which is slower", node);
     }
     fellBack = true;
   }
@@ -73,12 +75,13 @@ final class NodeReports {
     if (reason.equals(REFUSED) || outage.size() >= MOST_REASONS || !outage.add(reason)) {
       return;
     }
+    Level level = Reasons.isAbsence(reason) ? Level.INFO : Level.WARN;
     if (outage.size() > 1 || !refusal.isEmpty()) {
-      LOG.warn("{}: still away: {}", node, reason);
+      LOG.log(level, "{}: still away: {}", node, reason);
     } else if (everReady) {
       LOG.warn("{}: lost{}: {}; dialling it again", node, without(), reason);
     } else {
-      LOG.warn("{}: not reached: {}; dialling it again", node, reason);
+      LOG.log(level, "{}: not reached: {}; dialling it again", node, reason);
     }
   }
 
@@ -102,7 +105,7 @@ final class NodeReports {
   /** The node's parameters differed from the server's and are sent again. */
   synchronized void drifted() {
     if (!drifted) {
-      LOG.warn(
+      LOG.info(
           "{}: its parameters had drifted, they are sent in full; from now on only counted", node);
     }
     drifted = true;

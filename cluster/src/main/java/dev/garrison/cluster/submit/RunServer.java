@@ -268,9 +268,7 @@ public final class RunServer implements AutoCloseable {
     watchers.shutdown();
     long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(farewellSeconds);
     try {
-      if (!watchers.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS)) {
-        LOG.warn("a client did not take the end of the run's output");
-      }
+      watchers.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
       // Answers to other calls may not have been delivered yet.
       server.awaitTermination(deadline - System.nanoTime(), TimeUnit.NANOSECONDS);
     } catch (InterruptedException e) {

@@ -101,7 +101,7 @@ public final class DatagramSender implements AutoCloseable {
     try {
       channel.close();
     } catch (IOException e) {
-      LOG.warn("udp: closing the socket to {}: {}", server, Reason.of(e));
+      LOG.debug("udp: closing the socket to {}: {}", server, Reason.of(e));
     }
   }
 }

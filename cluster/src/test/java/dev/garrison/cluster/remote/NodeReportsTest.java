@@ -37,12 +37,14 @@ class NodeReportsTest {
     log.addAppender(appender);
     log.setLevel(Level.WARN);
     try {
-      NodeReports reports =
-          new NodeReports(
-              new Dialler(
-                  new NodeAddress(new TaskId("workers", 0), HostAndPort.fromParts("127.0.0.1", 1)),
-                  Optional.empty()),
-              ImmutableSortedSet.of(0));
+      Dialler node =
+          new Dialler(
+              new NodeAddress(new TaskId("workers", 0), HostAndPort.fromParts("127.0.0.1", 1)),
+              Optional.empty());
+      // A node may start after its server
+      new NodeReports(node, ImmutableSortedSet.of(0)).down("Connection refused");
+      assertEquals(List.of(), lines);
+      NodeReports reports = new NodeReports(node, ImmutableSortedSet.of(0));
       List.of("no route", "no route", "wrong certificate", "no route").forEach(reports::down);
       assertEquals(
           List.of(

@@ -60,7 +60,7 @@ record ServerTask(TaskRequest task, StopSignal stop) {
     if (status != 0 || !stop.isAsked()) {
       return status;
     }
-    LOG.warn("stopped by a signal: the status is 143, so that the job does not look complete");
+    LOG.info("stopped by a signal: the status is 143, so that the job does not look complete");
     return TERMINATED;
   }
 

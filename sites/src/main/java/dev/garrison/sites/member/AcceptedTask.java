@@ -176,7 +176,7 @@ final class AcceptedTask implements AutoCloseable {
             "that model has this site's own output bias; garrison predict {} --joint uses the server's",
             dir.getParent());
       }
-      bias.describeSparedClasses(model).ifPresent(LOG::warn);
+      bias.describeSparedClasses(model).ifPresent(LOG::info);
       bias.describeCost(model).ifPresent(LOG::info);
     } catch (IOException e) {
       throw new UncheckedIOException(Reason.withFile(e), e);

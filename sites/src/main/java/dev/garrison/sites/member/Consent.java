@@ -114,7 +114,7 @@ final class Consent {
   }
 
   /** What the server can still do; empty under a budget. */
-  Optional<String> warning() {
+  Optional<String> caveat() {
     if (budget.isPresent()) {
       return Optional.empty();
     }

@@ -46,6 +46,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import org.apache.logging.log4j.Level;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -143,7 +144,7 @@ public final class SiteClient {
       SiteLog log = closer.register(new SiteLog(home.folder()));
       Consent consent = Consent.open(home, policy, options, log, closer);
       notices.accept(consent.describe());
-      consent.warning().ifPresent(LOG::warn);
+      consent.caveat().ifPresent(LOG::info);
       try {
         boolean complete =
             redial(
@@ -202,14 +203,14 @@ public final class SiteClient {
         } else if (stopped.getCount() == 0) {
           return false;
         } else {
-          warnIfNew(reason(status, stay));
+          sayIfNew(reason(status, stay));
         }
       } catch (Departure e) {
         if (e.kind() == Departure.Kind.RETURNING) {
           member.log().event(SiteLog.Event.LEFT, e.getMessage());
         } else if (!stay || e.kind() != Departure.Kind.TASK) {
           throw e;
-        } else if (warnIfNew(e.getMessage())) {
+        } else if (sayIfNew(e.getMessage())) {
           member.log().event(SiteLog.Event.REFUSED, e.getMessage());
         }
       }
@@ -222,10 +223,11 @@ public final class SiteClient {
     return false;
   }
 
-  private boolean warnIfNew(String reason) {
+  private boolean sayIfNew(String reason) {
     boolean news = served || !reason.equals(said);
     if (news) {
-      LOG.warn("{}: {}; dialling again", server(), reason);
+      boolean isNormal = Reasons.isAbsence(reason) || reason.equals("the task has changed");
+      LOG.log(isNormal ? Level.INFO : Level.WARN, "{}: {}; dialling again", server(), reason);
     }
     said = reason;
     return news;

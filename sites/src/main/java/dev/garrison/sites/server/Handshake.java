@@ -225,7 +225,7 @@ final class Handshake {
           "sends its momentum without the look-ahead, which weakens the defence; upgrade it to Garrison 0.8.0 or later");
     }
     if (joined.getKernelFallback() && fallenBack.add("site " + member.name())) {
-      log.warn(member, "oneDNN failed its check there, so it computes without, which is slower");
+      log.info(member, "oneDNN failed its check there, so it computes without, which is slower");
     }
     return Optional.empty();
   }

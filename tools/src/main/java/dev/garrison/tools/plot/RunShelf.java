@@ -93,7 +93,7 @@ final class RunShelf {
         byDraw.put(draw, run);
       }
       if (other != null) {
-        LOG.warn(
+        LOG.info(
             "{}: the same run as {}; the longer one is drawn",
             request.folders().get(run),
             request.folders().get(other));

@@ -40,7 +40,6 @@ record VoteClasses(List<String> names, boolean inferred) {
 
   /** Takes the user's list, in which the first spelling of a class names it. */
   static VoteClasses listed(List<String> names) {
-    warnOfMerged("--classes", names);
     List<String> distinct =
         groups(names, ClassNames::key).stream().map(group -> group.get(0)).toList();
     if (distinct.size() < 2) {
@@ -108,12 +107,11 @@ record VoteClasses(List<String> names, boolean inferred) {
     }
   }
 
-  /** Warns of a model with two spellings of a class, and of models that share no class. */
+  /** Warns of models that share no class. */
   void warnOfMismatches(List<Ballot> ballots) {
     if (!inferred) {
       return;
     }
-    ballots.forEach(ballot -> warnOfMerged(ballot.model(), ballot.claims().classes()));
     Set<String> counted = keys(names);
     List<Set<String>> own =
         ballots.stream().map(ballot -> keys(ballot.claims().classes())).toList();
@@ -130,13 +128,6 @@ record VoteClasses(List<String> names, boolean inferred) {
         }
       }
     }
-  }
-
-  private static void warnOfMerged(String source, List<String> names) {
-    groups(names, ClassNames::key).stream()
-        .filter(group -> group.size() > 1)
-        .findFirst()
-        .ifPresent(group -> LOG.warn("{}: {} count as one class", source, quoted(group)));
   }
 
   /** Returns the vote, as {@link Plurality} takes it, for each of a model's own classes. */

@@ -80,7 +80,7 @@ final class RuleReplay {
               " + ", Iterables.concat(options.all(Flags.PRE_AGGREGATORS.name()), List.of(rule)));
       defences.put(name, defence);
       if (defence.pipeline() instanceof Pipeline all && !all.keepsRowsApart(defence.cohort().n())) {
-        System.err.printf("warn: %s merges rows, so no worker counts as excluded%n", name);
+        System.err.printf("note: %s merges rows, so no worker counts as excluded%n", name);
       }
       if (files.size() < files.lastKey()) {
         // A gap in the record falsifies undeclared state, as a resume does.

@@ -125,7 +125,7 @@ final class StudyRun {
     if (finished) {
       removeCheckpoints();
     } else {
-      LOG.warn(
+      LOG.info(
           "stopped after epoch {} of {}: the same command resumes from there",
           recorder.epoch(),
           request.study().epochs());

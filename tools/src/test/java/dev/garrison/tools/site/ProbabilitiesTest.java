@@ -238,6 +238,9 @@ class ProbabilitiesTest extends SiteCommands {
     List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
     train(options + served() + " --export-dir @export");
     assertComplete(sites);
+    // The federation is healthy, although its sites start first and have no limits
+    assertFalse(printed.err().contains("warn: "), printed::err);
+    assertTrue(printed.err().contains("this site accepts any task"), printed::err);
 
     List<String> joint = predictions("@export");
     List<String> own = predictions("@c-home");

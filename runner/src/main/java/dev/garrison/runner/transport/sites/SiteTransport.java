@@ -171,7 +171,7 @@ public final class SiteTransport implements Transport {
           "a regression has no AUC or balanced accuracy; leave it out");
     }
     if (!config.population().trusted().isEmpty()) {
-      LOG.warn("--trusted-workers names seats: whoever takes one of them is trusted");
+      LOG.info("--trusted-workers names seats: whoever takes one of them is trusted");
     }
     try {
       pool =
