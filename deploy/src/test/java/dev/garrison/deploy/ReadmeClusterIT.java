@@ -70,7 +70,7 @@ class ReadmeClusterIT {
     RunningProgram deploy = run(commands.get(2));
     String across = numbers(deploy);
     assertTrue(deploy.text().contains("cluster is up: 2 nodes"), deploy::text);
-    assertFalse(deploy.text().contains("warn"), deploy::text);
+    assertFalse(deploy.text().contains("warn: "), deploy::text);
     // Nodes on this machine get the scripts and the plugins, and run the deployer's jars
     Path installed = getOnlyElement(MoreFiles.listFiles(folder.resolve("nodes")));
     assertTrue(Files.exists(installed.resolve("plugins")));

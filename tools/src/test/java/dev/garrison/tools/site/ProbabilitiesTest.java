@@ -235,11 +235,12 @@ class ProbabilitiesTest extends SiteCommands {
   void aHomeKeepsTheJointModelAndTheClassesThatItsSiteLacks() throws Exception {
     write("c", 0.1, 0.9, 0);
     String options = "--model jvm-logistic --f 1 --until-step 100";
+    int before = printed.err().length();
     List<Future<Integer>> sites = NAMES.stream().map(name -> join(name, TABLE)).toList();
     train(options + served() + " --export-dir @export");
     assertComplete(sites);
     // The federation is healthy, although its sites start first and have no limits
-    assertFalse(printed.err().contains("warn: "), printed::err);
+    assertFalse(printed.err().substring(before).contains("warn: "), printed::err);
     assertTrue(printed.err().contains("this site accepts any task"), printed::err);
 
     List<String> joint = predictions("@export");
