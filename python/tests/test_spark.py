@@ -81,7 +81,7 @@ def test_a_pipeline_learns_despite_a_liar_and_names_it(pipeline, new):
     assert model.outcome.step == 100
     assert "</html>" in model.report
     assert any("note looks like an identifier" in warning for warning in model.warnings)
-    assert sum("in a part of the table, missing cells" in one for one in model.warnings) == 1
+    assert not any("missing cells" in warning for warning in model.warnings)
 
 
 def test_the_defence_is_that_of_the_command_line(saved):

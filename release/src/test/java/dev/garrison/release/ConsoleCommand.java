@@ -48,6 +48,14 @@ record ConsoleCommand(String line, String shown, boolean isShortened) {
     }
   }
 
+  /** Also checks that training warns of nothing. The verdict on a model is no such warning. */
+  void checkWithoutWarnings(Outcome outcome) {
+    check(outcome);
+    if (line.matches("(bin/)?garrison train .*")) {
+      assertFalse(outcome.err().contains("warn: "), line + "\n" + outcome.err());
+    }
+  }
+
   private void assertShown(String printed) {
     String pattern =
         shown

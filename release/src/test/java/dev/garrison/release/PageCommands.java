@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -49,17 +50,26 @@ record PageCommands(Map<String, String> sources, List<ConsoleCommand> commands) 
    * @param environment changes the shell of each command
    */
   void run(Path folder, Consumer<ProcessBuilder> environment) throws Exception {
+    run(folder, environment, ConsoleCommand::check);
+  }
+
+  /** Does the same with another check of each command's outcome. */
+  void run(
+      Path folder, Consumer<ProcessBuilder> environment, BiConsumer<ConsoleCommand, Outcome> check)
+      throws Exception {
     provideFiles(folder);
     if (script().contains("127.0.0.1:")) {
       synchronized (PORTS) {
-        runCommands(folder, environment);
+        runCommands(folder, environment, check);
       }
     } else {
-      runCommands(folder, environment);
+      runCommands(folder, environment, check);
     }
   }
 
-  private void runCommands(Path folder, Consumer<ProcessBuilder> environment) throws Exception {
+  private void runCommands(
+      Path folder, Consumer<ProcessBuilder> environment, BiConsumer<ConsoleCommand, Outcome> check)
+      throws Exception {
     List<Process> background = new ArrayList<>();
     try {
       for (ConsoleCommand command : commands) {
@@ -70,7 +80,7 @@ record PageCommands(Map<String, String> sources, List<ConsoleCommand> commands) 
         if (command.runsInBackground()) {
           background.add(shell.redirectErrorStream(true).redirectOutput(Redirect.DISCARD).start());
         } else {
-          command.check(Outcome.of(shell));
+          check.accept(command, Outcome.of(shell));
         }
       }
     } finally {

@@ -65,7 +65,15 @@ class PagesAsWrittenIT {
           CommandSelection.select(
               written.commands(), command -> true, PagesAsWrittenIT::comparesRunsWithoutAFigure);
       PageCommands page = new PageCommands(written.sources(), commands);
-      tests.add(start(name, work -> page.run(work, archives::addTo)));
+      boolean isFirst = Set.of("README.md", "docs/tutorial.md").contains(name);
+      tests.add(
+          start(
+              name,
+              work ->
+                  page.run(
+                      work,
+                      archives::addTo,
+                      isFirst ? ConsoleCommand::checkWithoutWarnings : ConsoleCommand::check)));
     }
     return tests;
   }

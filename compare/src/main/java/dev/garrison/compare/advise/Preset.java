@@ -155,7 +155,7 @@ final class Preset {
     ClassShares shares = ClassShares.of(experiment.train());
     System.err.printf(
         Locale.ROOT,
-        "warn: the classes are imbalanced: the rarest has %.2g%% of the examples, and a constant answer is %.1f%% accurate; ranking by %s%n",
+        "info: the classes are imbalanced: the rarest has %.2g%% of the examples, and a constant answer is %.1f%% accurate; ranking by %s%n",
         100 * shares.share(shares.rarest().orElseThrow()),
         100 * shares.share(shares.commonest().orElseThrow()),
         metric);

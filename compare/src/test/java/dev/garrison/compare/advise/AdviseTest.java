@@ -120,7 +120,7 @@ class AdviseTest {
   @Test
   void imbalancedDataGetACommandThatFindsTheRareClass(@TempDir Path folder) throws IOException {
     Outcome advice = advise(0, rare(folder));
-    assertTrue(advice.err().contains("warn: the classes are imbalanced"), advice.err());
+    assertTrue(advice.err().contains("info: the classes are imbalanced"), advice.err());
     assertTrue(
         advice.out().contains("Ranked by balanced-accuracy; a constant answer scores 50.0."),
         advice.out());

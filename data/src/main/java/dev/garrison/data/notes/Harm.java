@@ -10,8 +10,6 @@ public enum Harm {
   INFLATED_SCORES,
   /** Cells may be read as something that they do not mean. */
   MISREAD,
-  /** The reader has handled the finding in a way that usually suits. */
-  MINOR,
-  /** The note is information, and not a warning. */
+  /** The reader has handled the finding, so the note is information and not a warning. */
   NONE
 }

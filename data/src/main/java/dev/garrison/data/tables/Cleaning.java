@@ -59,16 +59,21 @@ final class Cleaning {
         keepsTotals
             ? Optional.empty()
             : Subtotals.find(new TableReview(options, fields, Optional.empty(), notes).raw(rows));
-    if (totals.isPresent() && droppable && options.comparesRows()) {
+    if (totals.isEmpty()) {
+      return this;
+    }
+    BitSet found = totals.get().rows();
+    if (found.get(rows.size() - 1)) {
+      file.totalsWarning().ifPresent(notes::withdraw);
+    }
+    if (droppable && options.comparesRows()) {
       TotalLines.tell(totals.get(), notes);
-      if (totals.get().rows().get(rows.size() - 1)) {
-        file.totalsWarning().ifPresent(notes::withdraw);
-      }
-      leaveOut(totals.get().rows());
-    } else if (totals.isPresent()) {
+      leaveOut(found);
+    } else {
       notes.doubt(
           totals.get().text()
               + ", which distorts the model and its scores; delete such totals and subtotals");
+      found.stream().forEach(row -> notes.findings().addTotal(rows.lines().get(row)));
     }
     return this;
   }

@@ -11,7 +11,9 @@ import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,6 +23,7 @@ import java.util.Set;
 final class ColumnMisfits {
   private final Map<String, String> farOff = new LinkedHashMap<>();
   private final ListMultimap<Notes, TableNote> warnings = LinkedListMultimap.create();
+  private final Set<String> unscaled = new LinkedHashSet<>();
 
   /** Adds the findings about the labelled rows of one file. */
   void add(Schema schema, SchemaAnnotations annotations, Fields fields, Rows rows, Notes notes) {
@@ -39,6 +42,28 @@ final class ColumnMisfits {
     }
     scales.forEach((name, how) -> warnings.put(notes, InputDrift.warning(name, how)));
     drift.changed().forEach((name, how) -> warnings.put(notes, InputDrift.warning(name, how)));
+    findUnscaled(((TableInputs) schema.inputs()).columns(), rows);
+  }
+
+  /** A mean of 0 and a deviation of 1 suit small numbers, so only large ones count. */
+  private void findUnscaled(List<Column> columns, Rows rows) {
+    for (int k = 0; k < columns.size(); k++) {
+      if (columns.get(k) instanceof Column.Numeric numeric
+          && numeric.scaling().equals(Scaling.NONE)
+          && Arrays.stream(rows.present(k)).anyMatch(x -> Math.abs(x) > PredictionAdvice.FAR)) {
+        unscaled.add(numeric.name());
+      }
+    }
+  }
+
+  /** Warns of large numbers that the schema leaves as they are, unless the request wants that. */
+  void warnOfUnscaled(TableRequest request) {
+    if (request.scale() && !unscaled.isEmpty()) {
+      new Notes(request.file())
+          .warn(
+              "the schema does not scale the large numbers in %s, which may spoil the training; give them a mean and a deviation there, as garrison site merge does, or say scale:false"
+                  .formatted(Notes.some(List.copyOf(unscaled))));
+    }
   }
 
   /** A sentence for each column that stops a site, by its name. */

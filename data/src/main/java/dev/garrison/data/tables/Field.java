@@ -276,14 +276,12 @@ final class Field {
       return Double.NaN;
     }
     unknown--;
-    notes.add(
-        TableNote.ofColumn(
-            Harm.MINOR,
-            name,
-            "%s: %s is read as the class %s, which differs only by a final point",
-            this,
-            Notes.quoted(cell),
-            Notes.quoted(vocabulary.words().get(number))));
+    notes.infoOnColumn(
+        name,
+        "%s: %s is read as the class %s, which differs only by a final point",
+        this,
+        Notes.quoted(cell),
+        Notes.quoted(vocabulary.words().get(number)));
     return number;
   }
 

@@ -117,7 +117,7 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
   /** Says which cells were filled in, and which were unknown. */
   void tell(Notes notes, boolean filled) {
     if (filled && !gaps().isEmpty()) {
-      notes.add(TableNote.of(Harm.MINOR, "missing cells are filled in: %s", gaps()));
+      notes.add(TableNote.of(Harm.NONE, "missing cells are filled in: %s", gaps()));
     }
     all.forEach(field -> field.tellUnknown(notes));
   }

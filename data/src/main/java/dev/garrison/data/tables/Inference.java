@@ -505,13 +505,8 @@ final class Inference {
               if ((first == label || second == label) && !file.format().literal()) {
                 throw notes.refusal("%s; rename one, or say drop:%d".formatted(twice, input));
               }
-              notes.add(
-                  TableNote.ofColumn(
-                      Harm.MINOR,
-                      names.get(second),
-                      "%s; the second is called %s",
-                      twice,
-                      names.get(second)));
+              notes.infoOnColumn(
+                  names.get(second), "%s; the second is called %s", twice, names.get(second));
             });
   }
 

@@ -105,7 +105,7 @@ final class Notes {
   void add(TableNote note) {
     boolean fits =
         countsByColumn.count(note.column()) < MOST || note.harm() == Harm.INFLATED_SCORES;
-    TableNote kept = fits ? note : TableNote.of(Harm.MINOR, "further notes are not shown");
+    TableNote kept = fits ? note : TableNote.of(note.harm(), "further notes are not shown");
     if (said.add(about(kept.text()))) {
       countsByColumn.add(note.column());
       findings.add(kept);

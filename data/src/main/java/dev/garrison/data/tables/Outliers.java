@@ -56,9 +56,13 @@ final class Outliers {
                   far.cardinality() > 1 ? " (" + far.cardinality() + " such cells)" : "");
       int column = k;
       Set<Double> placeholders = notes.findings().placeholders(field.name());
-      // A placeholder has its own warning, with a better remedy.
+      // A placeholder or a total has its own warning, with a better remedy.
       boolean explained =
-          far.stream().allMatch(row -> placeholders.contains(rows.values().get(row)[column]));
+          far.stream()
+              .allMatch(
+                  row ->
+                      placeholders.contains(rows.values().get(row)[column])
+                          || notes.findings().isTotal(rows.lines().get(row)));
       far.or(dropped);
       if (droppable.test(field) && canSpare(far, rows, fields)) {
         dropped = far;

@@ -15,7 +15,7 @@ import java.util.Map;
 /** Warns of new examples that can be read, but whose predictions would mislead. One thread. */
 final class PredictionAdvice {
   /** In deviations from the training mean. */
-  private static final int FAR = 20;
+  static final int FAR = 20;
 
   /** Fewer rows say nothing about the scale of their column. */
   private static final int FEWEST_ROWS = 5;

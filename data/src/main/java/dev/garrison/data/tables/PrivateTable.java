@@ -187,14 +187,12 @@ public final class PrivateTable {
 
   /** The usable rows. */
   public Table table() {
-    Table table =
-        new Table(
-            schema,
-            rows.examples(train, annotations),
-            testRows.examples(test, annotations),
-            notes.all());
-    SiteTable.warnOfUnscaled(table, request);
-    return table;
+    misfits.warnOfUnscaled(request);
+    return new Table(
+        schema,
+        rows.examples(train, annotations),
+        testRows.examples(test, annotations),
+        notes.all());
   }
 
   /** The units among the training examples of {@link #table}. */

@@ -5,7 +5,6 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.math.DoubleMath;
 import com.google.common.math.Stats;
-import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.schema.Column;
@@ -79,12 +78,14 @@ final class SchemaFit {
         IntStream.range(0, inputs).mapToObj(this::column).collect(toImmutableList());
     notes.refuseIfAny(problems);
     if (!constants.isEmpty()) {
-      notes.warn(
-          "columns that are constant in the training rows "
-              + (dropsConstants
-                  ? "are left out, whatever they hold later: "
-                  : "spoil predictions for other values, so leave them out with drop: ")
-              + Notes.some(constants));
+      String subject = "columns that are constant in the training rows ";
+      String names = Notes.some(constants);
+      if (dropsConstants) {
+        notes.info(subject + "are left out, whatever they hold later: " + names);
+      } else {
+        notes.warn(
+            subject + "spoil predictions for other values, so leave them out with drop: " + names);
+      }
     }
     long width = columns.stream().mapToLong(Column::width).sum();
     if (width == 0) {
@@ -233,13 +234,11 @@ final class SchemaFit {
       }
     }
     if (unseen.isPresent()) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.MINOR,
-              field.name(),
-              "%s: test rows have words that no training row has, such as %s; they count as none",
-              field,
-              Notes.quoted(unseen.get())));
+      notes.infoOnColumn(
+          field.name(),
+          "%s: test rows have words that no training row has, such as %s; they count as none",
+          field,
+          Notes.quoted(unseen.get()));
     }
   }
 

@@ -5,10 +5,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
-import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
-import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
@@ -66,7 +63,7 @@ public final class SiteTable {
         throw new UserException(problem.get());
       }
       problem.ifPresent(LOG::warn);
-      warnOfUnscaled(table, request);
+      site.loader.misfits().warnOfUnscaled(request);
       if (site.memory.isPresent()) {
         site.memory.get().save();
       }
@@ -148,20 +145,6 @@ public final class SiteTable {
     }
   }
 
-  static void warnOfUnscaled(Table table, TableRequest request) {
-    List<Column> numbers =
-        ((TableInputs) table.schema().inputs())
-            .columns().stream().filter(Column.Numeric.class::isInstance).toList();
-    if (request.scale()
-        && !numbers.isEmpty()
-        && numbers.stream()
-            .allMatch(column -> ((Column.Numeric) column).scaling().equals(Scaling.NONE))) {
-      new Notes(request.file())
-          .warn(
-              "the schema has no means and deviations, so units cannot be checked and large numbers may spoil the training; garrison site merge makes a schema with them, and scale:false says that none are wanted");
-    }
-  }
-
   private static Set<String> columns(String list, Schema schema, Notes notes) {
     List<String> all =
         Stream.concat(
@@ -178,12 +161,8 @@ public final class SiteTable {
           .ifPresentOrElse(
               found::add,
               () ->
-                  notes.add(
-                      TableNote.ofColumn(
-                          Harm.MINOR,
-                          name,
-                          "accept:%s is ignored, since the schema has no such column",
-                          name)));
+                  notes.infoOnColumn(
+                      name, "accept:%s is ignored, since the schema has no such column", name));
     }
     notes.release();
     return found;

@@ -12,6 +12,7 @@ import dev.garrison.data.notes.TableNote;
 import dev.garrison.experiments.Dataset;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,6 +47,7 @@ public final class TableFindings {
   private final List<TableNote> notes = new ArrayList<>();
   private final Map<String, String> leftOut = new LinkedHashMap<>();
   private final SetMultimap<String, Double> placeholders = HashMultimap.create();
+  private final Set<Long> totals = new HashSet<>();
   private final Set<String> prose = new LinkedHashSet<>();
   private final LeakReview review = new LeakReview();
   private final Map<SharedChoice, Integer> margins = new EnumMap<>(SharedChoice.class);
@@ -180,6 +182,15 @@ public final class TableFindings {
   /** Returns the numbers, like -9999, that seem to mark a column's missing cells. */
   Set<Double> placeholders(String column) {
     return Set.copyOf(placeholders.get(column));
+  }
+
+  void addTotal(long line) {
+    totals.add(line);
+  }
+
+  /** Returns whether a line holds totals that stay among the rows. */
+  boolean isTotal(long line) {
+    return totals.contains(line);
   }
 
   void leaveOut(String column, String reason) {

@@ -198,7 +198,7 @@ final class TableLoader {
           .mapping()
           .ifPresent(
               path ->
-                  notes.warn(
+                  notes.info(
                       "to predict from a file like this one, give garrison predict --table "
                           + Notes.argument("mapping", path.toString())));
       file.warnOfUnusedValues();

@@ -77,7 +77,7 @@ final class CompressedRecords {
         };
     try {
       if (!copy.equals(file) && !unpacked.contentEquals(MoreFiles.asByteSource(copy))) {
-        LOG.warn("{}: its unpacked copy {} is damaged, and is made again", file, copy);
+        LOG.info("{}: its unpacked copy {} is damaged, and is made again", file, copy);
         unpack(file, copy);
       }
       return copy;

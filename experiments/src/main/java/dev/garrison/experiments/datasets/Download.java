@@ -103,7 +103,7 @@ final class Download {
             || Thread.currentThread().isInterrupted()) {
           throw e;
         }
-        logger.warn("{}: {}; asking for the rest", source, Reason.of(e));
+        logger.info("{}: {}; asking for the rest", source, Reason.of(e));
       }
     }
   }

@@ -141,7 +141,7 @@ final class ImageEncoder implements AutoCloseable {
     boolean fixed = image.resize() == ImageInputs.Resize.NONE;
     boolean fits = height == image.height() && width == image.width();
     if (fixed && !fits && !warned.getAndSet(true)) {
-      LOG.warn(
+      LOG.info(
           "the model was trained on images of {}x{}; others, like one of {}x{}, are scaled and cropped to that",
           image.width(),
           image.height(),

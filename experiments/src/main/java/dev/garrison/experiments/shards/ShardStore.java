@@ -135,7 +135,7 @@ final class ShardStore {
       throw stopped;
     } catch (IOException e) {
       LogManager.getLogger()
-          .warn(
+          .info(
               "shard {}: its decoded copy {} is damaged ({}), and is made again",
               shard.source(),
               rows.path(),

@@ -3,6 +3,7 @@ package dev.garrison.experiments.sites;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.garrison.data.tables.LoggedWarnings;
 import dev.garrison.data.tables.TableReader;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -57,6 +58,27 @@ class SiteColumnsTest extends SiteTables {
     assertEquals(500, size(data(file).readAtSite(schema, dir)));
     Path percent = table("p.csv", "dialysis,ill", 50, k -> k < 25 ? "100,yes" : "0,no");
     assertRefused("far off", () -> data(percent).readAtSite(schema, dir));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0.02, scale:true, 0", "1000, scale:true, 1", "1000, scale:false, 0"})
+  void aMeanOf0AndADeviationOf1GetAWarningOnlyBesideLargeNumbers(
+      double factor, String argument, int warnings) throws IOException {
+    Path schema =
+        write(
+            "standard.json",
+            """
+        {format: 1, inputs: table, missing: mean,
+         columns: [{name: age, kind: number, mean: 0, deviation: 1}],
+         label: {name: ill, kind: class, classes: [no, yes]}}""");
+    Path file = table("t.csv", "age,ill", 50, k -> age(k * k) * factor + ",yes");
+    try (LoggedWarnings log = new LoggedWarnings()) {
+      data(file, argument).readAtSite(schema, dir);
+      assertEquals(
+          warnings,
+          log.lines().stream().filter(line -> line.contains("does not scale")).count(),
+          log.lines()::toString);
+    }
   }
 
   @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Sets;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.data.tables.LoggedWarnings;
 import dev.garrison.data.tables.SummaryMerge;
 import dev.garrison.data.tables.TableCache;
 import dev.garrison.data.tables.TableReader;
@@ -236,6 +237,20 @@ class TableFindingsTest extends SiteTables {
     CsvTable table = learn(shops(), "isolated:true");
     assertEquals(304, all(table.split()).size());
     assertSaysOnce("delete such totals", table);
+  }
+
+  @Test
+  void aRowOfTotalsThatStaysGetsOneWarning() throws IOException {
+    int[] costs = random.ints(200, 0, 9000).toArray();
+    String total = "Total," + IntStream.of(costs).sum();
+    Path file =
+        table(
+            "summed.csv", "region,cost", 201, k -> k < 200 ? "r" + k % 5 + "," + costs[k] : total);
+    try (LoggedWarnings log = new LoggedWarnings()) {
+      learn(file, "isolated:true");
+      assertEquals(1, log.lines().size(), log.lines()::toString);
+      assertTrue(log.lines().get(0).contains("line 202 holds the sums"), log.lines()::toString);
+    }
   }
 
   /** Every seventh temperature is -999, and every fiftieth load 9999. */

@@ -155,7 +155,10 @@ final class SourceProtection {
 
   /** Returns a line if the run protects less than {@code --source} suggests. */
   Optional<String> warning() {
-    if (obstacle().isPresent()) {
+    if (PooledTraining.isUsedBy(parts.config().experiment())) {
+      // That is a choice and no mistake, and the statement says what it costs
+      return Optional.empty();
+    } else if (obstacle().isPresent()) {
       return Optional.of(statement());
     } else if (spoiltWorkers() > f) {
       return Optional.of(

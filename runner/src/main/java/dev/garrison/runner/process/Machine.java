@@ -108,7 +108,7 @@ public final class Machine {
         new ProcessBuilder(vmStat.toString()).redirectErrorStream(true).start().getInputStream()) {
       return parseVmStat(new String(output.readAllBytes(), UTF_8));
     } catch (IOException e) {
-      LogManager.getLogger().warn("only free memory counts as available: {}", e.getMessage());
+      LogManager.getLogger().info("only free memory counts as available: {}", e.getMessage());
       return OptionalLong.empty();
     }
   }

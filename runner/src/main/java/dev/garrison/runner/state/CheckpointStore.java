@@ -159,7 +159,7 @@ public final class CheckpointStore {
         list().stream().filter(name -> name.step() == step).reduce((one, later) -> later);
     Optional<Checkpoint> checkpoint = newest.flatMap(this::read);
     if (checkpoint.isEmpty() && newest.filter(name -> Files.exists(name.index(folder))).isEmpty()) {
-      LOG.warn("the checkpoint of step {} was removed before it was read", step);
+      LOG.info("the checkpoint of step {} was removed before it was read", step);
     }
     return checkpoint;
   }

@@ -31,7 +31,7 @@ import org.apache.logging.log4j.LogManager;
 
 /**
  * Spells out what releases up to 0.8.0 chose for a table without recording it: another encoding,
- * categories for a column with an unreadable cell, or the literal reading.
+ * categories for a column of keys or with an unreadable cell, or the literal reading.
  */
 public final class StoredTable {
   /** The arguments that may be added. They change nothing that the data's fingerprint misses. */
@@ -54,16 +54,24 @@ public final class StoredTable {
     if (!stored.isOneOf(Csv.class) || table.args().containsKey("schema") || !Files.exists(schema)) {
       return table;
     }
-    if (fingerprint(registry, stored, table).isPresent()) {
+    JsonElement examples = run.identity().get("data");
+    Optional<JsonElement> today = fingerprint(registry, stored, table);
+    if (today.isPresent() && today.get().equals(examples)) {
       return table;
+    }
+    PluginSpec words = withCategories(table, Schema.read(schema));
+    if (today.isPresent()) {
+      // Either the table has changed, or the run has learnt from a column of keys
+      boolean same =
+          fingerprint(registry, stored, words).filter(found -> found.equals(examples)).isPresent();
+      return same ? words : table;
     }
     PluginSpec literal = table.set("reading", "literal");
     if (fingerprint(registry, stored, literal)
-        .filter(found -> found.equals(run.identity().get("data")))
+        .filter(found -> found.equals(examples))
         .isPresent()) {
       return literal;
     }
-    PluginSpec words = withCategories(table, Schema.read(schema));
     // Under a schema no outliers are left out, so it comes last.
     for (PluginSpec candidate : List.of(words, table.set("schema", schema.toString()))) {
       if (fingerprint(registry, stored, candidate).isPresent()) {

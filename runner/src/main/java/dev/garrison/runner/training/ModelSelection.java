@@ -70,7 +70,7 @@ final class ModelSelection {
       Parameters model = parameters.get();
       if (best.isPresent() && !best.get().fits(model)) {
         LogManager.getLogger()
-            .warn(
+            .info(
                 "step {}: tensors were unfrozen, so the choice of the best model begins anew",
                 step);
         best = Optional.empty();

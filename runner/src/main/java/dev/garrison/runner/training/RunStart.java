@@ -61,7 +61,7 @@ final class RunStart {
    */
   static Optional<String> recorded(Checkpoint checkpoint, RunConfig config) {
     if (config.options().has(InitialWeights.OPTION)) {
-      LOG.warn(
+      LOG.info(
           "--init-from is ignored: the run resumes from its own checkpoint of step {}",
           checkpoint.step());
     }

@@ -43,7 +43,7 @@ final class NodeEvaluator implements Evaluator {
         return result.get();
       }
       failed = true;
-      LOG.warn("step {} was not evaluated on its node; evaluating here from now on", step);
+      LOG.info("step {} was not evaluated on its node; evaluating here from now on", step);
     }
     return here.evaluate(step, parameters);
   }

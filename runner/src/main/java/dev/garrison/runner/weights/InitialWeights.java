@@ -98,10 +98,10 @@ public final class InitialWeights {
    */
   private void compare(Schema before, Experiment experiment) {
     SchemaChanges changes = new SchemaChanges(before, experiment.schema());
-    if (changes.lines().isEmpty()) {
+    if (!changes.reach(SchemaChanges.Harm.SLIGHT)) {
       return;
     }
-    String all = String.join("; ", changes.lines());
+    String all = changes.beyondDrift();
     boolean tables =
         before.inputs() instanceof TableInputs
             && experiment.schema().inputs() instanceof TableInputs;

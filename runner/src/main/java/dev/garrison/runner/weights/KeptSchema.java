@@ -204,7 +204,7 @@ public final class KeptSchema {
           file);
       return readAsModel(file);
     }
-    LOG.warn("--init-from: columns that do not fit the model's scale are rescaled: {}", columns);
+    LOG.info("--init-from: columns that do not fit the model's scale are rescaled: {}", columns);
     if (sendsNoFile) {
       // Nodes cannot get a new schema, but they learn the table's own by themselves
       return own;
@@ -251,10 +251,7 @@ public final class KeptSchema {
         "the model %skeeps its schema, %s"
             .formatted(file.equals(source) ? "" : "otherwise ", source);
     if (changes.reach(SchemaChanges.Harm.SLIGHT)) {
-      LOG.warn(
-          "{}, and ignores how that of these data differs: {}",
-          keeps,
-          String.join("; ", changes.lines()));
+      LOG.warn("{}, and ignores how that of these data differs: {}", keeps, changes.beyondDrift());
     } else {
       LOG.info(keeps);
     }

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** The differences between a model's schema and that of new data, the most harmful first. */
@@ -165,6 +166,14 @@ public final class SchemaChanges {
   /** A line for each difference. */
   public List<String> lines() {
     return changes.stream().map(Change::text).toList();
+  }
+
+  /** The differences in one line, without the small ones that any added row makes. */
+  String beyondDrift() {
+    return changes.stream()
+        .filter(change -> change.harm() != Harm.DRIFT)
+        .map(Change::text)
+        .collect(Collectors.joining("; "));
   }
 
   /** Whether a model's weights would lose their meaning. */

@@ -2,6 +2,7 @@ package dev.garrison.tools.upgrade;
 
 import static dev.garrison.tools.upgrade.StoredFolder.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -54,6 +55,7 @@ class StoredTablesTest {
         "14c95fac/windows",
         "14c95fac/dates-as-words",
         "14c95fac/short-words",
+        "14c95fac/contacts",
         "14c95fac/literal",
         "14c95fac/text",
         "14c95fac/sharded",
@@ -131,6 +133,13 @@ class StoredTablesTest {
       stored.again(0);
       assertEquals(4, SavedRun.read(stored.dir()).json().get("first-step").getAsInt(), name);
     }
+  }
+
+  @Test
+  void aRunThatLearntFromAddressesResumesWithOneReadingOfItsTable() throws IOException {
+    String said = StoredFolder.copy("14c95fac/contacts", folder).again(0).err();
+    assertEquals(1, said.lines().filter(line -> line.contains(" test rows; ")).count(), said);
+    assertFalse(said.contains("keeps its schema") || said.contains("is left out"), said);
   }
 
   @Test

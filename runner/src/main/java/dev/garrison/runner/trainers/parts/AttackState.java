@@ -30,7 +30,7 @@ public final class AttackState {
       if (!withChanges) {
         throw e;
       }
-      LOG.warn("{}: starts afresh, since it has changed ({})", name, e.getMessage());
+      LOG.info("{}: starts afresh, since it has changed ({})", name, e.getMessage());
     }
   }
 }

@@ -48,7 +48,7 @@ final class PrivacyConditions {
       checkShards(
           assignments.get(), Flags.PRIVACY.get(config.options()).rate(), experiment.batchSize());
     } else if (experiment instanceof Federated sites && sites.serverData().isEmpty()) {
-      LOG.warn(
+      LOG.info(
           "--privacy: sites send no loss or score, so this run has none{}",
           sites.recipe().isPresent() ? "; --test-data scores it at the server" : "");
     }

@@ -97,11 +97,6 @@ public final class ShardConditions {
                       ? ", or add --weights examples"
                       : ""));
     }
-    if (sizes.getSum() < data.size()) {
-      warnings.add(
-          "shards: %d of the %d rows are not used, because --attack forges their workers' proposals"
-              .formatted(data.size() - sizes.getSum(), data.size()));
-    }
     return warnings;
   }
 }

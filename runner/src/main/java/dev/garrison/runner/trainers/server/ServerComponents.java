@@ -196,11 +196,6 @@ final class ServerComponents implements AutoCloseable {
     return CheckedServer.defence(parts, view, cohort, weights);
   }
 
-  /** Whether the server can send the change of the parameters instead of all parameters. */
-  boolean sendsVotes() {
-    return PlannedServer.sendsVotes(codec, defence, plan);
-  }
-
   /** The transport's evaluator of the model, see {@link Transport#evaluator}. */
   Evaluator evaluator(Evaluator here) {
     return transport.evaluator(run, here);

@@ -81,7 +81,7 @@ final class ServerState {
       if (!withChanges) {
         throw e;
       }
-      LOG.warn("{}: begins anew where it is not what it was ({})", name, e.getMessage());
+      LOG.info("{}: begins anew where it is not what it was ({})", name, e.getMessage());
     }
   }
 }

@@ -1,13 +1,14 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Sets;
+import dev.garrison.aggregators.Aggregator;
+import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
 import dev.garrison.cluster.pools.SeatedPool;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.SamplingRisk;
@@ -16,42 +17,26 @@ import dev.garrison.runner.optimizers.Distsgd;
 import dev.garrison.runner.optimizers.Momentum;
 import dev.garrison.runner.optimizers.Sgd;
 import dev.garrison.runner.optimizers.Sgdw;
+import dev.garrison.runner.options.OutlierRules;
 import dev.garrison.runner.trainers.parts.DatagramLoss;
 import dev.garrison.runner.trainers.parts.RunRules;
-import java.util.stream.Stream;
+import java.util.Optional;
 
 /** Warns of a parameter server's configuration that works but may not be intended. */
 final class ServerWarnings {
 
-  /** Arguments that are lengths of a proposal. */
-  private static final ImmutableSet<String> LENGTHS = ImmutableSet.of("tau", "threshold", "std");
-
   private ServerWarnings() {}
 
-  /** Warnings of lengths that were chosen for gradients, where workers send something else. */
-  private static ImmutableList<String> lengths(RunConfig config) {
-    if (config.rounds().localSteps() == 0) {
-      return ImmutableList.of();
+  /** A rule that cuts a share of the rows ignores f, so the share must cover the liars. */
+  private static Optional<String> smallShare(RunConfig config, Cohort rows, double share) {
+    int cut = (int) (share * rows.n());
+    int liars = Math.max(rows.f(), config.population().faulty().size());
+    if (cut >= liars) {
+      return Optional.empty();
     }
-    return Stream.of(
-            config.preAggregators().stream(),
-            Stream.of(config.aggregator()),
-            config.attack().stream(),
-            config.localAttack().stream())
-        .flatMap(specs -> specs)
-        .flatMap(
-            spec ->
-                Sets.intersection(LENGTHS, spec.args().keySet()).stream()
-                    .map(
-                        name ->
-                            ("%s,%s:%s is a length: with --local-steps a proposal is about as long"
-                                    + " as %d gradients times --local-learning-rate")
-                                .formatted(
-                                    spec.name(),
-                                    name,
-                                    spec.args().get(name),
-                                    config.rounds().localSteps())))
-        .collect(ImmutableList.toImmutableList());
+    return Optional.of(
+        "--aggregator %s: cuts %d of the %d rows at either end, but %d may lie; raise the share, or leave it out and give --f %d"
+            .formatted(config.aggregator(), cut, rows.n(), liars, liars));
   }
 
   /** All warnings. None of them keeps the run from starting. */
@@ -66,14 +51,15 @@ final class ServerWarnings {
                   + " without data of its own, as fltrust and zeno have")
               .formatted(population.declared(), population.workers()));
     }
-    parts.plan.undeclaredWarning().ifPresent(warnings::add);
-    SamplingRisk.warning(config).ifPresent(warnings::add);
-    if (parts.pool.isRemote() && parts.codec.codec().packsSigns() && !parts.sendsVotes()) {
-      warnings.add(
-          "--codec sign: only what the workers send is short; parameters go back in full unless the"
-              + " rule votes (majority-vote, no --pre-aggregators) and the optimizer moves by signs"
-              + " (signum, signsgd, sgd, distsgd)");
+    PluginSpec rule = config.aggregator();
+    Optional<Double> share =
+        OutlierRules.share(registry.describe(Aggregator.KIND, rule.name()), rule);
+    if (share.isPresent()) {
+      smallShare(config, parts.defence.cohort(), share.get()).ifPresent(warnings::add);
+    } else {
+      parts.plan.undeclaredWarning().ifPresent(warnings::add);
     }
+    SamplingRisk.warning(config).ifPresent(warnings::add);
     if (!parts.settings.batches().isEmpty()
         && parts.defence.parts().values().stream().noneMatch(Vote.class::isInstance)) {
       warnings.add(
@@ -101,12 +87,10 @@ final class ServerWarnings {
       DatagramLoss.warning(registry, config).ifPresent(warnings::add);
     }
     parts.memoryWarning.ifPresent(warnings::add);
-    // A user's own client chooses its batches and its steps
-    if (!ComputedInPython.hasClient(parts.experiment.model())) {
-      if (!(parts.pool instanceof SeatedPool)) {
-        parts.plan.repeatsWarning().ifPresent(warnings::add);
-      }
-      warnings.addAll(lengths(config));
+    // A user's own client chooses its batches
+    if (!ComputedInPython.hasClient(parts.experiment.model())
+        && !(parts.pool instanceof SeatedPool)) {
+      parts.plan.repeatsWarning().ifPresent(warnings::add);
     }
     return warnings
         .addAll(

@@ -177,8 +177,10 @@ class ShortFormChoicesTest {
         Files.readString(dir.resolve("report.html")),
         "Column &lt;b&gt;lab alone",
         "relies most on &lt;b&gt;lab.",
-        "an identifier or free text",
-        "Missing cells are filled in");
+        "an identifier or free text");
+    assertTrue(
+        outcome.err().matches("(?s).*info: [^\n]*missing cells are filled in: 100 in <b>lab.*"),
+        outcome.err());
     assertFalse(
         train("drop:<b>lab", "drop:fee", "--model", "logistic", "--max-step", "1")
             .out()
