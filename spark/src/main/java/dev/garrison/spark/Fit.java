@@ -5,14 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
 import org.apache.spark.SparkContext;
@@ -28,15 +24,13 @@ import org.apache.spark.sql.types.StructField;
 final class Fit {
 
   private static final String WARNING = "warn: ";
-  private static final Pattern OWN_FILE = Pattern.compile("(sample|worker-\\d+)\\.rows: (.*)");
   private static final String FOLDER = "checkpoint-dir";
   private static final String SPECULATION = "spark.speculation.task.duration.threshold";
 
   private final GarrisonEstimator<?> estimator;
   private final Dataset<?> table;
   private final SparkContext spark;
-  private final List<String> warnings = new ArrayList<>();
-  private final Set<String> saidOfShards = new HashSet<>();
+  private final FitWarnings warnings = new FitWarnings();
 
   Fit(GarrisonEstimator<?> estimator, Dataset<?> table) {
     this.estimator = estimator;
@@ -101,7 +95,7 @@ final class Fit {
                 folder(options),
                 features.stream().filter(one -> !unused.contains(one.column())).toList(),
                 numeric,
-                warnings);
+                warnings.all());
         Findings.of(run).verdicts().forEach(line -> programs.forward(WARNING + line));
         return run;
       }
@@ -273,22 +267,13 @@ final class Fit {
         new BinaryRows(programs, fields, features, estimator.isClassifier()));
   }
 
-  /** The shards are alike, so what holds for each of them is said once. */
   private void say(Installation programs, String line) {
-    if (!line.startsWith(WARNING)) {
+    if (line.startsWith(WARNING)) {
+      warnings
+          .add(line.substring(WARNING.length()))
+          .ifPresent(text -> programs.forward(WARNING + text));
+    } else {
       programs.forward(line);
-      return;
     }
-    String text =
-        line.substring(WARNING.length()).replaceFirst("out with '?drop:.*$", "out of the inputs");
-    Matcher file = OWN_FILE.matcher(text);
-    if (file.matches()) {
-      if (!saidOfShards.add(file.group(2).replaceAll("\\b\\d+\\b", ""))) {
-        return;
-      }
-      text = "in a part of the table, " + file.group(2);
-    }
-    warnings.add(text);
-    programs.forward(WARNING + text);
   }
 }
