@@ -12,6 +12,7 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -71,14 +72,18 @@ final class ColumnMisfits {
     return farOff;
   }
 
-  /** Warns of the columns that are unlike the schema's in any way, with some exceptions. */
+  /** Warns once of each column that is unlike the schema's in any way, with some exceptions. */
   void warnExceptOf(Set<String> columns) {
+    Set<String> settled = new HashSet<>(columns);
     for (Notes notes : warnings.keySet()) {
       notes.holdDuring(
-          () ->
-              warnings.get(notes).stream()
-                  .filter(note -> !columns.contains(note.column().orElseThrow()))
-                  .forEach(notes::add));
+          () -> {
+            for (TableNote note : warnings.get(notes)) {
+              if (settled.add(note.column().orElseThrow())) {
+                notes.add(note);
+              }
+            }
+          });
     }
   }
 

@@ -82,6 +82,19 @@ class SiteColumnsTest extends SiteTables {
   }
 
   @Test
+  void aColumnThatIsConstantInBothFilesGetsOneWarning() throws IOException {
+    Path train = table("train.csv", "age,sex,ill", 50, k -> "0," + k % 2 + ",yes");
+    Path test = table("test.csv", "age,sex,ill", 40, k -> "0," + k % 2 + ",no");
+    try (LoggedWarnings log = new LoggedWarnings()) {
+      atSite(train, "test-file:" + test);
+      assertEquals(
+          1,
+          log.lines().stream().filter(line -> line.contains("constant")).count(),
+          log.lines()::toString);
+    }
+  }
+
+  @Test
   void everyMisfitIsNamedAlsoIfOnlyTheNewRowsHaveIt() throws IOException {
     Path file = table("t.csv", "age,sex,ill", 50, k -> age(k) * (k < 40 ? 1 : 365) + ",M,no");
     assertRefused(
