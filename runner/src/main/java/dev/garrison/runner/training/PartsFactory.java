@@ -55,7 +55,6 @@ final class PartsFactory {
     if (asked.resumed().isEmpty()) {
       MissingF.refuse(registry, asked.options());
     }
-    boolean own = experiment.isPresent();
     RunConfig dealt = AttackerDataChoice.complete(asked, this::read);
     Optional<Recommendation> recommended =
         Recommendation.isNeeded(asked.options())
@@ -68,25 +67,18 @@ final class PartsFactory {
       // Not before the transport is built, which may read its credentials from there
       EndOfInput.watch(stop::ask);
     }
-    if (own) {
+    TrainerParts parts;
+    if (object.isPresent()) {
       // A resumed run may have inherited its class weights
-      experiment = object.map(given -> ExperimentObject.withOptions(given, config.options()));
+      Experiment own = ExperimentObject.withOptions(object.get(), config.options());
+      parts = new TrainerParts(registry, config, transport, stop, own);
+    } else {
+      parts =
+          KeptSchema.parts(
+              config,
+              asRead(config, transport, stop),
+              kept -> new TrainerParts(registry, kept, transport, stop));
     }
-    // Class weights change the experiment's partition, and then the data are read again
-    TrainerParts asRead =
-        experiment
-            .map(
-                data ->
-                    own || config.experiment().equals(asked.experiment())
-                        ? data
-                        : Recommendation.readQuietly(registry, config))
-            .map(data -> new TrainerParts(registry, config, transport, stop, data))
-            .orElseGet(() -> new TrainerParts(registry, config, transport, stop));
-    TrainerParts parts =
-        own
-            ? asRead
-            : KeptSchema.parts(
-                config, asRead, kept -> new TrainerParts(registry, kept, transport, stop));
     // A short form has printed its defence in its command, but the warnings belong to the run
     recommended
         .or(
@@ -101,6 +93,18 @@ final class PartsFactory {
               }
             });
     return parts;
+  }
+
+  private TrainerParts asRead(RunConfig config, Transport transport, StopSignal stop) {
+    if (experiment.isEmpty()) {
+      return new TrainerParts(registry, config, transport, stop);
+    }
+    // Class weights change the experiment's partition, and then the data are read again
+    Experiment data =
+        config.experiment().equals(asked.experiment())
+            ? experiment.get()
+            : Recommendation.readQuietly(registry, config);
+    return new TrainerParts(registry, config, transport, stop).alreadyRead(data);
   }
 
   private Experiment read() {
