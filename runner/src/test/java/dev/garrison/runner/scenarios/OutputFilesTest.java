@@ -109,10 +109,13 @@ class OutputFilesTest {
             .map(event -> event.getAsJsonObject().get("name").getAsString())
             .toList();
     assertEquals(
-        List.of(6, 6, 2, 2, 2),
-        Stream.of("batch", "gradient", "aggregate", "apply", "step")
+        List.of(6, 2, 2, 2),
+        Stream.of("gradient", "aggregate", "apply", "step")
             .map(name -> Collections.frequency(names, name))
             .toList());
+    // An idle thread may have read each worker's batch for the step after the last
+    int batches = Collections.frequency(names, "batch");
+    assertTrue(batches >= 6 && batches <= 6 + 3, names::toString);
     assertEquals(2, Runs.run(RunFiles.words(run + folder)).status());
     assertEquals(
         2,

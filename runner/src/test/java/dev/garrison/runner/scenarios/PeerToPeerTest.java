@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.Lists;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.QuickCases;
@@ -191,7 +192,10 @@ class PeerToPeerTest {
     assertEquals("222444555", String.join("", column("run", "node-log.csv", 0)));
     // Nodes 0 and 2 are the neighbours of the silent one
     assertEquals("202202101", String.join("", column("run", "node-log.csv", 11)));
-    assertEquals(column("run", "nodes.csv", 2), column("run", "node-log.csv", 8).subList(6, 9));
+    // The log rounds its scores to floats
+    assertEquals(
+        Lists.transform(column("run", "nodes.csv", 2), Float::valueOf),
+        Lists.transform(column("run", "node-log.csv", 8).subList(6, 9), Float::valueOf));
     assertFalse(column("run", "node-log.csv", 6).contains(""));
     assertNotEquals(column("run", "node-log.csv", 3), column("run", "node-log.csv", 5));
   }

@@ -14,6 +14,7 @@ import dev.garrison.experiments.models.Logistic;
 import dev.garrison.experiments.partitions.Iid;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
+import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalInt;
@@ -45,20 +46,23 @@ class OwnExperimentTest {
   }
 
   @Test
-  void aNamedExperimentGetsTheStandardOptionsWithoutDeclaringThem() {
+  void aNamedExperimentGetsTheStandardOptionsWithoutDeclaringThem(@TempDir Path folder) {
     Setup setup = new Setup();
     Training.fit(
             validated().experiment(PlainTokens.class.getName()).option("batch-size", "7"), setup)
         .close();
     assertEquals(List.of(80, 7, BatchOrder.BALANCED), setup.seen);
-    Training.fit(
-            settings()
-                .steps(1)
-                .experiment(PlainTokens.class.getName())
-                .option("partition", "dirichlet,alpha:5"),
-            setup)
-        .close();
-    assertEquals(List.of(100, 20, BatchOrder.BALANCED), setup.seen);
+    RunConfigBuilder skewed =
+        settings()
+            .steps(1)
+            .experiment(PlainTokens.class.getName())
+            .option("partition", "dirichlet,alpha:5")
+            .runDir(folder);
+    Training.fit(skewed, setup).close();
+    // Soft balancing is a stage of the workers, and leaves the partition's order alone
+    assertEquals(List.of(100, 20, BatchOrder.SHUFFLED), setup.seen);
+    assertEquals(
+        List.of("soft"), SavedRun.findIntact(folder).orElseThrow().options().all("class-weights"));
     assertRefused(
         "has a partition of its own",
         () -> Training.fit(validated().experiment(PlainTokens.class.getName() + ",parts:10")));
