@@ -172,6 +172,8 @@ def test_each_seed_draws_one_partition_of_the_whole_data_set():
         attacks="none,little",
         validation_share=0.2,
         batch_size=7,
+        # The trial of a rate would draw a partition of its own
+        lr=0.1,
         seeds=2,
         max_step=2,
         no_control=True,

@@ -163,7 +163,8 @@ def test_ctrl_c_saves_and_the_same_call_resumes_with_the_same_bits(request):
     def train(folder, loss=cross_entropy, **length):
         model = net(nn.BatchNorm1d(16), nn.Dropout())
         options = {"aggregator": "median", "codec": "bfloat16", "checkpoint_dir": folder, **length}
-        return simulate(model, SETS, loss, collate_fn=collate, **options)
+        # A given rate needs no trial, so the signal comes during the real steps
+        return simulate(model, SETS, loss, collate_fn=collate, lr=0.001, **options)
 
     with pytest.raises(KeyboardInterrupt):
         train("stopped", max_step=2000)
