@@ -69,7 +69,8 @@ final class Choices {
   }
 
   Codec codec() {
-    return ChosenCodec.of(registry, config.codec()).codec();
+    return RunRules.inOption(Flags.CODEC.name(), () -> ChosenCodec.of(registry, config.codec()))
+        .codec();
   }
 
   OptionValues chosen() {

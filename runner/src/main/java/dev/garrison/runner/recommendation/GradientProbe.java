@@ -16,6 +16,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Weight;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trials.TrialRun;
@@ -103,6 +104,11 @@ final class GradientProbe implements AutoCloseable {
 
   /** Applies a function to the run's probe. Returns empty if the server cannot measure. */
   static <T> Optional<T> with(Choices run, Function<GradientProbe, T> function) {
+    return with(run, run.config, function);
+  }
+
+  /** The same for a run that stands in for the one that was asked for, whose mistakes count. */
+  static <T> Optional<T> with(Choices run, RunConfig asked, Function<GradientProbe, T> function) {
     Dataset data = examples(run, run.experiment());
     int count = Math.max(3, 2 * run.config.rounds().declared() + 1);
     long dimension = run.weights().stream().mapToLong(Weight::size).sum();
@@ -117,6 +123,7 @@ final class GradientProbe implements AutoCloseable {
         run.parts(),
         SEED,
         start -> {
+          TrialCheck.refuseMistakes(asked, start);
           try (GradientProbe probe = new GradientProbe(run, start, count)) {
             return function.apply(probe);
           }

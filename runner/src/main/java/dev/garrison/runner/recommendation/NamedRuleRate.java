@@ -58,7 +58,7 @@ final class NamedRuleRate {
                 Flags.LEARNING_RATE, FallingRate.roundedText(guess * RateLadder.factor(rung)));
     Optional<Double> rung =
         GradientProbe.with(
-            tried, probe -> new RateTrial(tried, probe, rungs).search(0, FITTED_RUNG));
+            tried, run.config, probe -> new RateTrial(tried, probe, rungs).search(0, FITTED_RUNG));
     run.notes.addAll(tried.notes);
     return rung.map(best -> guess * RateLadder.factor(best));
   }

@@ -104,7 +104,7 @@ final class RateTrial {
       boolean isHarmed = mayFit && !knowsLabels && isSpoiled(ladder.cleanLoss(start));
       return ladder.search(isHarmed ? startIfFitted : first);
     } catch (UserException e) {
-      // If the options are at fault, the run itself refuses them
+      // A trial has other attackers and fewer rows, so it can fail where the run does not
       run.notes.add("the rate is a first guess, since its trial failed: " + e.getMessage());
       return first;
     }

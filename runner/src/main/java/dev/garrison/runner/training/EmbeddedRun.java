@@ -94,8 +94,9 @@ final class EmbeddedRun {
       PartsFactory factory =
           new PartsFactory(registry.providing(objects), config, experiment).watchingInput();
       boolean prints = config.behaviour().progress() && observer.isEmpty();
-      TrainerParts parts = (prints ? factory : factory.loggingChoices()).parts(stop, false);
+      TrainerParts parts = (prints ? factory : factory.loggingChoices()).parts(stop);
       try (Training training = Training.prepare(parts, 0, observer)) {
+        factory.announceChoices();
         training.logWarnings();
         experiment
             .flatMap(UnscaledColumns::warning)

@@ -24,6 +24,7 @@ final class PartsFactory {
   private final PluginRegistry registry;
   private final RunConfig asked;
   private Optional<Experiment> experiment;
+  private Optional<Recommendation> recommended = Optional.empty();
   private boolean watchesInput;
   private Consumer<String> choices = System.out::println;
 
@@ -51,15 +52,15 @@ final class PartsFactory {
     return this;
   }
 
-  TrainerParts parts(StopSignal stop, boolean quietly) {
+  TrainerParts parts(StopSignal stop) {
     if (asked.resumed().isEmpty()) {
       MissingF.refuse(registry, asked.options());
     }
     RunConfig dealt = AttackerDataChoice.complete(asked, this::read);
-    Optional<Recommendation> recommended =
-        Recommendation.isNeeded(asked.options())
-            ? Optional.of(Recommendation.of(registry, dealt, this::read))
-            : Optional.empty();
+    if (Recommendation.isNeeded(asked.options())) {
+      RunPlugins.checkCredentials(registry, dealt);
+      recommended = Optional.of(Recommendation.of(registry, dealt, this::read));
+    }
     RunConfig complete = recommended.map(one -> one.applyTo(dealt)).orElse(dealt);
     RunConfig config = UpgradedRun.config(registry, complete);
     Transport transport = RunPlugins.transport(registry, config);
@@ -79,20 +80,24 @@ final class PartsFactory {
               asRead(config, transport, stop),
               kept -> new TrainerParts(registry, kept, transport, stop));
     }
+    recommendation().ifPresent(found -> found.warnings().forEach(parts.notes()::warn));
+    return parts;
+  }
+
+  /** Says what was chosen. The caller first prepares the run, since a refused run says only why. */
+  void announceChoices() {
     // A short form has printed its defence in its command, but the warnings belong to the run
-    recommended
-        .or(
-            () ->
-                Optional.ofNullable(registry.provided().values().getInstance(Recommendation.class)))
+    recommendation()
         .ifPresent(
             found -> {
-              found.warnings().forEach(parts.notes()::warn);
-              if (!quietly) {
-                (recommended.isPresent() ? found.lines() : found.noteLines()).forEach(choices);
-                found.warnings().forEach(LOG::warn);
-              }
+              (recommended.isPresent() ? found.lines() : found.noteLines()).forEach(choices);
+              found.warnings().forEach(LOG::warn);
             });
-    return parts;
+  }
+
+  private Optional<Recommendation> recommendation() {
+    return recommended.or(
+        () -> Optional.ofNullable(registry.provided().values().getInstance(Recommendation.class)));
   }
 
   private TrainerParts asRead(RunConfig config, Transport transport, StopSignal stop) {

@@ -132,11 +132,9 @@ public final class Training implements AutoCloseable {
    */
   public static Training prepare(
       PluginRegistry registry, RunConfig asked, StopSignal stop, int terminalWidth) {
-    Training training =
-        prepare(
-            new PartsFactory(registry, asked, Optional.empty()).watchingInput().parts(stop, false),
-            terminalWidth,
-            Optional.empty());
+    PartsFactory factory = new PartsFactory(registry, asked, Optional.empty()).watchingInput();
+    Training training = prepare(factory.parts(stop), terminalWidth, Optional.empty());
+    factory.announceChoices();
     training.logWarnings();
     return training;
   }
@@ -157,9 +155,7 @@ public final class Training implements AutoCloseable {
   public static Training observed(
       PluginRegistry registry, RunConfig asked, StopSignal stop, RunObserver observer) {
     return prepare(
-        new PartsFactory(registry, asked, Optional.empty()).parts(stop, true),
-        0,
-        Optional.of(observer));
+        new PartsFactory(registry, asked, Optional.empty()).parts(stop), 0, Optional.of(observer));
   }
 
   static Training prepare(TrainerParts parts, int terminalWidth, Optional<RunObserver> observer) {

@@ -2,16 +2,19 @@ package dev.garrison.runner.validation;
 
 import com.google.common.collect.Streams;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
 import dev.garrison.data.sources.SourceAudit;
 import dev.garrison.data.sources.SourceFinding;
 import dev.garrison.data.sources.SourcePacking;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
+import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.experiments.validation.ServerValidation;
 import dev.garrison.experiments.validation.ValidationSet;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.options.ValidationOptions;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -53,13 +56,25 @@ public final class Validations {
       }
     }
     return ValidationOptions.choosing(options)
-        .map(
-            option ->
-                ValidationLoss.of(parts, trainer)
-                    .orElseThrow(
-                        () ->
-                            option.refusal("needs validation examples").withRemedy(remedy(parts))))
+        .map(option -> ValidationLoss.of(parts, trainer).orElseThrow(() -> lack(option, parts)))
         .map(loss -> new LowestLoss(loss, loss.description(), loss.warning()));
+  }
+
+  /** Refuses a run that chooses a model and has no source of validation examples. */
+  public static void check(TrainerParts parts) {
+    OptionValues options = parts.config().options();
+    Experiment data = parts.experiment();
+    Optional<? extends RunOption<?>> choosing = ValidationOptions.choosing(options);
+    if (choosing.isPresent()
+        && !ValidationOptions.sitesValidate(options, data)
+        && !data.partition().holdsOut()
+        && ServerValidation.of(data).isEmpty()) {
+      throw lack(choosing.get(), parts);
+    }
+  }
+
+  private static UserException lack(RunOption<?> option, TrainerParts parts) {
+    return option.refusal("needs validation examples").withRemedy(remedy(parts));
   }
 
   /** Packs the validation rows like the training rows, so that f sources have at most f votes. */

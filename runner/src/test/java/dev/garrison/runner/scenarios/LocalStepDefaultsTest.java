@@ -2,6 +2,7 @@ package dev.garrison.runner.scenarios;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.runner.trainers.StepReport;
@@ -28,7 +29,6 @@ class LocalStepDefaultsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "--aggregator average --optimizer momentum, next to nothing",
     "--aggregator average --lr exponential, next to nothing",
     "--trainer peer-to-peer --lr 0.5, --learning-rate: ignored"
   })
@@ -36,6 +36,15 @@ class LocalStepDefaultsTest {
     Outcome outcome = Runs.run(RunFiles.words(RUN + " --max-step 1 --checkpoint-dir - " + more));
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(outcome.err().contains(said), outcome.err());
+  }
+
+  @Test
+  void anotherOptimizerGetsARateThatAppliesTheDifference() {
+    Outcome outcome =
+        Runs.run(RunFiles.words(SERVED + " --optimizer momentum --max-step 1 --checkpoint-dir -"));
+    assertEquals(0, outcome.status(), outcome.err());
+    assertEquals("chosen: --learning-rate 0.1", outcome.out().lines().findFirst().orElseThrow());
+    assertFalse(outcome.err().contains("next to nothing"), outcome.err());
   }
 
   /** Digits has 10,000 examples and batches of 32: five epochs are ⌈50000 / (32 K m)⌉ steps. */

@@ -27,7 +27,7 @@ class UserErrorsTest {
         "--aggregator krum --nb-workers 4 --nb-decl-byz-workers 1"
             + " | --aggregator: krum: needs n >= 2f + 3, got n=4, f=1",
         "--aggregator krm --nb-workers 4 | --aggregator: unknown aggregator \"krm\"; did you mean"
-            + " \"krum\"? available: aksel, average",
+            + " \"krum\"? available: aksel, anchored, average",
         "--nb-workers 4 | --aggregator: missing; name a rule",
         "--aggregator krum | --nb-workers: missing; give the total number of workers",
         "--aggregator krum --nb-workers x | --nb-workers: expected an integer >= 1, got \"x\"",

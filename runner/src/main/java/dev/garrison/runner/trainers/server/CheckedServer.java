@@ -4,6 +4,7 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
@@ -54,6 +55,11 @@ public record CheckedServer(
               .formatted(config.codec().name(), config.assignment().name()));
     }
     return new CheckedServer(cohort, view, unweighted, participation, codec);
+  }
+
+  /** Refuses batches that do not fit into an array. */
+  public static void checkBatches(Experiment experiment) {
+    MemoryNeed.checkBatches(experiment);
   }
 
   /** Builds a new defence of the run's rules. */

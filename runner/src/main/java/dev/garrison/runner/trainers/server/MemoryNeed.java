@@ -71,8 +71,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
     DataShape shape = experiment.train().shape();
     int evaluated = Math.min(experiment.evalBatchSize(), experiment.test().size());
     long example = shape.features() + 1L;
-    checkBatch("batch-size", experiment.batchSize(), shape);
-    checkBatch("eval-batch-size", evaluated, shape);
+    checkBatches(experiment);
     long vector = (long) Float.BYTES * replica.dimension();
     // Packed signs: two bits for each coordinate
     long row = codec.packsSigns() ? vector / 16 : vector;
@@ -139,6 +138,13 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
     return Pipeline.statefulParts(defence).stream()
         .mapToLong(part -> part.keptVectors(workers))
         .sum();
+  }
+
+  static void checkBatches(Experiment experiment) {
+    DataShape shape = experiment.train().shape();
+    checkBatch("batch-size", experiment.batchSize(), shape);
+    checkBatch(
+        "eval-batch-size", Math.min(experiment.evalBatchSize(), experiment.test().size()), shape);
   }
 
   private static void checkBatch(String argument, int size, DataShape shape) {
