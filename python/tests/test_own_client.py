@@ -164,7 +164,7 @@ def test_the_server_and_colluders_train_with_the_client_too():
 
 
 @long
-def test_a_comparison_judges_by_a_score_of_which_less_is_better(capsys):
+def test_a_comparison_judges_by_a_score_of_which_less_is_better():
     found = compare(
         net(),
         UNEQUAL,
@@ -184,14 +184,17 @@ def test_a_comparison_judges_by_a_score_of_which_less_is_better(capsys):
     assert {row["score"] for row in found.scores} == {"wrong"}
     assert means["FedMedian", "worst"] < 0.5 < means["FedAvg", "random,std:10"]
     assert [team.passed for team in found.red_teams.values()] == [False, True]
-    final, best = re.search(
-        r"^none +(\S+) +- +(\S+)", found.red_teams["FedAvg"].text, re.M
-    ).groups()
+    page = found.red_teams["FedAvg"].report.read_text("utf-8")
+    header = re.search(r"<thead>.*best on the way.*", page).group()
+    clean = re.search(r'<th scope="row">none <small>.*', page).group()
+    columns = re.findall(r"<button>(.*?)</button>", header)[1:]
+    cells = dict(zip(columns, re.findall(r"<td>(.*?)</td>", clean), strict=True))
+    final, best = cells["final"], cells["best on the way"]
     assert float(best) <= float(final) < 0.5
     summary = (found.folder / "summary.csv").read_text("utf-8")
     assert "\nnone,wrong," in summary and "\nmirror,wrong," in summary and "python" not in summary
     assert "\nnone & " in found.latex
-    assert capsys.readouterr().out.count("All runs of a seed give the honest workers") == 1
+    assert page.count("All runs of a seed give the honest workers") == 1
     assert found.plot("curves.svg", metric="wrong").exists()
 
 
