@@ -174,11 +174,13 @@ final class SweepRun implements AutoCloseable {
         : table;
   }
 
-  /** Returns the exit status. */
-  int run() throws IOException {
+  /** The runs that choose the tuned options, and the final runs as far as they are known. */
+  private record Stages(Stage tuning, Stage last, SweepFile planned) {}
+
+  /** Plans all runs, and refuses a mistake in any of them or in a table. */
+  private Stages checkedStages() throws IOException {
     Stage tuning = GridLines.locating(file, this::tuningStage);
     Stage last = GridLines.locating(file, () -> finalStage(tuning));
-    boolean tuned = tuning.missing().isEmpty();
     if (last.runs().isEmpty()) {
       throw new UserException("no run can be made: " + last.entries().get(0).obstacle());
     }
@@ -192,6 +194,21 @@ final class SweepRun implements AutoCloseable {
       Query.metric(table).ifPresent(manifests::checkMetric);
       new Query(planned, store, table);
     }
+    return new Stages(tuning, last, planned);
+  }
+
+  /** Returns the exit status. */
+  int run() throws IOException {
+    // A mistake anywhere in the grid shows before the first rate is tried
+    manifests.postponeRates();
+    Stages stages = checkedStages();
+    if (manifests.tryRates()) {
+      stages = checkedStages();
+    }
+    Stage tuning = stages.tuning();
+    Stage last = stages.last();
+    SweepFile planned = stages.planned();
+    boolean tuned = tuning.missing().isEmpty();
     describe(tuning, last, tuned);
     long superseded = manifests.absentData().isEmpty() ? planned.supersededIn(folder) : 0;
     if (superseded > 0) {

@@ -97,6 +97,8 @@ public final class Manifests implements AutoCloseable {
   private final Map<List<?>, Optional<Recommendation>> recommendations = new HashMap<>();
   private final Set<String> printed = new HashSet<>();
   private boolean downloads = true;
+  private boolean triesRates = true;
+  private boolean hasUntriedRates;
 
   /** Loads the plugins that a run names; all others must name the same. */
   public Manifests(OptionValues first) {
@@ -114,6 +116,17 @@ public final class Manifests implements AutoCloseable {
   /** For a plan. The manifests of runs with {@link #absentData} must not be ordered. */
   public void forbidDownloads() {
     downloads = false;
+  }
+
+  /** Leaves the rates of named rules open until {@link #tryRates}, so that checks are quick. */
+  public void postponeRates() {
+    triesRates = false;
+  }
+
+  /** Ends that, and returns whether a rate was left open. Such manifests must be made again. */
+  public boolean tryRates() {
+    triesRates = true;
+    return hasUntriedRates;
   }
 
   /** An experiment for each data set that would have to be downloaded. */
@@ -212,6 +225,10 @@ public final class Manifests implements AutoCloseable {
     if (!Recommendation.isNeeded(options)) {
       return options;
     }
+    if (!triesRates && !DefenceSpec.isLeftOpen(options)) {
+      hasUntriedRates = true;
+      return options;
+    }
     RunConfig config = config(options, folder);
     Optional<Recommendation> found =
         recommendations.computeIfAbsent(
@@ -223,9 +240,14 @@ public final class Manifests implements AutoCloseable {
             one ->
                 Stream.concat(
                     one.lines().stream(), one.warnings().stream().map(line -> "warn: " + line)))
-        .filter(printed::add)
-        .forEach(System.err::println);
+        .forEach(this::printOnce);
     return found.map(one -> options.with(one.chosen())).orElse(options);
+  }
+
+  private void printOnce(String line) {
+    if (printed.add(line)) {
+      System.err.println(line);
+    }
   }
 
   /** A named rule's trial knows neither seed nor attack, but an epoch's length depends on both. */
@@ -261,7 +283,7 @@ public final class Manifests implements AutoCloseable {
    * @throws UserException for a mistake, like an unknown name
    */
   Optional<String> obstacle(OptionValues options, Path folder) {
-    try (PluginChecks checks = new PluginChecks(line -> System.err.println("warn: " + line))) {
+    try (PluginChecks checks = new PluginChecks(line -> printOnce("warn: " + line))) {
       // A named rule is checked before its rate is tried
       RunConfig config =
           config(DefenceSpec.isLeftOpen(options) ? withDefence(options, folder) : options, folder);
