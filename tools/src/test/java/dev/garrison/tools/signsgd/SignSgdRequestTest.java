@@ -114,7 +114,7 @@ class SignSgdRequestTest {
             + " --optimizer signum,momentum:0.9,weight-decay:0.01"
             + " --learning-rate step-decay,initial-rate:0.0001,decay-step:30,decay-rate:0.1"
             + " --seed 3 --max-epoch 80 --codec sign,zero:silent"
-            + " --attack sign-vote-break --nb-real-byz-workers 3"
+            + " --attack sign-vote-break --nb-real-byz-workers 3 --attacker-data as-needed"
             + " --local-attack blind-inversion --nb-local-byz-workers 2",
         asked(
             "10 logreg -net logregnet -b 3 -i 2 -s 3 -e 80 --momentum .9 --weight-decay 1e-2"
@@ -124,7 +124,8 @@ class SignSgdRequestTest {
             + " --nb-workers 200 --nb-decl-byz-workers 1 --aggregator average"
             + " --optimizer distsgd,reduce:sum,momentum:0"
             + " --learning-rate step-decay,initial-rate:0.001,decay-step:30,decay-rate:0.1"
-            + " --seed 42 --max-epoch 10 --attack sum-cancel --nb-real-byz-workers 1",
+            + " --seed 42 --max-epoch 10 --attack sum-cancel --nb-real-byz-workers 1"
+            + " --attacker-data as-needed",
         asked("200 mnist -net torchnet -o distsgd -b 1"));
   }
 
