@@ -112,7 +112,7 @@ final class AttackTable {
     }
     int useless = row.trained().map(trained -> trained.models().useless().size()).orElse(0);
     if (useless > 0) {
-      remarks.add("useless" + share.apply(useless));
+      remarks.add("useless model" + share.apply(useless));
     }
     if (done < seeds) {
       remarks.add(done + " of " + seeds + " seeds");

@@ -72,7 +72,8 @@ record Standings(Entry own, List<Entry> rivals, List<String> absences) {
   /** Returns the table for people. */
   TextTable table() {
     List<String> columns =
-        List.of("defence", "no attack", "worst", "worst attack", "attack success", "halted by");
+        List.of(
+            "defence", "no attack", "worst", "worst attack", "worst targeted success", "halted by");
     List<List<String>> rows =
         entries().stream().map(entry -> cells(entry, AttackTable::decimals)).toList();
     return new TextTable(columns, rows).withoutEmpty(columns);

@@ -57,7 +57,7 @@ class VerdictTest {
         List.of(
             "The accuracy of multi-krum is 0.\\d+ without an attack, and 0.\\d+ under its worst attack, .*",
             "In the worst case, multi-krum scores .* the median, and worse than the recommended defence.",
-            "  defence +no attack +worst +worst attack +attack success +halted by",
+            "  defence +no attack +worst +worst attack +worst targeted success +halted by",
             "  multi-krum .* silent",
             "  median .*",
             "  recommended .*",
