@@ -144,7 +144,7 @@ class AnchoredTest extends AggregatorContract {
   void theStateStaysFiniteWhenAllRowsAreHuge() {
     Anchored rule = afterSomeSteps(false);
     Random random = new Random(6);
-    for (float scale : new float[] {1e17f, 1e19f, 1e30f, 5e37f, 0x1p-133f, 0, 1}) {
+    for (float scale : new float[] {0x1p57f, 0x1p63f, 0x1p100f, 0x1.3p125f, 0x1p-133f, 0, 1}) {
       float[][] rows = noise(random);
       for (float[] row : rows) {
         Vectors.scale(scale, row, row, 0, D);
