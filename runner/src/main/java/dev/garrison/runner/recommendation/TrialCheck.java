@@ -49,11 +49,15 @@ final class TrialCheck {
             || anyIsOutside(registry, Flags.PRE_AGGREGATORS, config.preAggregators());
     try (TrainerParts parts = own.withSameModel(config, own.transport(), start.experiment())) {
       // A user's rule may keep records or state of its own, so only the run builds it
-      if (named && !outside) {
+      boolean buildsRule = named && !outside;
+      if (buildsRule) {
         CheckedServer.checkEarly(parts);
+      }
+      // The plan refuses data that the server cannot read
+      WorkerPlan plan = new WorkerPlan(parts, Participation.of(config));
+      if (buildsRule) {
         ServerGradient.of(parts).ifPresent(ServerGradient::close);
       }
-      WorkerPlan plan = new WorkerPlan(parts, Participation.of(config));
       CheckedServer.checkBatches(parts.experiment());
       Validations.check(parts);
       return plan;
