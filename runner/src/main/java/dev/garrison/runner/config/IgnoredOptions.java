@@ -4,6 +4,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
+import dev.garrison.runner.stored.SavedRun;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
@@ -25,7 +26,7 @@ final class IgnoredOptions {
   /** Reads a run without such options, and warns of each. */
   static RunConfig read(
       OptionValues given, Map<String, String> environment, Consumer<String> warnings) {
-    IgnoredOptions ignored = new IgnoredOptions(given);
+    IgnoredOptions ignored = new IgnoredOptions(withAttackers(given));
     ignored.findAttacks();
     RunConfig config = RunConfigReader.assemble(ignored.rest(), environment);
     Set<String> attacks = Set.copyOf(ignored.remedies.keySet());
@@ -50,11 +51,36 @@ final class IgnoredOptions {
     return options.without(remedies.keySet());
   }
 
+  /** As in sweeps and red teams, f workers run an attack unless their number is given. */
+  private static OptionValues withAttackers(OptionValues given) {
+    int f = Flags.NB_DECL_BYZ_WORKERS.get(given);
+    boolean unsaid =
+        Flags.ATTACK.isGiven(given)
+            && !Flags.NB_REAL_BYZ_WORKERS.isGiven(given)
+            && !Flags.BYZANTINE_IDS.isGiven(given);
+    return unsaid && f > 0 && !resumesUnattacked(given)
+        ? given.with(Flags.NB_REAL_BYZ_WORKERS.name(), f)
+        : given;
+  }
+
+  /** Releases up to 0.8.0 dropped an attack without a number, and such a command still resumes. */
+  private static boolean resumesUnattacked(OptionValues given) {
+    return !HostFlags.OVERWRITE.isGiven(given)
+        && HostFlags.CHECKPOINT_DIR
+            .get(given)
+            .flatMap(SavedRun::findIntact)
+            .filter(run -> !run.identity().has(Flags.ATTACK.key()))
+            .isPresent();
+  }
+
   private void findAttacks() {
-    unless(
-        Flags.NB_REAL_BYZ_WORKERS.isGiven(options),
-        "no worker runs this attack; say how many do, with --nb-real-byz-workers B",
-        Flags.ATTACK);
+    if (Flags.ATTACK.isGiven(options)
+        && !Flags.NB_REAL_BYZ_WORKERS.isGiven(options)
+        && resumesUnattacked(options)) {
+      remedies.put(
+          Flags.ATTACK.name(),
+          "the run in this folder has no attackers; leave it out, or name another folder");
+    }
     findArguments(Flags.ATTACK);
     findArguments(Flags.LOCAL_ATTACK);
   }

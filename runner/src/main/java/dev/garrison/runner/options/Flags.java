@@ -417,7 +417,11 @@ public final class Flags {
           .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> NB_REAL_BYZ_WORKERS =
       WORKERS
-          .integer("nb-real-byz-workers", "B", 0, "real number of Byzantine workers")
+          .integer(
+              "nb-real-byz-workers",
+              "B",
+              0,
+              "real number of Byzantine workers; default with --attack: f")
           .orElse(0)
           .in(Scope.RESOLVED);
   public static final RunOption<String> BYZANTINE_IDS =

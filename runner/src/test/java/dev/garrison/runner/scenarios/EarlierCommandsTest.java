@@ -49,7 +49,6 @@ class EarlierCommandsTest {
       --local-attack blind-inversion --nb-local-byz-workers 1 | --trainer peer-to-peer --attack label-flip --nb-real-byz-workers 1
       --local-attack noise --nb-local-byz-workers 1 | --trainer replicated-servers --aggregator median --attack label-flip --nb-real-byz-workers 1
       --trusted-examples 5 | --aggregator average
-      --attack reverse | --aggregator average
       --attack little,zz:1 | --aggregator average --nb-real-byz-workers 0
       --local-attack nois | --aggregator average --nb-local-byz-workers 0
       """)
@@ -64,7 +63,6 @@ class EarlierCommandsTest {
       delimiter = '|',
       textBlock =
           """
-      --attack reverse | --f 1
       --attack-args z:3 | --f 1
       --local-attack-args a:1 | --f 1
       --ev-job-name ps | --f 1
@@ -113,5 +111,31 @@ class EarlierCommandsTest {
     Outcome again = Runs.run("--from", dir.toString(), "--checkpoint-dir", "-");
     assertTrue(again.err().contains("warn: --aggregator-args: ignored"), again.err());
     assertEquals(first.result("loss"), again.result("loss"));
+  }
+
+  @Test
+  void fWorkersRunAnAttackWithoutANumber() {
+    String attacked = TINY + "--aggregator average --lr 0.1 --f 2 --attack reverse";
+    assertArrayEquals(
+        Stepper.train(attacked + " --nb-real-byz-workers 2", 2), Stepper.train(attacked, 2));
+  }
+
+  @Test
+  void anAttackWithNeitherANumberNorFIsRefused() {
+    Outcome outcome =
+        Runs.run(RunFiles.words(TINY + "--aggregator average --attack reverse --checkpoint-dir -"));
+    assertEquals(2, outcome.status(), outcome.err());
+    assertTrue(
+        outcome.err().startsWith("error: --nb-real-byz-workers: missing; say how many"),
+        outcome.err());
+  }
+
+  @Test
+  void aRunWhoseAttackWasDroppedResumesWithoutIt(@TempDir Path dir) {
+    String clean = TINY + "--aggregator median --lr 0.1 --f 1 --checkpoint-dir " + dir;
+    assertEquals(0, Runs.run(RunFiles.words(clean)).status());
+    Outcome again = Runs.run(RunFiles.words(clean + " --attack reverse"));
+    assertEquals(0, again.status(), again.err());
+    assertTrue(again.err().contains("warn: --attack: ignored"), again.err());
   }
 }
