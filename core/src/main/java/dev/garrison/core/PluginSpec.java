@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.marks.Internal;
 import dev.garrison.core.text.Escape;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -84,6 +85,22 @@ public record PluginSpec(String name, ImmutableMap<String, String> args) {
           text.append(',').append(key).append(':').append(wrap ? "(" + value + ")" : value);
         });
     return text.toString();
+  }
+
+  /** Returns this spec without some arguments. */
+  @Internal
+  public PluginSpec without(Collection<String> keys) {
+    Map<String, String> kept = new LinkedHashMap<>(args);
+    kept.keySet().removeAll(keys);
+    return new PluginSpec(name, ImmutableMap.copyOf(kept));
+  }
+
+  /** Returns this spec with those of some arguments that it lacks. */
+  @Internal
+  public PluginSpec withDefaults(Map<String, String> defaults) {
+    Map<String, String> all = new LinkedHashMap<>(args);
+    defaults.forEach(all::putIfAbsent);
+    return new PluginSpec(name, ImmutableMap.copyOf(all));
   }
 
   private static void checkParentheses(String text) {

@@ -1,5 +1,6 @@
 package dev.garrison.runner;
 
+import com.google.common.math.BigIntegerMath;
 import dev.garrison.aggregators.Indices;
 import dev.garrison.aggregators.redundancy.BatchAssignment;
 import dev.garrison.aggregators.redundancy.Copies;
@@ -75,10 +76,6 @@ final class AssignmentPage {
   }
 
   private static double choose(int all, int some) {
-    double product = 1;
-    for (int i = 1; i <= some; i++) {
-      product *= (all - some + i) / (double) i;
-    }
-    return some > all ? 0 : product;
+    return some > all ? 0 : BigIntegerMath.binomial(all, some).doubleValue();
   }
 }

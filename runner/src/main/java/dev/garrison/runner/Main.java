@@ -8,6 +8,7 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.DataCheck;
 import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.Experiment;
@@ -34,7 +35,6 @@ import dev.garrison.runner.training.RunResult;
 import dev.garrison.runner.training.Training;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -106,7 +106,9 @@ public final class Main extends ConsoleProgram {
       }
       warnings.forEach(warning -> System.err.println("warn: " + warning));
       if (request.action() instanceof Request.Client client) {
-        return elsewhere(client.request(), stop);
+        ClientRequest remote = client.request();
+        return RemoteRun.at(remote.server(), remote.slot(), remote.store())
+            .run(remote.errand(), stop, System.out, System.err);
       }
       try (PluginRegistry registry = plugins(request)) {
         return act(
@@ -241,18 +243,9 @@ public final class Main extends ConsoleProgram {
   /** Python's {@code simulate} names a file for the outcome, since its run may have no folder. */
   private static void tellPython(RunOutcome outcome) {
     String file = System.getenv("GARRISON_PYTHON_OUTCOME");
-    try {
-      if (file != null) {
-        Files.writeString(Path.of(file), outcome.toJson());
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (file != null) {
+      UncheckedIo.run(() -> Files.writeString(Path.of(file), outcome.toJson()));
     }
-  }
-
-  private static int elsewhere(ClientRequest client, StopSignal stop) {
-    RemoteRun there = RemoteRun.at(client.server(), client.slot(), client.store());
-    return there.run(client.errand(), stop, System.out, System.err);
   }
 
   /**

@@ -16,18 +16,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** The texts of {@code --list} and {@code --describe}. */
-final class PluginPages {
+record PluginPages(PluginRegistry registry) {
   /** The column in which the summaries of {@link #list} begin. */
   static final int SUMMARY = 29;
 
   /** The column in which the help of arguments begins in {@link #describe}. */
   static final int HELP = 8;
-
-  private final PluginRegistry registry;
-
-  PluginPages(PluginRegistry registry) {
-    this.registry = registry;
-  }
 
   /**
    * @param wanted singular or plural name of a plugin kind; empty for all

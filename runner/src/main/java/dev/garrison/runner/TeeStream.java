@@ -1,5 +1,6 @@
 package dev.garrison.runner;
 
+import dev.garrison.core.files.UncheckedIo;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.function.Consumer;
@@ -49,12 +50,7 @@ final class TeeStream extends OutputStream {
         });
   }
 
-  /** An operation on the file. */
-  private interface Work {
-    void run() throws IOException;
-  }
-
-  private void attempt(Work work) {
+  private void attempt(UncheckedIo.Action work) {
     if (whole) {
       try {
         work.run();

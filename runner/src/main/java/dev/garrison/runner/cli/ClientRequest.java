@@ -58,17 +58,10 @@ public record ClientRequest(
       }
     }
 
-    String text = HostFlags.CLIENT.get(options);
     return new ClientRequest(
-        address(text),
+        HostFlags.CLIENT.blamedFor(() -> NodeAddresses.parse(HostFlags.CLIENT.get(options))),
         new TaskId(HostFlags.PS_JOB_NAME.get(options), 0),
-        HostFlags.INSECURE.isGiven(options)
-            ? Optional.empty()
-            : Optional.of(
-                options
-                    .text(HostFlags.CREDENTIALS.name())
-                    .map(folder -> OptionValues.path(HostFlags.CREDENTIALS.name(), folder))
-                    .orElseGet(() -> CredentialStore.clusters(environment))),
+        HostFlags.credentials(options, environment),
         errand(options));
   }
 
@@ -88,14 +81,8 @@ public record ClientRequest(
         .orElseThrow(
             () ->
                 new UserException(
-                    "--client "
-                        + server
-                        + ": no cluster with its "
-                        + slot
-                        + " there in "
-                        + folder
-                        + "; deploy it from here, copy its folder here, or name its folder with"
-                        + " --credentials"));
+                    "--client %s: no cluster with its %s there in %s; deploy it from here, copy its folder here, or name its folder with --credentials"
+                        .formatted(server, slot, folder)));
   }
 
   private static ClientCommand errand(OptionValues options) {
@@ -110,14 +97,6 @@ public record ClientRequest(
     return HostFlags.ATTACH.isGiven(options)
         ? new ClientCommand.Attach(options.text(HostFlags.ATTACH.name()).orElse(""))
         : new ClientCommand.Stop(options.text(HostFlags.STOP_RUN.name()).orElse(""));
-  }
-
-  private static HostAndPort address(String text) {
-    try {
-      return NodeAddresses.parse(text);
-    } catch (UserException e) {
-      throw e.inOption(HostFlags.CLIENT.name());
-    }
   }
 
   /**

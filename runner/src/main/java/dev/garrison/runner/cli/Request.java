@@ -7,13 +7,13 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.OutputChecks;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunFileNames;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.recommendation.task.ReplacedDefence;
 import java.nio.file.Path;
 import java.util.List;
@@ -158,9 +158,8 @@ public record Request(
       }
       return new Client(ClientRequest.read(options, System.getenv()));
     }
-    for (RunOption<?> option : List.of(HostFlags.ATTACH, HostFlags.STOP_RUN)) {
-      option.refuseIfGiven(options, "say where, with --client HOST:PORT");
-    }
+    Option.refuseAny(
+        options, "say where, with --client HOST:PORT", HostFlags.ATTACH, HostFlags.STOP_RUN);
     return new Run(RunConfig.ofCommandLine(options, warnings));
   }
 }

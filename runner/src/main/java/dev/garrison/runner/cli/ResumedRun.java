@@ -8,13 +8,13 @@ import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.notes.Degradation;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.options.Scope;
 import dev.garrison.runner.process.Quietly;
 import dev.garrison.runner.recommendation.FallingRate;
@@ -25,9 +25,7 @@ import dev.garrison.runner.training.Kinds;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Turns a run's folder into the options that go on with that run. Immutable. */
 public final class ResumedRun {
@@ -90,18 +88,19 @@ public final class ResumedRun {
    * @param given the user's; without a length, the run makes its planned steps
    */
   public OptionValues options(OptionValues given) {
-    for (RunOption<?> option :
-        List.of(HostFlags.CONFIG, HostFlags.CHECKPOINT_DIR, HostFlags.OVERWRITE)) {
-      option.refuseIfGiven(given, "does not go with resuming " + dir + "; leave it out");
-    }
+    Option.refuseAny(
+        given,
+        "does not go with resuming " + dir + "; leave it out",
+        HostFlags.CONFIG,
+        HostFlags.CHECKPOINT_DIR,
+        HostFlags.OVERWRITE);
     OptionValues options =
         given.with(ConfigFile.OPTION, dir).with(HostFlags.CHECKPOINT_DIR.name(), dir);
     if (!Flags.PLUGINS.isGiven(given) && Flags.PLUGINS.isGiven(saved.options())) {
       // Naming a cluster would replace them
       options = options.with(Flags.PLUGINS.name(), saved.options().all(Flags.PLUGINS.name()));
     }
-    if (Stream.of(Flags.MAX_STEP, Flags.MAX_STEPS, Flags.MAX_EPOCH, Flags.UNTIL_STEP)
-        .anyMatch(length -> length.isGiven(given))) {
+    if (Flags.hasLength(given)) {
       return withRateThatLearns(options);
     }
     long planned = plannedStep();

@@ -95,15 +95,11 @@ public record RemoteRun(
       return "; is its node up? A cluster that was deployed with --omit has none there";
     }
     boolean tls = Throwables.getCausalChain(e).stream().anyMatch(SSLException.class::isInstance);
-    return folder
-        .filter(from -> tls)
-        .map(
-            from ->
-                "; the credentials are those in "
-                    + from
-                    + "; if another cluster's node is there, name that cluster's folder with"
-                    + " --credentials")
-        .orElse("");
+    if (!tls || folder.isEmpty()) {
+      return "";
+    }
+    return "; the credentials are those in %s; if another cluster's node is there, name that cluster's folder with --credentials"
+        .formatted(folder.get());
   }
 
   private static int run(RunClient client, ClientCommand errand, Screen screen, PrintStream err)

@@ -28,8 +28,7 @@ public record Arrivals(int buffer, OptionalInt maxStaleness, double power, Paces
     // On a cluster, Byzantine workers may say nothing
     int most = cluster ? workers - population.declared() : workers;
     if (least > most) {
-      throw UserException.option(
-          Flags.NB_WORKERS.name(),
+      throw Flags.NB_WORKERS.refusal(
           workers,
           "an asynchronous server needs %d or more for f=%d; take more, or a smaller f"
               .formatted((cluster ? 3 : 2) * population.declared() + 1, population.declared()));
@@ -37,14 +36,12 @@ public record Arrivals(int buffer, OptionalInt maxStaleness, double power, Paces
     int usual = Math.min(Math.max(least, (workers + 1) / 2), most);
     int buffer = Flags.BUFFER.find(options).orElse(usual);
     if (buffer < least || buffer > most) {
-      throw UserException.expected(
-          Flags.BUFFER.name(),
+      throw Flags.BUFFER.expected(
           "%d to %d for n=%d and f=%d".formatted(least, most, workers, population.declared()),
           buffer);
     }
     if (buffer <= population.byzantine().size()) {
-      throw UserException.option(
-          Flags.BUFFER.name(),
+      throw Flags.BUFFER.refusal(
           buffer,
           "the %d --nb-real-byz-workers would fill it alone; take a greater one"
               .formatted(population.byzantine().size()));

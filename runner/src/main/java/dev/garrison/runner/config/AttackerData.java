@@ -57,12 +57,10 @@ public enum AttackerData {
 
   /** Refuses copies in a run that cannot have them. */
   static void check(RunConfig config) {
-    if (COPIED.isAskedFor(config.options())) {
-      obstacleToCopies(config)
-          .ifPresent(
-              why -> {
-                throw Flags.ATTACKER_DATA.refusal("not copied, since " + why + "; give own");
-              });
+    Optional<String> obstacle =
+        COPIED.isAskedFor(config.options()) ? obstacleToCopies(config) : Optional.empty();
+    if (obstacle.isPresent()) {
+      throw Flags.ATTACKER_DATA.refusal("not copied, since " + obstacle.get() + "; give own");
     }
   }
 }

@@ -206,23 +206,20 @@ public final class CommandInputs {
       if (!done.add(list) || !Files.isRegularFile(list) || list.toFile().length() > LARGEST_LIST) {
         continue;
       }
-      try {
-        Matcher string = JSON_STRING.matcher(new String(Files.readAllBytes(list), UTF_8));
-        // A manifest names its folders first, and then the shards in them.
-        Path own = list.toAbsolutePath().getParent();
-        Set<Path> folders = new LinkedHashSet<>(List.of(own, Path.of("")));
-        while (string.find()) {
-          String text = string.group(1);
-          addSpec(text);
-          for (Path folder : folders) {
-            existing(folder, text).filter(Files::isRegularFile).ifPresent(places::add);
-          }
-          for (Path base : List.of(own, Path.of(""))) {
-            existing(base, text).filter(Files::isDirectory).ifPresent(folders::add);
-          }
+      Matcher string =
+          JSON_STRING.matcher(new String(UncheckedIo.get(() -> Files.readAllBytes(list)), UTF_8));
+      // A manifest names its folders first, and then the shards in them.
+      Path own = list.toAbsolutePath().getParent();
+      Set<Path> folders = new LinkedHashSet<>(List.of(own, Path.of("")));
+      while (string.find()) {
+        String text = string.group(1);
+        addSpec(text);
+        for (Path folder : folders) {
+          existing(folder, text).filter(Files::isRegularFile).ifPresent(places::add);
         }
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
+        for (Path base : List.of(own, Path.of(""))) {
+          existing(base, text).filter(Files::isDirectory).ifPresent(folders::add);
+        }
       }
     }
   }
@@ -273,14 +270,10 @@ public final class CommandInputs {
 
   /** Whether an input is this file or folder, or lies in it. */
   private static boolean isWithin(Path input, Path place) {
-    try {
-      return isSame(input, place)
-          || (Files.exists(input)
-              && Files.exists(place)
-              && input.toRealPath().startsWith(place.toRealPath()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return isSame(input, place)
+        || (Files.exists(input)
+            && Files.exists(place)
+            && UncheckedIo.get(() -> input.toRealPath().startsWith(place.toRealPath())));
   }
 
   private static boolean isSame(Path one, Path other) {

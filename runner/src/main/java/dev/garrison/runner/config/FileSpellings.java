@@ -66,14 +66,11 @@ public final class FileSpellings {
       return value.tree();
     }
     JsonArray words = new JsonArray();
-    value
-        .members()
-        .forEach(
-            (key, given) -> {
-              String text = text(option, key, given.tree());
-              // The reader of arguments drops one pair of parentheses
-              words.add(settings ? key + "=" + text : key + ":" + wrapped(text));
-            });
+    for (String key : value.members().keySet()) {
+      String text = text(option, key, value.members().get(key).tree());
+      // The reader of arguments drops one pair of parentheses
+      words.add(settings ? key + "=" + text : key + ":" + wrapped(text));
+    }
     return words;
   }
 

@@ -34,7 +34,7 @@ final class IgnoredOptions {
     if (!ignored.remedies.keySet().equals(attacks)) {
       config = RunConfigReader.assemble(ignored.rest(), environment);
     }
-    WithoutEffect.refuse(config.options(), config);
+    WithoutEffect.refuse(config);
     ignored.remedies.forEach(
         (option, remedy) -> warnings.accept("--" + option + ": ignored: " + remedy));
     return config;

@@ -9,7 +9,6 @@ import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.options.PluginTree;
 import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,8 +37,8 @@ public final class IsolatedReading {
 
   /** Returns whether a stored run's table has this reading, as those from before it have. */
   public static boolean isUsedBy(SavedRun run) {
-    PluginSpec data = PluginTree.spec(run.identity().getAsJsonObject(Flags.EXPERIMENT.name()));
-    return !"false".equals(Retired.withSuccessors(Csv.class, data).args().get(ARGUMENT));
+    return !"false"
+        .equals(Retired.withSuccessors(Csv.class, run.experiment()).args().get(ARGUMENT));
   }
 
   /** Peers may have different files, and initial weights may have been trained without scaling. */

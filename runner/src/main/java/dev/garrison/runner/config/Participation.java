@@ -11,11 +11,9 @@ public interface Participation {
   /** The participation that a run's configuration describes. One thread. */
   static Participation of(RunConfig config) {
     int workers = config.population().workers();
-    if (config.arrivals().isEmpty()) {
-      return new DrawnWorkers(workers, config.rounds().participants(), config.numerics().seed());
-    }
-    // All are asked, and it depends on their answers who is first
-    return new DrawnWorkers(workers, workers, config.numerics().seed());
+    // An asynchronous server asks all, and it depends on their answers who is first
+    int asked = config.arrivals().isEmpty() ? config.rounds().participants() : workers;
+    return new DrawnWorkers(workers, asked, config.numerics().seed());
   }
 
   /** Number n of all workers. */

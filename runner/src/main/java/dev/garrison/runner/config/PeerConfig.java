@@ -1,15 +1,16 @@
 package dev.garrison.runner.config;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.ClusterSource;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.UserException;
 import dev.garrison.runner.options.HostFlags;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -37,41 +38,36 @@ public record PeerConfig(
     if (!HostFlags.PEERS.isGiven(options)) {
       return Optional.empty();
     }
-    ClusterSpec spec;
-    try {
-      spec =
-          ClusterSource.read(HostFlags.PEERS.get(options), environment)
-              .withFixedPorts("nodes without a server");
-    } catch (UserException e) {
-      throw e.inOption(HostFlags.PEERS.name());
-    }
+    ClusterSpec spec =
+        HostFlags.PEERS.blamedFor(
+            () ->
+                ClusterSource.read(HostFlags.PEERS.get(options), environment)
+                    .withFixedPorts("nodes without a server"));
     ImmutableList<NodeAddress> nodes = nodes(spec);
     int node =
         HostFlags.NODE.required(
             options, "say which of the %d --peers this process is, from 0".formatted(nodes.size()));
     if (node >= nodes.size()) {
-      throw UserException.expected(
-          HostFlags.NODE.name(), "0 to %d".formatted(nodes.size() - 1), node);
+      throw HostFlags.NODE.expected("0 to %d".formatted(nodes.size() - 1), node);
     }
     return Optional.of(
         new PeerConfig(
             spec,
             nodes,
             node,
-            Topology.credentials(options, environment),
+            HostFlags.credentials(options, environment),
             Duration.ofMillis((long) (1000 * HostFlags.SWAP_TIMEOUT.get(options)))));
   }
 
   /** The nodes of a cluster by id. */
   public static ImmutableList<NodeAddress> nodes(ClusterSpec spec) {
     ImmutableList.Builder<NodeAddress> nodes = ImmutableList.builder();
-    spec.jobs()
-        .forEach(
-            (job, addresses) -> {
-              for (int k = 0; k < addresses.size(); k++) {
-                nodes.add(new NodeAddress(new TaskId(job, k), addresses.get(k)));
-              }
-            });
+    for (String job : spec.jobs().keySet()) {
+      List<HostAndPort> addresses = spec.job(job);
+      for (int k = 0; k < addresses.size(); k++) {
+        nodes.add(new NodeAddress(new TaskId(job, k), addresses.get(k)));
+      }
+    }
     return nodes.build();
   }
 

@@ -1,7 +1,5 @@
 package dev.garrison.runner.config;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -12,7 +10,6 @@ import dev.garrison.runner.stored.Corrections;
 import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -69,9 +66,7 @@ final class RepeatedRun {
             Stream.concat(stored.all(split).stream(), given.all(split).stream())
                 .map(word -> word.replaceFirst("(?s)[:=].*", "").strip().replace('_', '-'))
                 .toList();
-        PluginSpec spec = PluginSpec.parse(text);
-        Map<String, String> kept = Maps.filterKeys(spec.args(), key -> !keys.contains(key));
-        options = options.with(option, new PluginSpec(spec.name(), ImmutableMap.copyOf(kept)));
+        options = options.with(option, PluginSpec.parse(text).without(keys));
       }
     }
     return options;

@@ -4,7 +4,6 @@ import com.google.common.primitives.Doubles;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.UserException;
 import dev.garrison.runner.options.Flags;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -46,8 +45,8 @@ public record Rounds(
           .refusal("needs a rate for these steps as well")
           .withRemedy("give --local-learning-rate fixed,initial-rate:0.1, for example");
     }
-    if (!weighted && Flags.WEIGHT_CAP.isGiven(options)) {
-      throw Flags.WEIGHT_CAP.refusal("goes with --weights examples");
+    if (!weighted) {
+      Flags.WEIGHT_CAP.refuseIfGiven(options, "goes with --weights examples");
     }
     int participants = participants(options, workers);
     return new Rounds(
@@ -72,8 +71,7 @@ public record Rounds(
     } else if (share != null && share > 0 && share <= 1) {
       return (int) Math.ceil(share * workers);
     }
-    throw UserException.expected(
-        Flags.PARTICIPATION.name(),
+    throw Flags.PARTICIPATION.expected(
         "a number of workers from 1 to --nb-workers %d, or a share of them like 0.3"
             .formatted(workers),
         text.get());
@@ -94,10 +92,8 @@ public record Rounds(
       throw Flags.ROUND_F.refusal("goes with --participation: otherwise all workers take part");
     }
     if (declared > all) {
-      throw UserException.expected(
-          Flags.ROUND_F.name(),
-          "at most %d: no sample has more Byzantine workers".formatted(all),
-          Integer.toString(declared));
+      throw Flags.ROUND_F.expected(
+          "at most %d: no sample has more Byzantine workers".formatted(all), declared);
     }
     if (remote) {
       SamplingRisk.refuseIfProbable(faults, declared, length);

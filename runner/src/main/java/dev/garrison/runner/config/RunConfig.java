@@ -182,6 +182,8 @@ public record RunConfig(
     long steps = epochs.last() > 0 ? stepsFor.applyAsLong(epochs.last()) : maxSteps;
     long whole = resuming.untilStep() > 0 ? resuming.untilStep() : steps;
     return with(
+        population,
+        rounds,
         steps,
         epochs.total() ? resuming.until(steps) : resuming,
         new EpochOptions(0, false, 0),
@@ -206,7 +208,15 @@ public record RunConfig(
   public RunConfig from(long firstStep) {
     return resuming.untilStep() == 0
         ? this
-        : with(resuming.untilStep() - firstStep, resuming, epochs, evaluation, summary, outputs);
+        : with(
+            population,
+            rounds,
+            resuming.untilStep() - firstStep,
+            resuming,
+            epochs,
+            evaluation,
+            summary,
+            outputs);
   }
 
   /**
@@ -245,23 +255,13 @@ public record RunConfig(
 
   /** This run with other outputs. */
   public RunConfig writing(Outputs elsewhere) {
-    return with(maxSteps, resuming, epochs, evaluation, summary, elsewhere);
+    return with(population, rounds, maxSteps, resuming, epochs, evaluation, summary, elsewhere);
   }
 
   /** This run with its epochs counted from its first step, not from where it resumes. */
   public RunConfig withEpochsInAll() {
     EpochOptions inAll = new EpochOptions(epochs.last(), true, epochs.evaluation());
-    return with(maxSteps, resuming, inAll, evaluation, summary, outputs);
-  }
-
-  private RunConfig with(
-      long steps,
-      Resuming goingOn,
-      EpochOptions counted,
-      Cadence evaluated,
-      Cadence summarized,
-      Outputs written) {
-    return with(population, rounds, steps, goingOn, counted, evaluated, summarized, written);
+    return with(population, rounds, maxSteps, resuming, inAll, evaluation, summary, outputs);
   }
 
   private RunConfig with(

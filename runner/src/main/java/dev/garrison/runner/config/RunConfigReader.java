@@ -29,7 +29,7 @@ final class RunConfigReader {
 
   static RunConfig read(OptionValues given, Map<String, String> environment) {
     RunConfig config = assemble(given, environment);
-    WithoutEffect.refuse(config.options(), config);
+    WithoutEffect.refuse(config);
     return config;
   }
 
@@ -267,14 +267,7 @@ final class RunConfigReader {
         || Flags.CHECKPOINT_PERIOD.isGiven(options)) {
       return Flags.CHECKPOINT_DELTA.get(options);
     }
-    long steps =
-        Flags.UNTIL_STEP
-            .find(options)
-            .map(Integer::longValue)
-            .or(() -> Flags.MAX_STEPS.find(options))
-            .or(() -> Flags.MAX_STEP.find(options))
-            .filter(given -> given > 0)
-            .orElse(1000L);
-    return Math.max(1, steps / 100);
+    long steps = Flags.givenSteps(options);
+    return Math.max(1, (steps > 0 ? steps : 1000) / 100);
   }
 }

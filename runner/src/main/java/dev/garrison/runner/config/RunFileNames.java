@@ -49,19 +49,19 @@ public final class RunFileNames {
    */
   static Optional<Path> output(OptionValues options, String option) {
     Optional<Path> output = options.path(option);
-    output.ifPresent(
-        file -> {
-          OutputPlace.checkFile(option, file);
-          refuse(option, file);
-          if (include(file)
-              && options
-                  .path(HostFlags.CHECKPOINT_DIR.name())
-                  .map(dir -> dir.toAbsolutePath().normalize())
-                  .equals(Optional.of(file.toAbsolutePath().normalize().getParent()))) {
-            throw UserException.option(
-                option, file, "the run keeps its records there; name another file");
-          }
-        });
+    if (output.isEmpty()) {
+      return output;
+    }
+    Path file = output.get();
+    OutputPlace.checkFile(option, file);
+    refuse(option, file);
+    Optional<Path> runDir =
+        HostFlags.CHECKPOINT_DIR.get(options).map(dir -> dir.toAbsolutePath().normalize());
+    if (include(file)
+        && runDir.equals(Optional.of(file.toAbsolutePath().normalize().getParent()))) {
+      throw UserException.option(
+          option, file, "the run keeps its records there; name another file");
+    }
     return output;
   }
 }

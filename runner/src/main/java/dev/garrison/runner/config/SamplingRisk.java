@@ -1,6 +1,5 @@
 package dev.garrison.runner.config;
 
-import dev.garrison.core.UserException;
 import dev.garrison.runner.options.Flags;
 import java.math.BigDecimal;
 import java.math.MathContext;
@@ -22,11 +21,11 @@ public final class SamplingRisk {
     }
     int least = faults.least(length);
     if (declared < least) {
-      throw UserException.expected(
-              Flags.ROUND_F.name(),
+      throw Flags.ROUND_F
+          .expected(
               "%d to %d: with fewer, the chance that some of %d steps draws more Byzantine workers is over 1 %%"
                   .formatted(least, Math.min(faults.byzantine(), faults.drawn()), length),
-              Integer.toString(declared))
+              declared)
           .withRemedy("raise it, or simulate the run in one process");
     }
   }

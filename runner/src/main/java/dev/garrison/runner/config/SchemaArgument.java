@@ -1,7 +1,5 @@
 package dev.garrison.runner.config;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.bundled.Csv;
@@ -46,12 +44,7 @@ public final class SchemaArgument {
 
   /** Returns a configuration whose data have their own schema. */
   public static RunConfig remove(RunConfig config) {
-    PluginSpec data = config.experiment();
-    return withData(
-        config,
-        new PluginSpec(
-            data.name(),
-            ImmutableMap.copyOf(Maps.filterKeys(data.args(), key -> !key.equals(NAME)))));
+    return withData(config, config.experiment().without(Set.of(NAME)));
   }
 
   /**
@@ -101,7 +94,6 @@ public final class SchemaArgument {
   }
 
   private static RunConfig withData(RunConfig config, PluginSpec data) {
-    RunConfig changed = RunConfig.of(withData(config.options(), data)).writing(config.outputs());
-    return config.epochs().total() ? changed.withEpochsInAll() : changed;
+    return config.withOptions(withData(config.options(), data));
   }
 }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The experiment and the transport that a federation's options stand for. */
 final class SiteOptions {
@@ -42,15 +43,13 @@ final class SiteOptions {
         .find(options)
         .ifPresent(spec -> args.put(Flags.VALIDATION_DATA.name(), spec));
     Flags.TEST_DATA.find(options).ifPresent(spec -> args.put(Flags.TEST_DATA.name(), spec));
-    Flags.SITE_DATA
-        .find(options)
-        .ifPresent(
-            specs ->
-                args.put(
-                    Flags.SITE_DATA.name(),
-                    Streams.mapWithIndex(
-                            specs.stream(), (spec, seat) -> "seat%d:(%s)".formatted(seat, spec))
-                        .collect(Collectors.joining(","))));
+    if (Flags.SITE_DATA.find(options).isPresent()) {
+      Stream<String> seats =
+          Streams.mapWithIndex(
+              Flags.SITE_DATA.get(options).stream(),
+              (spec, seat) -> "seat%d:(%s)".formatted(seat, spec));
+      args.put(Flags.SITE_DATA.name(), seats.collect(Collectors.joining(",")));
+    }
     return new PluginSpec(EXPERIMENT, ImmutableMap.copyOf(args));
   }
 

@@ -1,7 +1,6 @@
 package dev.garrison.runner.config;
 
 import com.google.common.base.Ascii;
-import dev.garrison.cluster.tls.CredentialStore;
 import dev.garrison.cluster.udp.MissingValues;
 import dev.garrison.cluster.udp.UdpOptions;
 import dev.garrison.core.ClusterSource;
@@ -10,7 +9,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
@@ -35,7 +33,9 @@ final class Topology {
    * @throws UserException if the options are not possible
    */
   static Optional<ClusterConfig> read(OptionValues options, Map<String, String> environment) {
-    refuseWhatIsNotThere(options);
+    if (HostFlags.TRANSPORT.isGiven(options)) {
+      HostFlags.MPI.refuseIfGiven(options, "is short for --transport mpi; give one of the two");
+    }
     Topology topology = new Topology(options);
     if (!HostFlags.SERVER.isGiven(options)) {
       return Optional.empty();
@@ -77,7 +77,7 @@ final class Topology {
         serverJob,
         workerJob,
         elsewhere ? Optional.of(evaluationJob) : Optional.empty(),
-        credentials(options, environment),
+        HostFlags.credentials(options, environment),
         HostFlags.ADDRESS_BOOK.get(options),
         HostFlags.UDP.find(options).map(this::datagrams),
         HostFlags.RESYNC.get(options));
@@ -91,29 +91,9 @@ final class Topology {
     }
     long rate = HostFlags.UDP_RATE.get(options);
     if (rate < 0) {
-      throw UserException.expected(
-          HostFlags.UDP_RATE.name(), "bytes per second, 0 for no limit", rate);
+      throw HostFlags.UDP_RATE.expected("bytes per second, 0 for no limit", rate);
     }
     return new UdpOptions(
         workers, rate, MissingValues.valueOf(Ascii.toUpperCase(HostFlags.UDP_FILL.get(options))));
-  }
-
-  /** Where this process's credentials are; empty for plain text. */
-  static Optional<Path> credentials(OptionValues options, Map<String, String> environment) {
-
-    if (HostFlags.INSECURE.isGiven(options)) {
-      return Optional.empty();
-    }
-    return Optional.of(
-        options
-            .text(HostFlags.CREDENTIALS.name())
-            .map(folder -> OptionValues.path(HostFlags.CREDENTIALS.name(), folder))
-            .orElseGet(() -> CredentialStore.clusters(environment)));
-  }
-
-  private static void refuseWhatIsNotThere(OptionValues options) {
-    if (HostFlags.MPI.isGiven(options) && HostFlags.TRANSPORT.isGiven(options)) {
-      throw HostFlags.MPI.refusal("is short for --transport mpi; give one of the two");
-    }
   }
 }

@@ -2,10 +2,11 @@ package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
+import dev.garrison.core.cli.Option;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
-import java.util.List;
+import dev.garrison.runner.options.ValidationOptions;
 
 /**
  * Refuses options that have no effect in combination with the others: users who set an option that
@@ -13,40 +14,34 @@ import java.util.List;
  * number, are always accepted.
  */
 public final class WithoutEffect {
-  private final OptionValues options;
+  private WithoutEffect() {}
 
-  private WithoutEffect(OptionValues options) {
-    this.options = options;
-  }
-
-  static void refuse(OptionValues options, RunConfig config) {
+  static void refuse(RunConfig config) {
+    OptionValues options = config.options();
     if (config.cluster().isEmpty()) {
       String remedy = "needs a cluster; give --server with more than one node";
-      HostFlags.UDP.refuseIfGiven(options, remedy);
-      HostFlags.MAX_UNUSED_SHARE.refuseIfGiven(options, remedy);
-      HostFlags.NO_SEND_DATA.refuseIfGiven(options, remedy);
+      Option.refuseAny(
+          options, remedy, HostFlags.UDP, HostFlags.MAX_UNUSED_SHARE, HostFlags.NO_SEND_DATA);
       if (config.peers().isEmpty()) {
-        List.of(HostFlags.INSECURE, HostFlags.CREDENTIALS, HostFlags.RESYNC)
-            .forEach(option -> option.refuseIfGiven(options, remedy));
+        Option.refuseAny(
+            options, remedy, HostFlags.INSECURE, HostFlags.CREDENTIALS, HostFlags.RESYNC);
       }
     }
-    WithoutEffect all = new WithoutEffect(options);
-    all.unless(
-        config.cluster().isPresent(),
-        "tells where the nodes of --server are; give that, or leave it out",
-        HostFlags.ADDRESS_BOOK);
-    all.unless(
-        config.outputs().runDir().isPresent(),
-        "needs a run folder; leave it out",
-        HostFlags.RECORD_PROPOSALS);
-    all.unless(
-        Flags.EARLY_STOPPING.get(options) > 0 || Flags.KEEP_BEST.isGiven(options),
-        "goes with --early-stopping STEPS or --keep-best",
-        Flags.VALIDATION_DELTA);
-    all.unless(
-        config.attack().isPresent(),
-        "goes with --nb-real-byz-workers B",
-        Flags.BYZANTINE_PLACEMENT);
+    if (config.cluster().isEmpty()) {
+      refuse(
+          options,
+          HostFlags.ADDRESS_BOOK,
+          "tells where the nodes of --server are; give that, or leave it out");
+    }
+    if (config.outputs().runDir().isEmpty()) {
+      refuse(options, HostFlags.RECORD_PROPOSALS, "needs a run folder; leave it out");
+    }
+    if (ValidationOptions.choosing(options).isEmpty()) {
+      refuse(options, Flags.VALIDATION_DELTA, "goes with --early-stopping STEPS or --keep-best");
+    }
+    if (config.attack().isEmpty()) {
+      refuse(options, Flags.BYZANTINE_PLACEMENT, "goes with --nb-real-byz-workers B");
+    }
     IgnoredOptions.of(config)
         .forEach(
             (option, remedy) -> {
@@ -54,11 +49,9 @@ public final class WithoutEffect {
             });
   }
 
-  private void unless(boolean effective, String remedy, RunOption<?>... idle) {
-    for (RunOption<?> option : idle) {
-      if (!effective && !asksForNothing(options, option.name())) {
-        option.refuseIfGiven(options, remedy);
-      }
+  private static void refuse(OptionValues options, RunOption<?> idle, String remedy) {
+    if (!asksForNothing(options, idle.name())) {
+      idle.refuseIfGiven(options, remedy);
     }
   }
 

@@ -113,14 +113,12 @@ public record WorkerRoles(
 
   private static void checkHonest(int workers, int real, int local) {
     if (real >= workers) {
-      throw UserException.option(
-          REAL,
+      throw Flags.NB_REAL_BYZ_WORKERS.refusal(
           "expected fewer than --nb-workers %d (someone must be honest), got %d"
               .formatted(workers, real));
     }
     if (local >= workers - real) {
-      throw UserException.option(
-          LOCAL,
+      throw Flags.NB_LOCAL_BYZ_WORKERS.refusal(
           "expected fewer than --nb-workers %d less %d --%s (someone must be honest), got %d"
               .formatted(workers, real, REAL, local));
     }

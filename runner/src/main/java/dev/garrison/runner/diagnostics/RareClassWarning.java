@@ -23,7 +23,7 @@ public final class RareClassWarning {
   private RareClassWarning() {}
 
   /** At most one line. */
-  public static List<String> of(TrainerParts parts, Trainer trainer) {
+  public static Optional<String> of(TrainerParts parts, Trainer trainer) {
     RunConfig config = parts.config();
     List<String> rules =
         OutlierRules.among(
@@ -35,16 +35,14 @@ public final class RareClassWarning {
                 Flags.TRAINER.name(), List.of(config.trainer())),
             config.population().declared());
     if (rules.isEmpty() || config.rounds().participants() == 1) {
-      return List.of();
+      return Optional.empty();
     }
     String defence = String.join(" + ", rules);
     return RareClass.of(parts.experiment())
         .flatMap(
             rare ->
                 ofShards(rare, defence, parts.experiment().train(), trainer)
-                    .or(() -> ofBatches(rare, defence, parts)))
-        .stream()
-        .toList();
+                    .or(() -> ofBatches(rare, defence, parts)));
   }
 
   private static Optional<String> ofShards(

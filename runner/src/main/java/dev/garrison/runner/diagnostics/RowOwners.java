@@ -1,6 +1,7 @@
 package dev.garrison.runner.diagnostics;
 
 import com.google.gson.JsonObject;
+import dev.garrison.cluster.Assignment;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.text.Escape;
@@ -45,27 +46,21 @@ public final class RowOwners {
   public static Map<Integer, String> byWorker(Dataset train, Trainer trainer) {
     Map<Integer, String> names = new TreeMap<>();
     Optional<ShardedDataset> shards = ShardedDataset.of(train);
-    if (shards.isPresent()) {
-      trainer
-          .assignments()
-          .byWorker()
-          .forEach(
-              (worker, own) ->
-                  names.put(
-                      worker,
-                      PackedSources.of(train)
-                          .map(packed -> largest(packed, own.shard()))
-                          .orElseGet(() -> shards.get().names(own.shard()))));
+    Optional<RowSources> sources = train.rowSources();
+    if (shards.isEmpty() && sources.isEmpty()) {
+      return names;
     }
-    train
-        .rowSources()
-        .ifPresent(
-            sources ->
-                trainer
-                    .assignments()
-                    .byWorker()
-                    .forEach(
-                        (worker, own) -> names.put(worker, largest(sources.only(own.shard())))));
+    Optional<PackedSources> packed = PackedSources.of(train);
+    for (Map.Entry<Integer, Assignment> own : trainer.assignments().byWorker().entrySet()) {
+      int[] shard = own.getValue().shard();
+      if (sources.isPresent()) {
+        names.put(own.getKey(), largest(sources.get().only(shard)));
+      } else if (packed.isPresent()) {
+        names.put(own.getKey(), largest(packed.get(), shard));
+      } else {
+        names.put(own.getKey(), shards.get().names(shard));
+      }
+    }
     return names;
   }
 

@@ -167,14 +167,11 @@ public final class SourceReview {
   }
 
   private Double value(List<Scores> scores, int position) {
-    return scores.stream()
-        .skip(position)
-        .limit(1)
-        .flatMapToDouble(all -> all.value(metric).stream())
-        .filter(Double::isFinite)
-        .boxed()
-        .findFirst()
-        .orElse(null);
+    double value =
+        position < scores.size()
+            ? scores.get(position).value(metric).orElse(Double.NaN)
+            : Double.NaN;
+    return Double.isFinite(value) ? value : null;
   }
 
   public SourceReport report(Scorecard card) {

@@ -34,20 +34,15 @@ public final class WorkersTable {
         workers.stream().filter(worker -> worker.isPerfect() && worker.onTime() > 0).count();
     StringBuilder text = new StringBuilder();
     text.append(
-        String.format(
-            Locale.ROOT,
-            "workers: %d of %d were always in time and well-formed; the others:%n",
-            good,
-            good + faulty.size()));
+        "workers: %s of %s were always in time and well-formed; the others:%n"
+            .formatted(good, good + faulty.size()));
     text.append(
         Table.text(
             TITLES.subList(0, TITLES.size() - (datagrams ? 0 : 1)),
             faulty.stream().limit(MOST_ROWS).map(WorkersTable::cells).toList(),
             column -> true));
     if (faulty.size() > MOST_ROWS) {
-      text.append(
-          String.format(
-              Locale.ROOT, "     ... and %d more, in workers.csv%n", faulty.size() - MOST_ROWS));
+      text.append("     ... and %s more, in workers.csv%n".formatted(faulty.size() - MOST_ROWS));
     }
     return text.toString();
   }

@@ -763,4 +763,22 @@ public final class Flags {
         .map(place -> OptionValues.path(PLUGINS.name(), place))
         .collect(ImmutableList.toImmutableList());
   }
+
+  /** Returns whether any of some options is given. */
+  public static boolean anyGiven(OptionValues options, RunOption<?>... some) {
+    return Stream.of(some).anyMatch(option -> option.isGiven(options));
+  }
+
+  /** Returns whether the options say how long the run is. */
+  public static boolean hasLength(OptionValues options) {
+    return in(Scope.LENGTH).stream().anyMatch(options::has);
+  }
+
+  /** Returns the number of steps that the options give, or 0 if they give none. */
+  public static long givenSteps(OptionValues options) {
+    return Stream.of(MAX_STEP, MAX_STEPS, UNTIL_STEP)
+        .mapToLong(option -> options.whole(option.name(), 0))
+        .max()
+        .orElseThrow();
+  }
 }

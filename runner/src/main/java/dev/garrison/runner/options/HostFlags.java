@@ -1,6 +1,8 @@
 package dev.garrison.runner.options;
 
+import dev.garrison.cluster.tls.CredentialStore;
 import dev.garrison.core.ClusterSource;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.cli.Parsers;
 import java.nio.file.Path;
@@ -346,4 +348,15 @@ public final class HostFlags {
           "print the time of every phase of every step, and their totals; with FILE, write a timeline of all threads for Perfetto instead");
 
   private HostFlags() {}
+
+  /** Returns where this process's credentials are; empty for plain text. */
+  public static Optional<Path> credentials(OptionValues options, Map<String, String> environment) {
+    if (INSECURE.isGiven(options)) {
+      return Optional.empty();
+    }
+    return options
+        .text(CREDENTIALS.name())
+        .map(folder -> OptionValues.path(CREDENTIALS.name(), folder))
+        .or(() -> Optional.of(CredentialStore.clusters(environment)));
+  }
 }

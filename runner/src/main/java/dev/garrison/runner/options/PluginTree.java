@@ -52,9 +52,7 @@ public record PluginTree(PluginRegistry registry) {
 
   /** An identity marks optional arguments that were not given; a command leaves them out. */
   public static PluginSpec withoutUnset(PluginSpec spec) {
-    return new PluginSpec(
-        spec.name(),
-        ImmutableMap.copyOf(Maps.filterValues(spec.args(), value -> !value.equals("unset"))));
+    return spec.without(Maps.filterValues(spec.args(), "unset"::equals).keySet());
   }
 
   /** Returns a copy of an identity in which all plugins are rewritten. */

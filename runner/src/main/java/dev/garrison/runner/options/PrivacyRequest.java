@@ -98,11 +98,8 @@ public final class PrivacyRequest {
                 .or(() -> Flags.MAX_STEPS.find(options))
                 .orElseGet(() -> Flags.MAX_STEP.get(options));
     long gradients = LongMath.saturatedMultiply(steps, Flags.LOCAL_STEPS.find(options).orElse(1));
-    try {
-      return new PrivacyRequest(Parsers.text(options, name), gradients);
-    } catch (UserException e) {
-      throw e.inOption(name);
-    }
+    return Flags.PRIVACY.blamedFor(
+        () -> new PrivacyRequest(Parsers.text(options, name), gradients));
   }
 
   /** The probability q with which each example is taken. */
@@ -137,11 +134,9 @@ public final class PrivacyRequest {
 
   /** σ as given, or else the least that keeps the run within its limit, which takes a search. */
   public double noise() {
-    try {
-      return hasNoise() ? values.get("noise") : solve(limit().orElseThrow());
-    } catch (UserException e) {
-      throw e.inOption(Flags.PRIVACY.name());
-    }
+    return hasNoise()
+        ? values.get("noise")
+        : Flags.PRIVACY.blamedFor(() -> solve(limit().orElseThrow()));
   }
 
   private double solve(double epsilon) {

@@ -9,8 +9,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -36,7 +36,6 @@ public final class RunOption<T> extends Option<T> {
   private Optional<StageMaker<T>> maker = Optional.empty();
   private Optional<Recorded> recorded = Optional.empty();
   private String key;
-  private Optional<Function<T, String>> line = Optional.empty();
 
   RunOption(
       String name, Arity arity, String placeholder, String help, Parser<T> parser, Scope scope) {
@@ -114,17 +113,6 @@ public final class RunOption<T> extends Option<T> {
     return recorded(how);
   }
 
-  /** Gives a value other than the default a line in the run's outcome. */
-  RunOption<T> reports(Function<T, String> text) {
-    line = Optional.of(text);
-    return this;
-  }
-
-  /** Its line in the run's outcome; mostly none. */
-  public Optional<String> line(OptionValues options) {
-    return line.flatMap(text -> unusual(options).map(text));
-  }
-
   /** Its name in a run's identity. */
   public String key() {
     return key;
@@ -197,6 +185,15 @@ public final class RunOption<T> extends Option<T> {
       throw UserException.option(
           used.get(),
           ("goes with " + needed + " " + needed.placeholder()).strip() + withoutCompanion);
+    }
+  }
+
+  /** Returns a result, and names this option in a user's error on the way to it. */
+  public <R> R blamedFor(Supplier<R> work) {
+    try {
+      return work.get();
+    } catch (UserException e) {
+      throw e.inOption(name());
     }
   }
 }

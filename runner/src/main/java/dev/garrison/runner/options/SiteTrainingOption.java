@@ -3,7 +3,6 @@ package dev.garrison.runner.options;
 import dev.garrison.cluster.update.SiteTraining;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.UserException;
 import dev.garrison.experiments.privacy.PrivacyBounds;
 import java.util.Collections;
 import java.util.List;
@@ -28,12 +27,8 @@ public final class SiteTrainingOption {
   }
 
   private static SiteTraining parse(String text) {
-    try {
-      return PluginSpec.parse(text.equals("default") ? "site" : "site," + text)
-          .bind(SiteTraining.class);
-    } catch (UserException e) {
-      throw e.inOption(Flags.SITE_TRAINING.name());
-    }
+    String spec = text.equals("default") ? "site" : "site," + text;
+    return Flags.SITE_TRAINING.blamedFor(() -> PluginSpec.parse(spec).bind(SiteTraining.class));
   }
 
   private static void check(SiteTraining site, OptionValues options) {
@@ -48,11 +43,7 @@ public final class SiteTrainingOption {
           "noise-factor multiplies the noise of --privacy; add that option, or leave the factor out");
     } else if (site.noiseFactor().isPresent()) {
       double noise = Flags.PRIVACY.get(options).noise() * site.noiseFactor().getAsDouble();
-      try {
-        PrivacyBounds.noise(noise);
-      } catch (UserException e) {
-        throw e.inOption(Flags.SITE_TRAINING.name());
-      }
+      Flags.SITE_TRAINING.blamedFor(() -> PrivacyBounds.noise(noise));
     }
   }
 }

@@ -1,22 +1,21 @@
 package dev.garrison.runner.outcome;
 
-import com.google.gson.JsonArray;
-import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.aggregators.Traits;
 import dev.garrison.results.suspects.Inequality;
 import dev.garrison.runner.defence.DefenceProperties;
 import dev.garrison.runner.options.Flags;
-import dev.garrison.runner.options.RunOption;
-import java.util.stream.Stream;
 
 /** Derives from a run's identity how its honest participants can differ. */
 public final class Inequalities {
   private Inequalities() {}
 
   public static Inequality of(JsonObject identity) {
-    String experiment = names(identity, Flags.EXPERIMENT).findAny().orElse("");
+    String experiment =
+        identity.get(Flags.EXPERIMENT.key()) instanceof JsonObject data
+            ? data.get("name").getAsString()
+            : "";
     boolean sites = experiment.equals("sites") || experiment.equals("tensors");
     // A private gradient is a sum over a share of the rows, and other gradients are means
     boolean inLength =
@@ -29,14 +28,5 @@ public final class Inequalities {
             && identity.get(Flags.NB_DECL_BYZ_WORKERS.key()) instanceof JsonPrimitive f
             && f.getAsInt() > 0;
     return new Inequality(sites || inLength, inLength, bounded);
-  }
-
-  private static Stream<String> names(JsonObject identity, RunOption<?> option) {
-    JsonElement value = identity.get(option.key());
-    return (value instanceof JsonArray several
-            ? several.asList().stream()
-            : Stream.ofNullable(value))
-        .filter(JsonElement::isJsonObject)
-        .map(plugin -> plugin.getAsJsonObject().get("name").getAsString());
   }
 }

@@ -1,6 +1,6 @@
 package dev.garrison.runner.outcome;
 
-import com.google.common.collect.Streams;
+import com.google.common.collect.Iterables;
 import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
 import dev.garrison.results.records.EvaluationFile;
@@ -236,14 +236,13 @@ public final class OutcomeBuilder {
 
   private void takeLatestScores(Path folder) throws IOException {
     Map<String, Double> values = new LinkedHashMap<>();
-    Streams.findLast(EvaluationFile.read(folder.resolve("eval")).stream())
-        .ifPresent(
-            line -> {
-              values.putAll(line.metrics());
-              scores(
-                  values.getOrDefault(EvaluationLine.BEST_STEP, (double) line.step()).longValue(),
-                  values);
-            });
+    List<EvaluationLine> lines = EvaluationFile.read(folder.resolve("eval"));
+    if (!lines.isEmpty()) {
+      EvaluationLine last = Iterables.getLast(lines);
+      values.putAll(last.metrics());
+      scores(
+          values.getOrDefault(EvaluationLine.BEST_STEP, (double) last.step()).longValue(), values);
+    }
     if (card.test().isPresent()) {
       if (!card.isPooled()) {
         values.putAll(card.test().get().values());

@@ -11,7 +11,6 @@ import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /**
  * Recognizes runs whose workers stand for nobody, so that a finding about one would mean nothing.
@@ -21,8 +20,8 @@ public final class SimulatedWorkers {
 
   /** Returns whether all workers are in one process, and nobody attacks. */
   public static boolean areUndisturbed(JsonObject identity, OptionValues options) {
-    return Stream.of(HostFlags.SERVER, HostFlags.PEERS, HostFlags.SITES, HostFlags.MPI)
-            .noneMatch(option -> option.isGiven(options))
+    return !Flags.anyGiven(
+            options, HostFlags.SERVER, HostFlags.PEERS, HostFlags.SITES, HostFlags.MPI)
         && HostFlags.TRANSPORT.get(options).name().equals("in-process")
         && !identity.has(Flags.ATTACK.key())
         && !identity.has(Flags.LOCAL_ATTACK.key())
@@ -32,20 +31,14 @@ public final class SimulatedWorkers {
 
   /** Returns the name of the partition within any layers, or an empty string if it is unknown. */
   public static String partition(JsonObject identity) {
-    if (!(identity.get("experiment") instanceof JsonObject experiment
-        && experiment.get("args") instanceof JsonObject args
-        && args.get("partition") instanceof JsonPrimitive text)) {
-      return "";
-    }
-    return text.getAsString().replaceFirst("^.*,of:\\(?", "").replaceFirst("[,)].*", "");
+    return argument(identity, "partition", "")
+        .replaceFirst("^.*,of:\\(?", "")
+        .replaceFirst("[,)].*", "");
   }
 
   /** Returns whether Spark's estimator has dealt the shards, and they are not a user's files. */
   public static boolean hasDealtShards(JsonObject identity) {
-    return identity.get("experiment") instanceof JsonObject experiment
-        && experiment.get("args") instanceof JsonObject args
-        && args.get(ShardNotes.ARGUMENT) instanceof JsonPrimitive file
-        && !file.getAsString().equals("unset");
+    return !argument(identity, ShardNotes.ARGUMENT, "unset").equals("unset");
   }
 
   /** Returns whether such workers have the same rows, rows that Spark dealt, or whole sources. */
@@ -56,5 +49,13 @@ public final class SimulatedWorkers {
         && SavedRun.findIntact(dir)
             .filter(run -> areUndisturbed(identity, run.options()))
             .isPresent();
+  }
+
+  private static String argument(JsonObject identity, String name, String otherwise) {
+    return identity.get("experiment") instanceof JsonObject experiment
+            && experiment.get("args") instanceof JsonObject args
+            && args.get(name) instanceof JsonPrimitive text
+        ? text.getAsString()
+        : otherwise;
   }
 }

@@ -97,20 +97,16 @@ final class ColumnsSection {
     }
   }
 
-  private static List<Html.Part> row(ColumnLine line, TableCard card) {
+  private static List<String> row(ColumnLine line, TableCard card) {
     Double rise = card.importance().get(line.name());
-    return Stream.of(
-            line.name(),
-            line.kind(),
-            line.inputs(),
-            line.details().isEmpty()
-                ? card.leftOut().getOrDefault(line.name(), "")
-                : shortened(line.details()),
-            rise == null
-                ? ""
-                : String.format(Locale.ROOT, "%.4f", rise).replace("-0.0000", "0.0000"))
-        .map(Html::text)
-        .toList();
+    return List.of(
+        line.name(),
+        line.kind(),
+        line.inputs(),
+        line.details().isEmpty()
+            ? card.leftOut().getOrDefault(line.name(), "")
+            : shortened(line.details()),
+        rise == null ? "" : String.format(Locale.ROOT, "%.4f", rise).replace("-0.0000", "0.0000"));
   }
 
   private static String shortened(String text) {

@@ -31,9 +31,9 @@ final class ConfusionSection {
               .map(
                   cell ->
                       List.of(
-                          Html.text(classes.get(cell.actual()).name()),
-                          Html.text(classes.get(cell.predicted()).name()),
-                          Html.text(cell.examples())))
+                          classes.get(cell.actual()).name(),
+                          classes.get(cell.predicted()).name(),
+                          cell.examples()))
               .toList());
     }
   }

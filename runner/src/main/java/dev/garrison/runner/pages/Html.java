@@ -122,8 +122,8 @@ public final class Html {
     paragraph(new Part("<small>" + escape(text) + "</small>"));
   }
 
-  /** Adds a table under a heading. */
-  public void table(String heading, List<String> columns, List<? extends List<Part>> rows) {
+  /** Adds a table under a heading. A cell that is no {@link Part} is shown as plain text. */
+  public void table(String heading, List<String> columns, List<? extends List<?>> rows) {
     heading(heading);
     body.append("<section>");
     if (rows.size() > SHORT_TABLE) {
@@ -136,13 +136,17 @@ public final class Html {
                 .append(escape(name))
                 .append("</button></th>"));
     body.append("</tr></thead><tbody>\n");
-    for (List<Part> row : rows) {
-      body.append("<tr><th scope=\"row\">").append(row.get(0).markup).append("</th>");
+    for (List<?> row : rows) {
+      body.append("<tr><th scope=\"row\">").append(markup(row.get(0))).append("</th>");
       row.subList(1, row.size())
-          .forEach(cell -> body.append("<td>").append(cell.markup).append("</td>"));
+          .forEach(cell -> body.append("<td>").append(markup(cell)).append("</td>"));
       body.append("</tr>\n");
     }
     body.append("</tbody></table></div></section>\n");
+  }
+
+  private static String markup(Object cell) {
+    return cell instanceof Part part ? part.markup : escape(cell.toString());
   }
 
   /** Adds a figure. On a narrow screen it shrinks as far as it stays readable, and then scrolls. */

@@ -139,11 +139,8 @@ final class NotesSection {
     List<Point> highs = note.points(workers, DoubleSummaryStatistics::getMax);
     YIntervalSeries curve = new YIntervalSeries(label);
     for (int i = 0; i < means.size(); i++) {
-      curve.add(
-          (double) means.get(i).step(),
-          means.get(i).value(),
-          lows.get(i).value(),
-          highs.get(i).value());
+      Point mean = means.get(i);
+      curve.add((double) mean.step(), mean.value(), lows.get(i).value(), highs.get(i).value());
     }
     return curve;
   }

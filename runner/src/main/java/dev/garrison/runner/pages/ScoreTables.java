@@ -1,5 +1,6 @@
 package dev.garrison.runner.pages;
 
+import com.google.common.collect.Lists;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.scores.ClassScores;
 import dev.garrison.results.scores.Metric;
@@ -18,16 +19,16 @@ final class ScoreTables {
   /** Adds a row for each score that has a baseline, from the keys of an evaluation. */
   static void overall(Html page, Map<String, Double> values, String constant) {
     boolean validated = values.containsKey(EvaluationLine.VALIDATION + Scores.USELESS);
-    List<List<Html.Part>> rows = new ArrayList<>();
+    List<List<String>> rows = new ArrayList<>();
     for (Metric metric : Metric.values()) {
       if (values.containsKey(metric.baselineKey())) {
         boolean pooled = metric == Metric.ACCURACY && values.containsKey(Scorecard.POOLED_ACCURACY);
         rows.add(
             List.of(
-                    Html.text(metric.title()),
-                    cell(values, pooled ? Scorecard.POOLED_ACCURACY : metric.key(), metric),
-                    cell(values, metric.baselineKey(), metric),
-                    cell(values, EvaluationLine.VALIDATION + metric.key(), metric))
+                    metric.title(),
+                    text(values, pooled ? Scorecard.POOLED_ACCURACY : metric.key(), metric),
+                    text(values, metric.baselineKey(), metric),
+                    text(values, EvaluationLine.VALIDATION + metric.key(), metric))
                 .subList(0, validated ? 4 : 3));
       }
     }
@@ -51,20 +52,14 @@ final class ScoreTables {
     if (metrics.isEmpty()) {
       return;
     }
-    List<List<Html.Part>> rows = new ArrayList<>();
+    List<List<String>> rows = new ArrayList<>();
     for (Scorecard.Site site : sites) {
       Map<String, Double> values = site.scores().values();
-      List<Html.Part> row =
-          new ArrayList<>(List.of(Html.text(site.name()), Html.text(site.scores().examples())));
+      List<String> row = Lists.newArrayList(site.name(), Long.toString(site.scores().examples()));
       for (Metric metric : metrics) {
+        String baseline = " (" + text(values, metric.baselineKey(), metric) + ")";
         row.add(
-            Html.text(
-                values.containsKey(metric.key())
-                    ? text(values, metric.key(), metric)
-                        + " ("
-                        + text(values, metric.baselineKey(), metric)
-                        + ")"
-                    : "–"));
+            values.containsKey(metric.key()) ? text(values, metric.key(), metric) + baseline : "–");
       }
       rows.add(row);
     }
@@ -74,10 +69,6 @@ final class ScoreTables {
             .toList(),
         rows);
     page.note("In parentheses is the score of the best constant answer for that site.");
-  }
-
-  private static Html.Part cell(Map<String, Double> values, String key, Metric metric) {
-    return Html.text(text(values, key, metric));
   }
 
   private static String text(Map<String, Double> values, String key, Metric metric) {
@@ -97,8 +88,8 @@ final class ScoreTables {
             .map(
                 score ->
                     List.of(
-                        Html.text(score.name()),
-                        Html.text(score.examples()),
+                        score.name(),
+                        score.examples(),
                         share(score.precision()),
                         share(score.recall()),
                         share(score.f1())))
@@ -107,7 +98,7 @@ final class ScoreTables {
         "Precision is the share of a class's predictions that are right; recall is the share of its examples that are recognized.");
   }
 
-  private static Html.Part share(double value) {
-    return Html.text(Double.isNaN(value) ? "–" : String.format(Locale.ROOT, "%.4f", value));
+  private static String share(double value) {
+    return Double.isNaN(value) ? "–" : String.format(Locale.ROOT, "%.4f", value);
   }
 }

@@ -20,18 +20,14 @@ final class SettingsSection {
 
   static void add(Html page, JsonObject identity) {
     List<List<Html.Part>> rows = new ArrayList<>();
-    identity
-        .asMap()
-        .forEach(
-            (name, value) -> {
-              if (applies(name, value)) {
-                String text =
-                    name.equals("data")
-                        ? data(value)
-                        : Changes.text(withoutUnset(value.deepCopy()));
-                rows.add(List.of(Html.text(name), Html.code(text)));
-              }
-            });
+    for (String name : identity.keySet()) {
+      JsonElement value = identity.get(name);
+      if (applies(name, value)) {
+        String text =
+            name.equals("data") ? data(value) : Changes.text(withoutUnset(value.deepCopy()));
+        rows.add(List.of(Html.text(name), Html.code(text)));
+      }
+    }
     page.table("Settings", List.of("name", "value"), rows);
   }
 

@@ -36,8 +36,7 @@ final class SiteStatusSection {
     List<String> names =
         Multisets.copyHighestCountFirst(all).elementSet().stream().limit(MOST_COLUMNS).toList();
     if (!scored.isEmpty()) {
-      table(
-          page,
+      page.table(
           "Scores that sites report",
           Stream.concat(Stream.of("site", "step", "accuracy", "loss"), names.stream()).toList(),
           scored.stream().map(site -> cells(site, names)).toList());
@@ -51,14 +50,8 @@ final class SiteStatusSection {
             .map(site -> List.of(site.name(), site.note()))
             .toList();
     if (!notes.isEmpty()) {
-      table(page, "Notes on sites", List.of("site", "note"), notes);
+      page.table("Notes on sites", List.of("site", "note"), notes);
     }
-  }
-
-  private static void table(
-      Html page, String caption, List<String> columns, List<List<String>> rows) {
-    page.table(
-        caption, columns, rows.stream().map(row -> row.stream().map(Html::text).toList()).toList());
   }
 
   private static List<String> cells(SiteStatus site, List<String> names) {

@@ -5,10 +5,11 @@ import com.google.common.collect.Streams;
 import dev.garrison.results.suspects.Participant;
 import dev.garrison.results.suspects.Roster;
 import dev.garrison.sites.federation.Tenure;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The table of a run's real sites. */
@@ -39,19 +40,11 @@ final class SitesSection {
                 shown.stream(),
                 Stream.of("examples", "accuracy", "loss"))
             .toList();
-    Stream<List<?>> rows =
-        Stream.concat(
-            roster.participants().stream().map(this::cells),
-            roster.awaited().stream().map(name -> List.of(name, "not joined")));
-    page.table(
-        "Sites",
-        columns,
-        rows.map(
-                cells ->
-                    IntStream.range(0, columns.size())
-                        .mapToObj(k -> Html.text(k < cells.size() ? cells.get(k) : ""))
-                        .toList())
-            .toList());
+    List<List<Object>> rows = new ArrayList<>();
+    roster.participants().forEach(site -> rows.add(cells(site)));
+    roster.awaited().forEach(name -> rows.add(Lists.newArrayList(name, "not joined")));
+    rows.forEach(row -> row.addAll(Collections.nCopies(columns.size() - row.size(), "")));
+    page.table("Sites", columns, rows);
     page.note(
         "Examples, accuracy and loss are what each site claims about its own data. Without --test-data, the run's test scores are their medians."
             + (shown.contains(EXCLUDED)
@@ -71,19 +64,15 @@ final class SitesSection {
             held == 0 ? "none" : "%d–%d".formatted(tenure.from() + 1, tenure.from() + held));
     shown.forEach(event -> cells.add(site.counts().count(event)));
     cells.add(tenure.examples() == 0 ? "" : tenure.examples());
-    tenure
-        .scores()
-        .ifPresent(
-            scores -> {
-              OptionalDouble accuracy = scores.evaluation().accuracy();
-              cells.add(
-                  accuracy.isEmpty()
-                      ? ""
-                      : String.format(Locale.ROOT, "%.4f", accuracy.getAsDouble()));
-              cells.add(
-                  String.format(Locale.ROOT, "%.4g", scores.evaluation().loss())
-                      + (scores.step() < scored ? " at step " + scores.step() : ""));
-            });
+    if (tenure.scores().isPresent()) {
+      Tenure.Scores scores = tenure.scores().get();
+      OptionalDouble accuracy = scores.evaluation().accuracy();
+      cells.add(
+          accuracy.isEmpty() ? "" : String.format(Locale.ROOT, "%.4f", accuracy.getAsDouble()));
+      cells.add(
+          String.format(Locale.ROOT, "%.4g", scores.evaluation().loss())
+              + (scores.step() < scored ? " at step " + scores.step() : ""));
+    }
     return cells;
   }
 }

@@ -46,11 +46,11 @@ final class SourcesSection {
             .map(
                 source ->
                     List.of(
-                        Html.text(source.name()),
-                        Html.text(source.rows()),
-                        Html.text(source.error() == null ? "" : Finding.decimals(source.error())),
-                        Html.text(Finding.decimals(source.agreement())),
-                        Html.text(Finding.decimals(source.strength())),
+                        source.name(),
+                        source.rows(),
+                        source.error() == null ? "" : Finding.decimals(source.error()),
+                        Finding.decimals(source.agreement()),
+                        Finding.decimals(source.strength()),
                         Html.folded(source.diagnosis().label(), Html.code(source.evidence()))))
             .toList());
     page.paragraph(

@@ -1,8 +1,8 @@
 package dev.garrison.runner.pages;
 
 import dev.garrison.results.records.RunStatus;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** What a live page says about its server. */
 final class StatusSection {
@@ -24,19 +24,12 @@ final class StatusSection {
   static Html page(RunStatus status) {
     Html page = new Html("A federation's run");
     add(page, status);
-    page.table(
-        "Sites",
-        List.of("site", "status"),
-        Stream.concat(
-                status.sites().present().stream()
-                    .map(name -> List.of(Html.text(name), Html.text("present"))),
-                status.sites().absent().stream()
-                    .map(
-                        name ->
-                            List.of(
-                                Html.text(name),
-                                Html.text(status.notes().getOrDefault(name, "not joined")))))
-            .toList());
+    List<List<String>> rows = new ArrayList<>();
+    status.sites().present().forEach(name -> rows.add(List.of(name, "present")));
+    for (String name : status.sites().absent()) {
+      rows.add(List.of(name, status.notes().getOrDefault(name, "not joined")));
+    }
+    page.table("Sites", List.of("site", "status"), rows);
     return page;
   }
 }

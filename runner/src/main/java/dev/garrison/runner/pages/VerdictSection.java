@@ -123,24 +123,21 @@ final class VerdictSection {
         page,
         values,
         card.test().map(scores -> "always " + scores.constant()).orElse("constant answer"));
-    card.test()
-        .ifPresent(
-            scores -> {
-              page.note(
-                  "The model of step %s, on %s %s examples."
-                      .formatted(
-                          card.step(),
-                          scores.examples(),
-                          card.isPooled() ? "pooled test" : "test"));
-              suspectRows("These scores include").ifPresent(page::note);
-              ConfusionSection.add(page, scores);
-              ScoreFigures.add(page, scores);
-              suspectRows(
-                      scores.classes().isEmpty()
-                          ? "The residuals include"
-                          : "The confusion matrix, the curves and the scores per class include")
-                  .ifPresent(page::note);
-            });
+    if (card.test().isPresent()) {
+      Scores scores = card.test().get();
+      String kind = card.isPooled() ? "pooled test" : "test";
+      page.note(
+          "The model of step %s, on %s %s examples."
+              .formatted(card.step(), scores.examples(), kind));
+      suspectRows("These scores include").ifPresent(page::note);
+      ConfusionSection.add(page, scores);
+      ScoreFigures.add(page, scores);
+      suspectRows(
+              scores.classes().isEmpty()
+                  ? "The residuals include"
+                  : "The confusion matrix, the curves and the scores per class include")
+          .ifPresent(page::note);
+    }
     ScoreTables.sites(page, card.sites());
   }
 

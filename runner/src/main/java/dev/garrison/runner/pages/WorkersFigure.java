@@ -144,19 +144,10 @@ final class WorkersFigure {
   }
 
   private void box(double x, double y, double width, double tall, String colour) {
-    svg.append("<path d=\"M")
-        .append(Math.round(x))
-        .append(' ')
-        .append(Math.round(y))
-        .append('h')
-        .append(Math.round(width))
-        .append('V')
-        .append(Math.round(y + tall))
-        .append("h-")
-        .append(Math.round(width))
-        .append("z\" fill=\"")
-        .append(colour)
-        .append("\"/>");
+    svg.append(
+        "<path d=\"M%s %sh%sV%sh-%3$sz\" fill=\"%s\"/>"
+            .formatted(
+                Math.round(x), Math.round(y), Math.round(width), Math.round(y + tall), colour));
   }
 
   private void text(double x, int y, String anchor, String text) {

@@ -1,7 +1,6 @@
 package dev.garrison.runner.process;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import dev.garrison.core.files.UncheckedIo;
 
 /** The runner that {@code garrison deploy} starts beside its nodes. */
 public final class DeployedRunner {
@@ -23,10 +22,6 @@ public final class DeployedRunner {
    * @return false if the deployer has given up or ended instead
    */
   public static boolean awaitCluster() {
-    try {
-      return System.in.read() >= 0;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(System.in::read) >= 0;
   }
 }

@@ -26,7 +26,7 @@ public final class FolderLock implements AutoCloseable {
 
   private static final Logger LOG = LogManager.getLogger();
 
-  /** A sweep locks thousands of folders; one warning of local locks is enough. */
+  /** A sweep locks thousands of folders; one warning about their locks is enough. */
   private static final AtomicBoolean WARNED = new AtomicBoolean();
 
   private static final Path MOUNTS = Path.of("/proc/self/mounts");
@@ -48,24 +48,26 @@ public final class FolderLock implements AutoCloseable {
    */
   public static Optional<FolderLock> tryLock(Path folder) throws IOException {
     Path real = folder.toRealPath();
-    if (!WARNED.get()) {
-      localLockOption(real)
-          .ifPresent(
-              option -> {
-                WARNED.set(true);
-                LOG.warn(
-                    "{}: is mounted with {}, so its locks hold on this machine only; let no other machine use it",
-                    folder,
-                    option);
-              });
+    Optional<String> local = WARNED.get() ? Optional.empty() : localLockOption(real);
+    if (local.isPresent()) {
+      warnOnce(
+          folder,
+          "is mounted with %s, so its locks hold on this machine only; let no other machine use it"
+              .formatted(local.get()));
     }
     return ProcessLock.tryAcquire(
             real.resolve(FILE),
             ProcessLock.Mode.EXCLUSIVE,
             e ->
-                LOG.warn(
-                    "{}: cannot be locked ({}); let no other run use it", folder, Reason.of(e)))
+                warnOnce(
+                    folder, "cannot be locked (" + Reason.of(e) + "); let no other run use it"))
         .map(FolderLock::new);
+  }
+
+  private static void warnOnce(Path folder, String problem) {
+    if (!WARNED.getAndSet(true)) {
+      LOG.warn("{}: {}", folder, problem);
+    }
   }
 
   @Override

@@ -187,10 +187,7 @@ public final class Changes {
     if (isPlugin(value)) {
       JsonObject plugin = value.getAsJsonObject();
       List<String> words = new ArrayList<>(List.of(plugin.get("name").getAsString()));
-      plugin
-          .getAsJsonObject("args")
-          .asMap()
-          .forEach((name, argument) -> words.add(name + ":" + text(argument)));
+      args(plugin).forEach((name, argument) -> words.add(name + ":" + text(argument)));
       return String.join(",", words);
     }
     if (value instanceof JsonArray array) {

@@ -1,6 +1,5 @@
 package dev.garrison.runner.provenance;
 
-import com.google.common.collect.ImmutableList;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonObject;
 import dev.garrison.core.files.Json;
@@ -16,7 +15,7 @@ import java.util.Objects;
  * run.json} has them under {@code history}. Each part has a {@code first-step}, the number of
  * updates made before it, and a {@code last-step}, from which the next part resumed.
  */
-final class History {
+record History(List<JsonObject> parts) {
   private static final String FIRST = "first-step";
 
   /** The property with the number of updates made when a part of the run was over. */
@@ -39,12 +38,6 @@ final class History {
           Degradation.KEY,
           "dimension",
           SavedRun.INHERITED);
-
-  private final ImmutableList<JsonObject> parts;
-
-  private History(List<JsonObject> parts) {
-    this.parts = ImmutableList.copyOf(parts);
-  }
 
   /** The history of a new run. */
   static History none() {

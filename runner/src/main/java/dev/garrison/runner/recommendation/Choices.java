@@ -69,8 +69,7 @@ final class Choices {
   }
 
   Codec codec() {
-    return RunRules.inOption(Flags.CODEC.name(), () -> ChosenCodec.of(registry, config.codec()))
-        .codec();
+    return Flags.CODEC.blamedFor(() -> ChosenCodec.of(registry, config.codec())).codec();
   }
 
   OptionValues chosen() {

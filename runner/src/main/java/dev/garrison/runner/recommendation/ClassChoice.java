@@ -1,6 +1,7 @@
 package dev.garrison.runner.recommendation;
 
 import com.google.common.collect.ImmutableSet;
+import dev.garrison.core.ArgDescription;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginSpec;
@@ -107,20 +108,15 @@ final class ClassChoice {
   private static Optional<PluginSpec> partition(Choices run) {
     PluginSpec spec = run.config.experiment();
     PluginDescription plugin = run.registry.describe(Experiment.KIND, spec.name());
-    return plugin.arguments().stream()
-        .filter(
-            argument ->
-                argument.name().equals(Flags.PARTITION.name()) && argument.type().equals("plugin"))
-        .findAny()
-        .map(
-            argument ->
-                PluginSpec.parse(
-                    spec.args().getOrDefault(argument.name(), argument.defaultValue())))
-        .or(
-            () ->
-                Optional.ofNullable(
-                        StandardArguments.in(run.registry, spec).get(Flags.PARTITION.name()))
-                    .map(PluginSpec::parse));
+    String name = Flags.PARTITION.name();
+    for (ArgDescription argument : plugin.arguments()) {
+      if (argument.name().equals(name) && argument.type().equals("plugin")) {
+        return Optional.of(
+            PluginSpec.parse(spec.args().getOrDefault(name, argument.defaultValue())));
+      }
+    }
+    return Optional.ofNullable(StandardArguments.in(run.registry, spec).get(name))
+        .map(PluginSpec::parse);
   }
 
   private static boolean isEven(PluginSpec partition) {

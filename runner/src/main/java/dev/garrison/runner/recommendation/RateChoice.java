@@ -11,7 +11,6 @@ import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.PluginTree;
 import dev.garrison.runner.options.PrivacyRequest;
-import dev.garrison.runner.trainers.parts.RunRules;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -46,8 +45,7 @@ final class RateChoice {
   RateChoice(Choices run) {
     this.run = run;
     optimizer =
-        RunRules.inOption(
-            Flags.OPTIMIZER.name(),
+        Flags.OPTIMIZER.blamedFor(
             () -> run.registry.create(Optimizer.KIND, run.config.optimizer(), Bindings.none()));
   }
 

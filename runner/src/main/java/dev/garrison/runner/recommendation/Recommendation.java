@@ -19,7 +19,6 @@ import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.stored.RetiredForms;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.stored.ServerRate;
-import dev.garrison.runner.trainers.parts.RunRules;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -136,8 +135,7 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
 
   /** Reads a run's data. */
   public static Experiment read(PluginRegistry registry, RunConfig config) {
-    return RunRules.inOption(
-        Flags.EXPERIMENT.name(),
+    return Flags.EXPERIMENT.blamedFor(
         () -> Experiment.create(registry, config.experiment(), config.numerics().seed()));
   }
 
@@ -210,11 +208,7 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
 
   /** Lets the task's rate fall to zero, if the user has given a number of steps. */
   private static OptionValues rateEndingAtZero(OptionValues given, OptionValues task) {
-    long steps =
-        Stream.of(Flags.MAX_STEP.name(), Flags.MAX_STEPS.name(), Flags.UNTIL_STEP.name())
-            .mapToLong(name -> given.whole(name, 0))
-            .max()
-            .orElseThrow();
+    long steps = Flags.givenSteps(given);
     return Flags.LEARNING_RATE
         .find(task)
         .flatMap(rate -> TaskSchedule.endingAt(rate, steps))

@@ -12,7 +12,6 @@ import dev.garrison.runner.trials.Comparison;
 import dev.garrison.runner.trials.SourceTrials;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /**
  * Lets a trial decide whether sources' classes are balanced. Unlike mixes of classes hinder a rule,
@@ -72,7 +71,7 @@ final class SourceBalance {
     String partition = run.config.experiment().args().getOrDefault(Flags.PARTITION.name(), "");
     return run.mayReadData()
         && BySource.findIn(partition).isPresent()
-        && Stream.of(Flags.PRE_AGGREGATORS, Flags.AGGREGATOR, Flags.PRIVACY, HostFlags.INIT_FROM)
-            .noneMatch(option -> option.isGiven(given));
+        && !Flags.anyGiven(
+            given, Flags.PRE_AGGREGATORS, Flags.AGGREGATOR, Flags.PRIVACY, HostFlags.INIT_FROM);
   }
 }

@@ -39,12 +39,8 @@ public final class WorkersFile {
           worker.datagramsLost());
       if (!standings.isEmpty()) {
         Ledger.Standing standing = standings.get(worker.worker());
-        COMMA.appendTo(
-            text,
-            "",
-            standing.score(),
-            Ascii.toLowerCase(standing.status().name()),
-            standing.strikes());
+        String state = Ascii.toLowerCase(standing.status().name());
+        COMMA.appendTo(text, "", standing.score(), state, standing.strikes());
       }
       text.append('\n');
     }

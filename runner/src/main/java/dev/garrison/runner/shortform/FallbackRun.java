@@ -106,15 +106,15 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
       ShortForm blind =
           form.get()
               .withoutColumn(command::adapt, SourceInput.columnOf(full.train()).orElseThrow());
-      List<String> expanded = Quietly.get(blind::expand);
-      train(expanded, blind.readings(), command, full);
+
+      train(Quietly.get(blind::expand), blind.readings(), command, full);
     } else if (form.filter(ShortForm::choosesText).isPresent()
         && SourceInput.hasTextAndOtherInputs(full.train(), full.schema())) {
       announce(full);
       ShortForm textless =
           form.get().withoutText(command::adapt, columnsToDrop(registry, table, full.schema()));
-      List<String> expanded = Quietly.get(textless::expand);
-      train(expanded, textless.readings(), command, full);
+
+      train(Quietly.get(textless::expand), textless.readings(), command, full);
     } else if (form.isEmpty()) {
       Optional<OptionValues> repeated =
           command.repeating(Request.arguments(words.toArray(String[]::new)));

@@ -1,6 +1,5 @@
 package dev.garrison.runner.shortform;
 
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Iterables;
 import dev.garrison.core.Bindings;
@@ -10,6 +9,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.core.cli.Arguments;
+import dev.garrison.core.cli.Option;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.sources.SourceList;
 import dev.garrison.data.tables.TableCache;
@@ -22,7 +22,6 @@ import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.OutputChecks;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.process.Libraries;
 import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.recommendation.task.ChosenColumns;
@@ -32,7 +31,6 @@ import dev.garrison.runner.training.Kinds;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -104,11 +102,12 @@ public final class ShortForm {
     }
     OptionValues options = ConfigFile.complete(given.without(foreign));
     OutputChecks.check(options.with(given));
-    for (RunOption<?> option : List.of(Flags.EXPERIMENT, Flags.SCHEMA, HostFlags.SITES)) {
-      option.refuseIfGiven(
-          options,
-          "\"%s\" names the data already; leave one of the two out".formatted(paths.get(0)));
-    }
+    Option.refuseAny(
+        options,
+        "\"%s\" names the data already; leave one of the two out".formatted(paths.get(0)),
+        Flags.EXPERIMENT,
+        Flags.SCHEMA,
+        HostFlags.SITES);
     String name = Flags.EXPERIMENT.argsName();
     return Optional.of(
         new ShortForm(
@@ -122,8 +121,7 @@ public final class ShortForm {
     OptionValues options =
         given.without(Set.of(LABEL, Flags.SOURCE.name(), Flags.EXPERIMENT.argsName()));
     if (options.has("help")
-        || Stream.of(HostFlags.VERSION, HostFlags.LIST, HostFlags.DESCRIBE)
-            .anyMatch(page -> page.isGiven(given))) {
+        || Flags.anyGiven(given, HostFlags.VERSION, HostFlags.LIST, HostFlags.DESCRIBE)) {
       return options.words();
     }
     try (PluginRegistry registry =
@@ -268,14 +266,13 @@ public final class ShortForm {
                   "give --" + column + " the column's position, from 0"));
     }
     PluginSpec spec = registry.spelled(Experiment.KIND, withArguments(place));
-    Map<String, String> args = new LinkedHashMap<>(spec.args());
+    Map<String, String> args = spec.args();
     if (format.hasColumns() && !args.containsKey("schema") && !args.containsKey(LABEL)) {
       throw UserException.option(
           LABEL,
           "missing; give the column to predict by its name, by its position from 0, or as last");
     }
-    format.shortFormArguments(spec.args()).forEach(args::putIfAbsent);
-    return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
+    return spec.withDefaults(format.shortFormArguments(args));
   }
 
   /** Refuses a value that would not come back from a plugin's arguments as it is. */

@@ -9,7 +9,6 @@ import dev.garrison.runner.options.Abilities;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.options.Scope;
 import dev.garrison.runner.recommendation.Recommendation;
 import dev.garrison.runner.recommendation.RunKind;
 import java.util.List;
@@ -76,7 +75,7 @@ final class ShortFormDefence {
                 .text(Flags.LEARNING_RATE.name())
                 .filter(text -> Doubles.tryParse(text) == null)
                 .isPresent();
-    return !ownSchedule && Flags.in(Scope.LENGTH).stream().anyMatch(given::has)
+    return !ownSchedule && Flags.hasLength(given)
         ? RunKind.SHORT_FORM_OF_GIVEN_LENGTH
         : RunKind.SHORT_FORM;
   }

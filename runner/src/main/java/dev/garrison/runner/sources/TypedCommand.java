@@ -9,7 +9,6 @@ import dev.garrison.runner.options.Flags;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /**
  * A training command, from which the one without the suspected sources is made.
@@ -25,19 +24,11 @@ public record TypedCommand(List<String> operands, OptionValues options) {
     }
     if (Flags.EXPERIMENT.isGiven(next)) {
       PluginSpec data = Flags.EXPERIMENT.get(next);
-      next =
-          next.without(Set.of(Flags.EXPERIMENT.argsName()))
-              .with(
-                  Flags.EXPERIMENT.name(),
-                  data.set(
-                      SourceList.ARGUMENT,
-                      SourceList.format(
-                          Stream.concat(
-                                  SourceList.parse(
-                                      data.args().getOrDefault(SourceList.ARGUMENT, ""))
-                                      .stream(),
-                                  sources.stream())
-                              .toList())));
+      List<String> excluded =
+          new ArrayList<>(SourceList.parse(data.args().getOrDefault(SourceList.ARGUMENT, "")));
+      excluded.addAll(sources);
+      data = data.set(SourceList.ARGUMENT, SourceList.format(excluded));
+      next = next.without(Set.of(Flags.EXPERIMENT.argsName())).with(Flags.EXPERIMENT.name(), data);
     }
     if (Flags.NB_WORKERS.find(next).orElse(0) > remaining) {
       next = next.with(Flags.NB_WORKERS.name(), remaining);

@@ -11,7 +11,6 @@ import dev.garrison.core.files.ScratchFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -102,9 +101,6 @@ public final class CheckpointStore {
    * @throws IOException if the folder cannot be read
    */
   public synchronized Optional<Checkpoint> latest() throws IOException {
-    if (!Files.isDirectory(folder)) {
-      return Optional.empty();
-    }
     List<CheckpointName> names = list();
     for (CheckpointName name : Lists.reverse(names)) {
       Optional<Checkpoint> checkpoint = read(name);
@@ -141,11 +137,7 @@ public final class CheckpointStore {
 
   /** The steps that there are checkpoints of, damaged ones included. */
   public synchronized ImmutableSortedSet<Long> steps() throws IOException {
-    return Files.isDirectory(folder)
-        ? list().stream()
-            .map(CheckpointName::step)
-            .collect(ImmutableSortedSet.toImmutableSortedSet(Comparator.naturalOrder()))
-        : ImmutableSortedSet.of();
+    return ImmutableSortedSet.copyOf(Lists.transform(list(), CheckpointName::step));
   }
 
   /**
@@ -166,7 +158,7 @@ public final class CheckpointStore {
 
   /** Whether there is no checkpoint, not even a damaged one. */
   public synchronized boolean isEmpty() throws IOException {
-    return !Files.isDirectory(folder) || list().isEmpty();
+    return list().isEmpty();
   }
 
   /** Removes all checkpoints, so that no run can resume from them. */
@@ -220,6 +212,9 @@ public final class CheckpointStore {
 
   /** The checkpoints that have an index file, the latest last. */
   private List<CheckpointName> list() throws IOException {
+    if (!Files.isDirectory(folder)) {
+      return List.of();
+    }
     return MoreFiles.listFiles(folder).stream()
         .flatMap(file -> CheckpointName.ofIndex(file.getFileName().toString()).stream())
         .sorted()

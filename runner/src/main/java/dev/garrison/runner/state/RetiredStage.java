@@ -87,18 +87,16 @@ public final class RetiredStage {
     }
     int shift = stages(now).size() < stages(stored).size() ? 1 : 0;
     ImmutableSortedMap.Builder<String, Parameters> vectors = ImmutableSortedMap.naturalOrder();
-    checkpoint
-        .vectors()
-        .forEach(
-            (name, vector) -> {
-              Matcher state = STAGE_STATE.matcher(name);
-              int stage = state.matches() ? Integer.parseInt(state.group(2)) : -1;
-              if (stage < place) {
-                vectors.put(name, vector);
-              } else if (stage > place) {
-                vectors.put(state.group(1) + (stage - shift) + state.group(3), vector);
-              }
-            });
+    for (String name : checkpoint.vectors().keySet()) {
+      Parameters vector = checkpoint.vectors().get(name);
+      Matcher state = STAGE_STATE.matcher(name);
+      int stage = state.matches() ? Integer.parseInt(state.group(2)) : -1;
+      if (stage < place) {
+        vectors.put(name, vector);
+      } else if (stage > place) {
+        vectors.put(state.group(1) + (stage - shift) + state.group(3), vector);
+      }
+    }
     return new Checkpoint(checkpoint.step(), checkpoint.run(), vectors.buildOrThrow());
   }
 
@@ -112,9 +110,7 @@ public final class RetiredStage {
     try (Checkpoint checkpoint = latest.get()) {
       for (String name : checkpoint.vectors().keySet()) {
         if (name.endsWith("pre-aggregator" + place + "/removed")) {
-          float[] removed = new float[1];
-          checkpoint.vectors().get(name).copyTo(removed);
-          return !(removed[0] > ClampingLoss.MAX_SHARE);
+          return !(checkpoint.vectors().get(name).toArray()[0] > ClampingLoss.MAX_SHARE);
         }
       }
       return true;

@@ -50,9 +50,8 @@ public final class AddedArguments {
         identity,
         (plugin, spec, nested) -> {
           Map<String, String> earlier = earlier(plugin.type());
-          return withMissing(
-              RetiredForms.remove(plugin, spec, nested),
-              Maps.filterKeys(defaults(plugin), earlier::containsKey));
+          return RetiredForms.remove(plugin, spec, nested)
+              .withDefaults(Maps.filterKeys(defaults(plugin), earlier::containsKey));
         });
   }
 
@@ -71,21 +70,15 @@ public final class AddedArguments {
   /** A stored run's options, with the earlier values that its identity lacks. */
   OptionValues complete(OptionValues stored, JsonObject identity) {
     JsonObject completed = tree.rewrite(identity, AddedArguments::withEarlier);
+    PluginTree.Rewrite withoutUnset = (plugin, spec, nested) -> PluginTree.withoutUnset(spec);
     OptionValues options = stored;
     for (String option : identity.keySet()) {
       if (!completed.get(option).equals(identity.get(option))) {
-        options =
-            replace(
-                options,
-                option,
-                PluginTree.plugins(completed.get(option)).stream()
-                    .map(
-                        one ->
-                            tree.rewrite(
-                                option,
-                                one,
-                                (plugin, spec, nested) -> PluginTree.withoutUnset(spec)))
-                    .toList());
+        List<PluginSpec> specs =
+            PluginTree.plugins(completed.get(option)).stream()
+                .map(json -> tree.rewrite(option, json, withoutUnset))
+                .toList();
+        options = replace(options, option, specs);
       }
     }
     return options;
@@ -101,15 +94,12 @@ public final class AddedArguments {
     PluginTree.Rewrite collect =
         (plugin, spec, nested) -> {
           PluginSpec whole = withEarlier(plugin, RetiredForms.remove(plugin, spec, nested), nested);
-          whole
-              .args()
-              .forEach(
-                  (key, value) -> {
-                    if (!spec.args().containsKey(key)
-                        || recorded.contains(name(plugin, key, value))) {
-                      inherited.add(name(plugin, key, value));
-                    }
-                  });
+          for (Map.Entry<String, String> arg : whole.args().entrySet()) {
+            String name = name(plugin, arg.getKey(), arg.getValue());
+            if (!spec.args().containsKey(arg.getKey()) || recorded.contains(name)) {
+              inherited.add(name);
+            }
+          }
           return whole;
         };
     run.get(json -> tree.rewrite(run.identity(), collect));
@@ -126,8 +116,7 @@ public final class AddedArguments {
       OptionValues command, String option, List<PluginSpec> specs, Set<String> inherited) {
     PluginTree.Rewrite add =
         (plugin, spec, nested) ->
-            withMissing(
-                spec,
+            spec.withDefaults(
                 Maps.filterEntries(
                     earlier(plugin.type()),
                     arg -> inherited.contains(name(plugin, arg.getKey(), arg.getValue()))));
@@ -158,19 +147,14 @@ public final class AddedArguments {
     if (plugin.type() == Csv.class && !PluginTree.withoutUnset(spec).args().containsKey("source")) {
       earlier.remove("notation");
     }
-    return withMissing(
-        Retired.withSuccessors(plugin.type(), spec),
-        Maps.filterEntries(
-            earlier,
-            arg ->
-                !nested
-                    || !NESTED_IN_FORMAT_2.contains(name(plugin, arg.getKey(), arg.getValue()))));
-  }
-
-  private static PluginSpec withMissing(PluginSpec spec, Map<String, String> values) {
-    Map<String, String> args = new LinkedHashMap<>(spec.args());
-    values.forEach(args::putIfAbsent);
-    return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
+    return Retired.withSuccessors(plugin.type(), spec)
+        .withDefaults(
+            Maps.filterEntries(
+                earlier,
+                arg ->
+                    !nested
+                        || !NESTED_IN_FORMAT_2.contains(
+                            name(plugin, arg.getKey(), arg.getValue()))));
   }
 
   private static String name(PluginDescription plugin, String key, String value) {

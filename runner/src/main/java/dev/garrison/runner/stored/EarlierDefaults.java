@@ -1,6 +1,7 @@
 package dev.garrison.runner.stored;
 
 import com.google.common.collect.ImmutableTable;
+import com.google.common.collect.Maps;
 import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
@@ -8,7 +9,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.PluginTree;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /** Lets a stored run keep the defaults of its rule and optimizer that have changed since. */
@@ -56,13 +56,7 @@ public final class EarlierDefaults {
   }
 
   private static PluginSpec completed(PluginSpec given, PluginSpec stored) {
-    PluginSpec whole = given;
-    for (Map.Entry<String, String> earlier : VALUES.row(stored.name()).entrySet()) {
-      String key = earlier.getKey();
-      if (!given.args().containsKey(key) && earlier.getValue().equals(stored.args().get(key))) {
-        whole = whole.set(key, earlier.getValue());
-      }
-    }
-    return whole;
+    return given.withDefaults(
+        Maps.difference(VALUES.row(stored.name()), stored.args()).entriesInCommon());
   }
 }

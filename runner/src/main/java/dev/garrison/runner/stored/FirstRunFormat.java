@@ -47,21 +47,17 @@ final class FirstRunFormat {
     JsonObject identity = description.getAsJsonObject("identity");
     JsonObject run = description.getAsJsonObject("run");
     JsonObject options = new JsonObject();
-    identity
-        .asMap()
-        .forEach(
-            (key, value) -> {
-              JsonArray specs = new JsonArray();
-              PluginTree.plugins(value)
-                  .forEach(
-                      plugin ->
-                          specs.add(PluginTree.withoutUnset(PluginTree.spec(plugin)).toString()));
-              if (!specs.isEmpty()) {
-                options.add(key, specs);
-              } else if (value.isJsonPrimitive()) {
-                options.add(key.equals("gpu") ? "use-gpu" : key, value);
-              }
-            });
+    for (String key : identity.keySet()) {
+      JsonArray specs = new JsonArray();
+      for (JsonObject plugin : PluginTree.plugins(identity.get(key))) {
+        specs.add(PluginTree.withoutUnset(PluginTree.spec(plugin)).toString());
+      }
+      if (!specs.isEmpty()) {
+        options.add(key, specs);
+      } else if (identity.get(key).isJsonPrimitive()) {
+        options.add(key.equals("gpu") ? "use-gpu" : key, identity.get(key));
+      }
+    }
     if (setsWorkerMomentum(PluginTree.spec(identity.getAsJsonObject("optimizer")))) {
       options.remove("worker-momentum");
     }

@@ -53,17 +53,13 @@ public final class PrivacyClaim {
   /** Options that keep the noise which a stored run has solved for, whatever their length. */
   public static OptionValues inherit(OptionValues options, JsonObject identity) {
     String name = Flags.PRIVACY.name();
-    return of(identity)
-        .filter(
-            stored -> Flags.PRIVACY.find(options).filter(asked -> !asked.hasNoise()).isPresent())
-        .map(
-            stored ->
-                options.with(
-                    name,
-                    options.text(name).orElseThrow()
-                        + ",noise:"
-                        + PrivacyBounds.text(stored.settings.noise())))
-        .orElse(options);
+    Optional<PrivacyClaim> stored = of(identity);
+    if (stored.isEmpty()
+        || Flags.PRIVACY.find(options).map(PrivacyRequest::hasNoise).orElse(true)) {
+      return options;
+    }
+    String noise = PrivacyBounds.text(stored.get().settings.noise());
+    return options.with(name, options.text(name).orElseThrow() + ",noise:" + noise);
   }
 
   /** Refuses to go on privately from steps that were made in another way. */

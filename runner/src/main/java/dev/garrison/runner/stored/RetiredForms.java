@@ -1,7 +1,5 @@
 package dev.garrison.runner.stored;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
 import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginDescription;
@@ -66,9 +64,6 @@ public final class RetiredForms {
     Set<String> retired = new LinkedHashSet<>(Retired.argumentsOf(plugin.type()).keySet());
     // A user's plugin may declare a name that one of its argument groups had
     plugin.arguments().forEach(argument -> retired.remove(argument.name()));
-    PluginSpec succeeded = Retired.withSuccessors(plugin.type(), spec);
-    return new PluginSpec(
-        spec.name(),
-        ImmutableMap.copyOf(Maps.filterKeys(succeeded.args(), key -> !retired.contains(key))));
+    return Retired.withSuccessors(plugin.type(), spec).without(retired);
   }
 }

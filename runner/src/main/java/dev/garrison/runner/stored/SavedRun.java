@@ -220,23 +220,21 @@ public final class SavedRun {
 
   /** Returns whether its table has sources, but one notation for all of them. */
   public boolean readsSourcesTogether() {
-    return get(
-        run -> {
-          PluginSpec data =
-              PluginTree.withoutUnset(PluginTree.spec(identity().getAsJsonObject("experiment")));
-          return data.name().equals("csv")
-              && data.args().containsKey("source")
-              && !"by-source".equals(data.args().get("notation"));
-        });
+    PluginSpec data = PluginTree.withoutUnset(experiment());
+    return data.name().equals("csv")
+        && data.args().containsKey("source")
+        && !"by-source".equals(data.args().get("notation"));
   }
 
   /** Returns whether the run read a table without acting on the reader's findings. */
   public boolean ignoresFindings() {
-    return get(
-        run -> {
-          PluginSpec data = PluginTree.spec(identity().getAsJsonObject("experiment"));
-          return data.name().equals("csv") && !"act".equals(data.args().get("findings"));
-        });
+    PluginSpec data = experiment();
+    return data.name().equals("csv") && !"act".equals(data.args().get("findings"));
+  }
+
+  /** Returns the experiment of its identity, with all arguments. */
+  public PluginSpec experiment() {
+    return get(run -> PluginTree.spec(identity().getAsJsonObject("experiment")));
   }
 
   /** The number d of the model's parameters. */

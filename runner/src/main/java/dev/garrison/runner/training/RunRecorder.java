@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
@@ -105,7 +106,7 @@ final class RunRecorder implements AutoCloseable {
   }
 
   /** Tells which workers take part in each step; empty if all do. */
-  private static Optional<WorkerSums.Draw> draws(RunConfig config, Trainer trainer) {
+  private static Optional<LongFunction<Set<Integer>>> draws(RunConfig config, Trainer trainer) {
     Optional<Set<Integer>> heard = trainer.heardWorkers();
     if (heard.isPresent()) {
       return Optional.of(step -> heard.get());

@@ -150,9 +150,4 @@ public final class MedianChange implements Validation {
   public String description() {
     return "the " + voters + "' validation loss, by the median of its changes,";
   }
-
-  @Override
-  public Optional<String> warning() {
-    return Optional.empty();
-  }
 }

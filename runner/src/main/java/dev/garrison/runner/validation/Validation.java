@@ -40,5 +40,7 @@ public interface Validation {
   String description();
 
   /** A line if the choice may be chance. */
-  Optional<String> warning();
+  default Optional<String> warning() {
+    return Optional.empty();
+  }
 }

@@ -6,6 +6,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.sites.ClassCounts;
 import dev.garrison.experiments.validation.ServerValidation;
 import dev.garrison.experiments.validation.ValidationSet;
 import dev.garrison.runner.trainers.Trainer;
@@ -70,11 +71,11 @@ final class ValidationLoss implements ToDoubleFunction<Parameters> {
         || !(experiment.schema().label() instanceof Label.Classes classes)) {
       return Optional.empty();
     }
-    int[] held = counts(examples);
+    int[] held = ClassCounts.of(examples).toArray();
     // The rows of shards and sites are not here, so all of the schema's classes count
     Optional<int[]> trained =
         experiment.partition().holdsOut()
-            ? Optional.of(counts(experiment.train()))
+            ? Optional.of(ClassCounts.of(experiment.train()).toArray())
             : Optional.empty();
     return IntStream.range(0, held.length)
         .filter(k -> trained.map(all -> all[k] > 0).orElse(true) && held[k] < ENOUGH)
@@ -84,14 +85,6 @@ final class ValidationLoss implements ToDoubleFunction<Parameters> {
             k ->
                 "the class \"%s\" has %s of the %s validation examples"
                     .formatted(Escape.excerpt(classes.names().get(k)), held[k], examples.size()));
-  }
-
-  private static int[] counts(Dataset data) {
-    int[] counts = new int[data.shape().classes()];
-    for (int index = 0; index < data.size(); index++) {
-      counts[(int) data.target(index)]++;
-    }
-    return counts;
   }
 
   @Override

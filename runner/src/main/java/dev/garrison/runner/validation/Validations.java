@@ -103,14 +103,12 @@ public final class Validations {
         heldOut.stream()
             .map(examples -> new ValidationSet(examples, ClassBalance.inModel(parts)))
             .toList();
+    int batchSize = parts.experiment().evalBatchSize();
     return (step, model) ->
         Streams.mapWithIndex(
                 sets.stream(),
                 (set, seat) ->
-                    new SiteLoss(
-                        (int) seat,
-                        set,
-                        set.loss(parts.replica(), model, parts.experiment().evalBatchSize())))
+                    new SiteLoss((int) seat, set, set.loss(parts.replica(), model, batchSize)))
             .toList();
   }
 

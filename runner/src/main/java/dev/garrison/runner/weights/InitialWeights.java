@@ -11,6 +11,7 @@ import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.tensors.NamedTensors;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.HostFlags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -18,19 +19,11 @@ import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
 /** The weights that {@code --init-from} gives a new run. Immutable. */
-public final class InitialWeights {
+public record InitialWeights(Path dir, StoredModel stored) {
   /** The option, and the property of a run's identity that has the hash of the weights. */
   public static final String OPTION = "init-from";
 
   private static final Logger LOG = LogManager.getLogger();
-
-  private final Path dir;
-  private final StoredModel stored;
-
-  private InitialWeights(Path dir, StoredModel stored) {
-    this.dir = dir;
-    this.stored = stored;
-  }
 
   /**
    * Reads them; empty if the run draws its own.
@@ -38,17 +31,13 @@ public final class InitialWeights {
    * @throws UserException if the folder has none
    */
   public static Optional<InitialWeights> of(RunConfig config) {
-    try {
-      return config
-          .options()
-          .path(OPTION)
-          .map(
-              dir ->
-                  new InitialWeights(
-                      dir, StoredModel.read(dir, config.numerics().workerThreads())));
-    } catch (UserException e) {
-      throw e.inOption(OPTION);
-    }
+    int threads = config.numerics().workerThreads();
+    return HostFlags.INIT_FROM.blamedFor(
+        () ->
+            config
+                .options()
+                .path(OPTION)
+                .map(dir -> new InitialWeights(dir, StoredModel.read(dir, threads))));
   }
 
   /** Returns whether their probabilities are known to be those of equally common classes. */

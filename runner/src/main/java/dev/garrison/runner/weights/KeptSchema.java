@@ -95,28 +95,24 @@ public final class KeptSchema {
     Optional<Path> model = HostFlags.INIT_FROM.get(config.options());
     Optional<OptionValues> stored =
         model.flatMap(dir -> SchemaArgument.runOf(file)).map(SavedRun::options);
-    return stored.isPresent()
-        && HostFlags.INIT_FROM.get(stored.get()).equals(model)
-        && SchemaArgument.get(stored.get()).isEmpty()
-        && Stream.of("file", "label")
-            .allMatch(
-                key ->
-                    Objects.equals(
-                        RunConfig.experiment(stored.get()).args().get(key),
-                        config.experiment().args().get(key)));
+    if (stored.isEmpty()
+        || !HostFlags.INIT_FROM.get(stored.get()).equals(model)
+        || SchemaArgument.get(stored.get()).isPresent()) {
+      return false;
+    }
+    Map<String, String> then = RunConfig.experiment(stored.get()).args();
+    return Stream.of("file", "label")
+        .allMatch(key -> Objects.equals(then.get(key), config.experiment().args().get(key)));
   }
 
   /** Prefers the schema of the resumed run, then the repeated run's, then the initial weights'. */
   private TrainerParts choose(Optional<Path> repeated) {
+    boolean mayResume = !config.outputs().isNew() && !config.resuming().overwrite();
     Optional<Path> resumed =
         config
             .outputs()
             .runDir()
-            .filter(
-                dir ->
-                    !config.outputs().isNew()
-                        && !config.resuming().overwrite()
-                        && Files.exists(dir.resolve("checkpoint")));
+            .filter(dir -> mayResume && Files.exists(dir.resolve("checkpoint")));
     if (resumed.isPresent()) {
       return schemaIn(resumed).or(() -> repeated).map(this::asInRun).orElse(own);
     }

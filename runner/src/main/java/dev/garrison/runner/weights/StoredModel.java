@@ -23,8 +23,22 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
 
-/** The weights of an export, or of a run's latest checkpoint, with their graph. Immutable. */
-public final class StoredModel {
+/**
+ * The weights of an export, or of a run's latest checkpoint, with their graph. Immutable.
+ *
+ * @param graph empty for a run of version 0.1, and for a model without outputs
+ * @param values the parameters, then the running averages; not to be modified
+ * @param step the step that made the weights; empty for an export
+ * @param isBest whether {@code --keep-best} chose these weights among those of a run
+ * @param isBalanced whether its probabilities are known to be those of equally common classes
+ */
+@SuppressWarnings("ArrayRecordComponent")
+public record StoredModel(
+    Optional<InferenceGraph> graph,
+    float[] values,
+    OptionalLong step,
+    boolean isBest,
+    boolean isBalanced) {
   /** The file of a run's folder with the model's graph. */
   public static final String GRAPH = "model.pb";
 
@@ -34,28 +48,13 @@ public final class StoredModel {
 
   private static final String EXPORTED_GRAPH = "saved_model.pb";
 
-  private final Optional<InferenceGraph> graph;
-  private final float[] values;
-  private final OptionalLong step;
-  private final boolean best;
-  private final boolean balanced;
-
-  private StoredModel(
-      Optional<InferenceGraph> graph,
-      float[] values,
-      OptionalLong step,
-      boolean best,
-      boolean balanced) {
+  /** Refuses values that do not fit the graph. */
+  public StoredModel {
     if (graph.isPresent() && graph.get().size() != values.length) {
       throw new UserException(
           "its graph has %d weights, but %d are saved; copy the whole folder again"
               .formatted(graph.get().size(), values.length));
     }
-    this.graph = graph;
-    this.values = values;
-    this.step = step;
-    this.best = best;
-    this.balanced = balanced;
   }
 
   /**
@@ -158,33 +157,6 @@ public final class StoredModel {
   public static float[] flatten(Parameters model) {
     float[] parameters = model.toArray();
     return model.state().map(state -> Floats.concat(parameters, flatten(state))).orElse(parameters);
-  }
-
-  /** The graph; empty for a run of version 0.1, and for a model without outputs. */
-  public Optional<InferenceGraph> graph() {
-    return graph;
-  }
-
-  /** The parameters, then the running averages; not to be modified. */
-  public float[] values() {
-    return values;
-  }
-
-  /**
-   * The step that made the weights, which {@code --keep-best} may have chosen; empty for an export.
-   */
-  public OptionalLong step() {
-    return step;
-  }
-
-  /** Whether {@code --keep-best} chose these weights among those of a run. */
-  public boolean isBest() {
-    return best;
-  }
-
-  /** Returns whether its probabilities are known to be those of equally common classes. */
-  public boolean isBalanced() {
-    return balanced;
   }
 
   /** A hash of the values: the same for a run and its export, wherever they lie. */

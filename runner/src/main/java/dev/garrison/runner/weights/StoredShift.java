@@ -38,19 +38,17 @@ public final class StoredShift {
   /** Returns a checkpoint's shift, which is empty for most runs. */
   public static BiasShift in(Checkpoint checkpoint) {
     Map<Integer, List<Float>> byStart = new HashMap<>();
-    checkpoint
-        .arraysUnder(PREFIX)
-        .forEach(
-            (name, amounts) -> {
-              Integer start = Ints.tryParse(name);
-              if (start == null
-                  || start < 0
-                  || start > checkpoint.parameters().dimension() - amounts.length) {
-                throw new UserException(
-                    "the checkpoint's bias shift does not fit its model; copy the whole folder again");
-              }
-              byStart.put(start, Floats.asList(amounts));
-            });
+    for (Map.Entry<String, float[]> stored : checkpoint.arraysUnder(PREFIX).entrySet()) {
+      Integer start = Ints.tryParse(stored.getKey());
+      float[] amounts = stored.getValue();
+      if (start == null
+          || start < 0
+          || start > checkpoint.parameters().dimension() - amounts.length) {
+        throw new UserException(
+            "the checkpoint's bias shift does not fit its model; copy the whole folder again");
+      }
+      byStart.put(start, Floats.asList(amounts));
+    }
     return new BiasShift(byStart);
   }
 

@@ -2,6 +2,7 @@ package dev.garrison.runner.weights;
 
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.JvmModel;
 import dev.garrison.experiments.Model;
@@ -10,8 +11,6 @@ import dev.garrison.experiments.ModelWithGradient;
 import dev.garrison.experiments.Weight;
 import dev.garrison.experiments.inference.InferenceGraph;
 import dev.garrison.experiments.traits.Graphless;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -29,17 +28,10 @@ public final class TransposedWeights {
 
   /** Refuses to resume the run in a folder with a model that would read its kernels transposed. */
   public static void checkResume(Path dir, Experiment experiment) {
-    try {
-      Path file = dir.resolve(StoredModel.GRAPH);
-      if (Files.exists(file) && hasSquareKernel(experiment)) {
-        check(
-            "checkpoint-dir",
-            dir,
-            Optional.of(InferenceGraph.parse(Files.readAllBytes(file))),
-            experiment);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    Path file = dir.resolve(StoredModel.GRAPH);
+    if (Files.exists(file) && hasSquareKernel(experiment)) {
+      InferenceGraph stored = InferenceGraph.parse(UncheckedIo.get(() -> Files.readAllBytes(file)));
+      check("checkpoint-dir", dir, Optional.of(stored), experiment);
     }
   }
 

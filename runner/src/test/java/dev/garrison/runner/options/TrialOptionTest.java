@@ -6,12 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.runner.Main;
-import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.testing.Outcome;
 import dev.garrison.testing.OwnJvm;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class TrialOptionTest {
   @Test
-  void itIsRefusedRecordedAndReported(@TempDir Path dir) throws Exception {
+  void itIsRefusedAndRecorded(@TempDir Path dir) throws Exception {
     Outcome outcome = Outcome.of(OwnJvm.brief(Trial.class, dir.resolve("run").toString()));
     assertEquals(0, outcome.status(), outcome::err);
   }
@@ -35,8 +33,7 @@ class TrialOptionTest {
             .orElse(0)
             .in(Scope.RESULT)
             .refusedWith(Circumstance.REAL_SITES, "sites raise their own; leave it out")
-            .recorded(Recorded.UNLESS_DEFAULT)
-            .reports(count -> count + " were raised");
+            .recorded(Recorded.UNLESS_DEFAULT);
 
     private Trial() {}
 
@@ -46,9 +43,8 @@ class TrialOptionTest {
           "error: --seedlings: sites raise their own", dir, "--seedlings 3 --schema s --sites fed");
       assertTrue(Circumstance.REAL_SITES.refused().anyMatch(SEEDLINGS::equals));
 
-      assertSays("seedlings: 3 were raised", dir, "--dataset blobs --seed 7 --seedlings 3");
-      assertEquals("3 were raised", RunOutcome.read(dir).notes().get("seedlings"));
-      assertTrue(Files.readString(dir.resolve("report.html")).contains("3 were raised"));
+      assertSays("result: step=1", dir, "--dataset blobs --seed 7 --seedlings 3");
+
       assertEquals(new JsonPrimitive(3), SavedRun.read(dir).identity().get("seedlings"));
       assertSays(
           "--seedlings: 3 in the checkpoint of step 1, none now", dir, "--dataset blobs --seed 7");

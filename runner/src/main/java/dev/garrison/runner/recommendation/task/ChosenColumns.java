@@ -26,10 +26,11 @@ public final class ChosenColumns {
         .splitToStream(args.getOrDefault(key, ""));
   }
 
-  /** Adds columns to those that the user has listed. */
-  static PluginSpec add(PluginSpec spec, String key, List<String> columns) {
-    Stream<String> all = Stream.concat(Stream.ofNullable(spec.args().get(key)), columns.stream());
-    return columns.isEmpty() ? spec : spec.set(key, String.join("+", all.toList()));
+  /** Adds columns to the categories that the user has listed. */
+  static PluginSpec asCategories(PluginSpec spec, List<String> columns) {
+    Stream<String> all =
+        Stream.concat(Stream.ofNullable(spec.args().get(CATEGORY)), columns.stream());
+    return columns.isEmpty() ? spec : spec.set(CATEGORY, String.join("+", all.toList()));
   }
 
   /** Reads codes and the source as an earlier run did, unless the user now says otherwise. */
@@ -44,7 +45,7 @@ public final class ChosenColumns {
             .filter(name -> TableFindings.isNamedAsCode(name) || name.equals(source))
             .filter(name -> !decided.contains(name))
             .toList();
-    return add(spec, CATEGORY, categories);
+    return asCategories(spec, categories);
   }
 
   /**
@@ -55,10 +56,5 @@ public final class ChosenColumns {
     return data.review().map(LeakReview::codes).orElse(List.of()).stream()
         .filter(BETWEEN_NAMES::matchesNoneOf)
         .toList();
-  }
-
-  /** Adds columns to the categories that the user has listed. */
-  static PluginSpec asCategories(PluginSpec spec, List<String> columns) {
-    return add(spec, CATEGORY, columns);
   }
 }

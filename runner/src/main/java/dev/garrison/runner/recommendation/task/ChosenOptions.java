@@ -1,6 +1,5 @@
 package dev.garrison.runner.recommendation.task;
 
-import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.DataShape;
@@ -24,16 +23,13 @@ import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.options.Scope;
-import java.math.BigDecimal;
-import java.math.MathContext;
+import dev.garrison.runner.recommendation.FallingRate;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Completes the task of a short form, whose defence is left to the recommendation. What the user
@@ -78,12 +74,14 @@ final class ChosenOptions {
     choose(Flags.MODEL, model);
     choose(Flags.BATCH_SIZE, batchSize());
     if (data.hasSources()) {
-      chooseWorkersForSources();
+      SourceWorkers choice = sourceWorkers(given, data);
+      chooseWorkers(choice.workers(), choice.f());
     } else {
       // A vote and a privacy budget both hold only if each example has one worker
       boolean disjoint = trainer.declares(Feature.ENSEMBLE) || Flags.PRIVACY.isGiven(given);
       choose(Flags.PARTITION, disjoint ? "iid" : "all-examples");
-      chooseWorkers();
+      int workers = workers();
+      chooseWorkers(workers, Math.min((workers - 1) / 2, Math.max(tolerated(), (workers - 3) / 4)));
     }
     // With local steps the server applies model deltas, which its defaults suit. An ensemble gets
     // the recommended rate
@@ -103,7 +101,7 @@ final class ChosenOptions {
         adam(best.weightDecay()) + ",undecayed:" + Math.max(1, data.shape().classes()));
     chooseRate(best.rate(), best.halfLife(given));
     if (best.l1() > 0) {
-      choose(Flags.L1_REGULARIZE, rounded(best.l1()));
+      choose(Flags.L1_REGULARIZE, FallingRate.roundedText(best.l1()));
     }
     if (best.balanced()) {
       choose(Flags.CLASS_WEIGHTS, "balanced");
@@ -205,16 +203,6 @@ final class ChosenOptions {
         : usual;
   }
 
-  private void chooseWorkersForSources() {
-    SourceWorkers choice = sourceWorkers(given, data);
-    if (!HostFlags.PEERS.isGiven(given)) {
-      choose(Flags.NB_WORKERS, choice.workers());
-    }
-    if (trainer.allows(Feature.SERVER_RULE) || trainer.declares(Feature.ENSEMBLE)) {
-      choose(Flags.NB_DECL_BYZ_WORKERS, choice.f());
-    }
-  }
-
   private int tolerated() {
     int attackers = Flags.NB_REAL_BYZ_WORKERS.get(given) + Flags.NB_LOCAL_BYZ_WORKERS.get(given);
     return Math.max(1, Flags.NB_DECL_BYZ_WORKERS.find(given).orElse(attackers));
@@ -225,15 +213,12 @@ final class ChosenOptions {
     return Flags.NB_WORKERS.find(given).orElse(Ints.saturatedCast(4L * tolerated() + 3));
   }
 
-  private void chooseWorkers() {
-    int workers = workers();
+  private void chooseWorkers(int workers, int f) {
     if (!HostFlags.PEERS.isGiven(given)) {
       choose(Flags.NB_WORKERS, workers);
     }
     if (trainer.allows(Feature.SERVER_RULE) || trainer.declares(Feature.ENSEMBLE)) {
-      choose(
-          Flags.NB_DECL_BYZ_WORKERS,
-          Math.min((workers - 1) / 2, Math.max(tolerated(), (workers - 3) / 4)));
+      choose(Flags.NB_DECL_BYZ_WORKERS, f);
     }
   }
 
@@ -276,11 +261,12 @@ final class ChosenOptions {
 
   /** The workers' momentum takes the place of Adam's own. */
   private static String adam(double weightDecay) {
-    return "adam,adam-beta1:0,opt-epsilon:1e-6,weight-decay:" + rounded(weightDecay);
+    return "adam,adam-beta1:0,opt-epsilon:1e-6,weight-decay:"
+        + FallingRate.roundedText(weightDecay);
   }
 
   private void chooseRate(double rate, int halfLife) {
-    choose(Flags.LEARNING_RATE, schedule(rounded(rate), halfLife));
+    choose(Flags.LEARNING_RATE, schedule(FallingRate.roundedText(rate), halfLife));
   }
 
   static String schedule(String initialRate, int halfLife) {
@@ -305,9 +291,12 @@ final class ChosenOptions {
       // Stopping by the vote's validation loss would void the certificate
       return Optional.of(1000L);
     }
-    if (Stream.<RunOption<?>>of(
-            Flags.VALIDATION_SHARE, Flags.VALIDATION_DELTA, Flags.EARLY_STOPPING, Flags.KEEP_BEST)
-        .anyMatch(option -> option.isGiven(given))) {
+    if (Flags.anyGiven(
+        given,
+        Flags.VALIDATION_SHARE,
+        Flags.VALIDATION_DELTA,
+        Flags.EARLY_STOPPING,
+        Flags.KEEP_BEST)) {
       return Optional.empty();
     } else if (earlier.filter(EarlierRun::trainsOnAll).isPresent()
         && data.canValidate()
@@ -316,14 +305,14 @@ final class ChosenOptions {
           earlier.get().options().whole(Flags.UNTIL_STEP.name(), Recipe.linear(data).steps()));
     }
     boolean usual =
-        Flags.in(Scope.LENGTH).stream().noneMatch(given::has)
-            && Stream.<RunOption<?>>of(
-                    Flags.ATTACK,
-                    Flags.LOCAL_ATTACK,
-                    Flags.TRAINER,
-                    Flags.CODEC,
-                    Flags.LEARNING_RATE)
-                .noneMatch(option -> option.isGiven(given));
+        !Flags.hasLength(given)
+            && !Flags.anyGiven(
+                given,
+                Flags.ATTACK,
+                Flags.LOCAL_ATTACK,
+                Flags.TRAINER,
+                Flags.CODEC,
+                Flags.LEARNING_RATE);
     return recipe.filter(best -> usual).map(best -> (long) best.steps());
   }
 
@@ -338,7 +327,7 @@ final class ChosenOptions {
       choose(Flags.EARLY_STOPPING, (data.isFlat() ? 3 : 5) * delta);
       chosen = chosen.with(Flags.KEEP_BEST.name(), List.of());
     }
-    if (Flags.in(Scope.LENGTH).stream().noneMatch(given::has)) {
+    if (!Flags.hasLength(given)) {
       if (Flags.in(Scope.EVALUATION).stream().noneMatch(given::has)) {
         choose(Flags.EVALUATION_DELTA, delta);
       }
@@ -364,15 +353,7 @@ final class ChosenOptions {
   /** An option like {@code --optimizer-args} overrides single arguments of the chosen plugin. */
   private PluginSpec withoutGivenArguments(RunOption<?> option, String value) {
     PluginSpec spec = PluginSpec.parse(value);
-    Map<String, String> args = new LinkedHashMap<>(spec.args());
-    OptionValues.spec(option.name(), spec.name(), given.all(option.argsName()))
-        .args()
-        .keySet()
-        .forEach(key -> args.remove(key.replace('_', '-')));
-    return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
-  }
-
-  static String rounded(double value) {
-    return new BigDecimal(value, new MathContext(2)).stripTrailingZeros().toPlainString();
+    PluginSpec own = OptionValues.spec(option.name(), spec.name(), given.all(option.argsName()));
+    return spec.without(own.args().keySet().stream().map(key -> key.replace('_', '-')).toList());
   }
 }

@@ -1,7 +1,5 @@
 package dev.garrison.runner.recommendation.task;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -36,18 +34,17 @@ final class ChosenReading {
     } else if (!isOpen(spec)) {
       return spec;
     }
-    Map<String, String> args = new LinkedHashMap<>(spec.args());
-    if (earlier.isPresent()) {
-      Set<String> keys = inherited(spec, earlier.get());
-      Maps.filterKeys(earlier.get().data().args(), keys::contains).forEach(args::putIfAbsent);
-      if (earlier.get().resumed() && earlier.get().sourcesTogether()) {
-        args.putIfAbsent("notation", "whole-file");
-      }
-      args.putIfAbsent(IsolatedReading.ARGUMENT, Boolean.toString(earlier.get().isolated()));
-      return ChosenColumns.inherit(
-          new PluginSpec(spec.name(), ImmutableMap.copyOf(args)), earlier.get().data());
+    if (earlier.isEmpty()) {
+      return IsolatedReading.choose(spec, given);
     }
-    return IsolatedReading.choose(spec, given);
+    EarlierRun run = earlier.get();
+    Map<String, String> settled = new LinkedHashMap<>(run.data().args());
+    settled.keySet().retainAll(inherited(spec, run));
+    if (run.resumed() && run.saved().readsSourcesTogether()) {
+      settled.put("notation", "whole-file");
+    }
+    settled.put(IsolatedReading.ARGUMENT, Boolean.toString(IsolatedReading.isUsedBy(run.saved())));
+    return ChosenColumns.inherit(spec.withDefaults(settled), run.data());
   }
 
   /** Returns the arguments that an earlier run has settled. */

@@ -37,6 +37,9 @@ final class Contests {
   /** With fewer rows, a table with sources also tries a linear model with a stronger decay. */
   private static final long FEW_ROWS_PER_WEIGHT = 10;
 
+  /** The factor on that decay, which suits noisy labels. */
+  private static final double NOISY_DECAY = 30;
+
   /** A table with items tries decays that differ by at most this factor, if so few cover them. */
   private static final double DECAY_RATIO = 6;
 
@@ -113,7 +116,9 @@ final class Contests {
     boolean fewRows =
         data.examples()
             < FEW_ROWS_PER_WEIGHT * data.shape().features() * Math.max(1, data.classes() - 1);
-    return data.hasSources() && fewRows ? Stream.of(usual, usual.tightened()) : Stream.of(usual);
+    return data.hasSources() && fewRows
+        ? Stream.of(usual, usual.withDecayTimes(NOISY_DECAY))
+        : Stream.of(usual);
   }
 
   /**

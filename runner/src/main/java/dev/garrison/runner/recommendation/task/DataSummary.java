@@ -33,11 +33,9 @@ import org.apache.logging.log4j.LogManager;
  * @param experiment reads the data
  * @param schema of the examples
  * @param allRows the training examples, including those that have no say in the choices
- * @param test the test examples, on which no choice may depend
  * @param sample made when it is first needed, since a table's sources must be judged for it
  */
-record DataSummary(
-    PluginSpec experiment, Schema schema, Dataset allRows, Dataset test, Supplier<Sample> sample) {
+record DataSummary(PluginSpec experiment, Schema schema, Dataset allRows, Supplier<Sample> sample) {
   /** With fewer training examples, none can be spared for validation. */
   static final int MIN_VALIDATED = 50;
 
@@ -74,8 +72,7 @@ record DataSummary(
   static DataSummary read(PluginRegistry registry, PluginSpec spec) {
     Experiment read = Quietly.get(() -> Experiment.create(registry, spec, new Seed(0)));
     Dataset all = MajorityLabels.undo(read.train());
-    return new DataSummary(
-        spec, read.schema(), all, read.test(), Suppliers.memoize(() -> Sample.of(all)));
+    return new DataSummary(spec, read.schema(), all, Suppliers.memoize(() -> Sample.of(all)));
   }
 
   /**
@@ -98,7 +95,7 @@ record DataSummary(
 
   /** The same under arguments that give the same examples. */
   DataSummary named(PluginSpec spec) {
-    return new DataSummary(spec, schema, allRows, test, sample);
+    return new DataSummary(spec, schema, allRows, sample);
   }
 
   Dataset train() {
@@ -200,7 +197,7 @@ record DataSummary(
     }
     Dataset rows = hasSources() ? trialRows(allRows(), rest.rows()) : rest.rows();
     Sample narrow = new Sample(rows, classes(), distinct(), rarestShare());
-    return Optional.of(new DataSummary(experiment, rest.schema(), rest.rows(), test, () -> narrow));
+    return Optional.of(new DataSummary(experiment, rest.schema(), rest.rows(), () -> narrow));
   }
 
   boolean hasDates() {

@@ -5,7 +5,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.data.items.MajorityLabels;
-import dev.garrison.runner.config.IsolatedReading;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
@@ -25,16 +24,10 @@ import java.util.Optional;
  *
  * @param options as that run stored them
  * @param resumed false if only its weights are used
- * @param sourcesTogether whether it read all sources of its table in one notation
- * @param isolated whether its table had the isolated reading
  * @param saved its description
  */
-record EarlierRun(
-    OptionValues options,
-    boolean resumed,
-    boolean sourcesTogether,
-    boolean isolated,
-    SavedRun saved) {
+record EarlierRun(OptionValues options, boolean resumed, SavedRun saved) {
+
   private static final ImmutableList<RunOption<?>> OF_THE_METHOD =
       ImmutableList.of(
           Flags.PRE_AGGREGATORS,
@@ -65,11 +58,7 @@ record EarlierRun(
 
   private static EarlierRun of(SavedRun run, boolean resumed) {
     return new EarlierRun(
-        resumed ? RetiredStage.replacedIn(run.options(), run) : run.options(),
-        resumed,
-        run.readsSourcesTogether(),
-        IsolatedReading.isUsedBy(run),
-        run);
+        resumed ? RetiredStage.replacedIn(run.options(), run) : run.options(), resumed, run);
   }
 
   PluginSpec data() {

@@ -4,6 +4,7 @@ import com.google.common.primitives.Doubles;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.recommendation.FallingRate;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -32,7 +33,7 @@ final class GivenRate {
     int halfLife = recipe.halfLife(given);
     notes.accept(
         "a rate that starts at %s, in place of %s, and falls, since a net may not converge at a constant one; --lr fixed,initial-rate:%1$s keeps it constant"
-            .formatted(rate, ChosenOptions.rounded(recipe.rate())));
+            .formatted(rate, FallingRate.roundedText(recipe.rate())));
     return given.with(NAME, ChosenOptions.schedule(rate, halfLife));
   }
 

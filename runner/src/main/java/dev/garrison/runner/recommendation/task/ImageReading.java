@@ -1,6 +1,5 @@
 package dev.garrison.runner.recommendation.task;
 
-import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
@@ -27,26 +26,22 @@ final class ImageReading {
     if (!spec.isOneOf(Imagenet.class)) {
       return spec;
     }
-    Map<String, String> args = new LinkedHashMap<>(spec.args());
     if (earlier.isPresent()) {
-      Maps.filterKeys(earlier.get().data().args(), Set.of("resize", "split")::contains)
-          .forEach(args::putIfAbsent);
-    } else {
-      // Random crops nearly keep an image's proportions, so test images must keep theirs too
-      boolean unaugmented = !"standard".equals(args.get("augment"));
-      if (HostFlags.INIT_FROM
-          .get(given)
-          .map(ImageReading::expectsWholeImages)
-          .orElse(unaugmented)) {
-        args.putIfAbsent("resize", "stretch");
-      }
-      // In a private run, no image may decide where another goes
-      if (!Flags.PRIVACY.isGiven(given)
-          && StreamedRecords.trainingFiles(UserPath.parse(args.get("data-dir"))).isEmpty()) {
-        args.putIfAbsent("split", "inputs");
-      }
+      return spec.withDefaults(
+          Maps.filterKeys(earlier.get().data().args(), Set.of("resize", "split")::contains));
     }
-    return new PluginSpec(spec.name(), ImmutableMap.copyOf(args));
+    Map<String, String> chosen = new LinkedHashMap<>();
+    // Random crops nearly keep an image's proportions, so test images must keep theirs too
+    boolean unaugmented = !"standard".equals(spec.args().get("augment"));
+    if (HostFlags.INIT_FROM.get(given).map(ImageReading::expectsWholeImages).orElse(unaugmented)) {
+      chosen.put("resize", "stretch");
+    }
+    // In a private run, no image may decide where another goes
+    if (!Flags.PRIVACY.isGiven(given)
+        && StreamedRecords.trainingFiles(UserPath.parse(spec.args().get("data-dir"))).isEmpty()) {
+      chosen.put("split", "inputs");
+    }
+    return spec.withDefaults(chosen);
   }
 
   private static boolean expectsWholeImages(Path weights) {

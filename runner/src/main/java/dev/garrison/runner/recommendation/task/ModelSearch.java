@@ -78,13 +78,13 @@ final class ModelSearch {
     Contest plain = contests.of(read);
     Contest contest = withCodes(plain).orElse(plain);
     DataSummary data = contest.data();
-    return asCount(data, vote.trimmed(contest.winner()))
-        .or(
-            () -> {
-              tell(contest);
-              return Optional.of(
-                  new Choice(data, forRareClass(data, vote.trimmed(contest.winner()))));
-            });
+    Trial winner = vote.trimmed(contest.winner());
+    Optional<Choice> count = asCount(data, winner);
+    if (count.isPresent()) {
+      return count;
+    }
+    tell(contest);
+    return Optional.of(new Choice(data, forRareClass(data, winner)));
   }
 
   /**
@@ -187,14 +187,14 @@ final class ModelSearch {
     if (values.isEmpty()
         || classifier.score() > 1 - CLASSES_LEAD
         || Stream.of("task", "partition").anyMatch(data.experiment().args()::containsKey)
-        || Stream.<RunOption<?>>of(
-                Flags.CLASS_WEIGHTS,
-                Flags.PARTITION,
-                Flags.LOGIT_OFFSET,
-                Flags.ATTACK,
-                Flags.LOCAL_ATTACK,
-                Flags.MEASURE_ATTACK)
-            .anyMatch(option -> option.isGiven(given))) {
+        || Flags.anyGiven(
+            given,
+            Flags.CLASS_WEIGHTS,
+            Flags.PARTITION,
+            Flags.LOGIT_OFFSET,
+            Flags.ATTACK,
+            Flags.LOCAL_ATTACK,
+            Flags.MEASURE_ATTACK)) {
       return Optional.empty();
     }
     Optional<DataSummary> read = data.with(registry, "task", "regression");
@@ -229,9 +229,8 @@ final class ModelSearch {
         || data.rarestShare() * data.classes() >= RARE
         || data.rarestShare() * data.examples() < Contests.MIN_ANSWERS
         || data.experiment().args().containsKey("partition")
-        || Stream.<RunOption<?>>of(
-                Flags.CLASS_WEIGHTS, Flags.LOGIT_OFFSET, Flags.PARTITION, Flags.ASSIGNMENT)
-            .anyMatch(option -> option.isGiven(given))) {
+        || Flags.anyGiven(
+            given, Flags.CLASS_WEIGHTS, Flags.LOGIT_OFFSET, Flags.PARTITION, Flags.ASSIGNMENT)) {
       return recipe;
     }
     List<Trial> trials =

@@ -4,7 +4,6 @@ import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import dev.garrison.core.OptionValues;
 import dev.garrison.runner.options.Flags;
-import java.util.stream.Stream;
 
 /**
  * A model for a table, and how it is trained.
@@ -64,11 +63,6 @@ record Recipe(
         false);
   }
 
-  /** Returns this recipe with a stronger decay, for noisy labels. */
-  Recipe tightened() {
-    return withDecayTimes(30);
-  }
-
   Recipe withDecayTimes(double factor) {
     return new Recipe(model, factor * weightDecay, l1, rate, steps, halvings, balanced);
   }
@@ -93,11 +87,7 @@ record Recipe(
    */
   int halfLife(OptionValues given) {
     int usual = steps / halvings;
-    long length =
-        Stream.of(Flags.MAX_STEP.name(), Flags.MAX_STEPS.name(), Flags.UNTIL_STEP.name())
-            .mapToLong(name -> given.whole(name, 0))
-            .max()
-            .orElseThrow();
+    long length = Flags.givenSteps(given);
     return isNet() ? (int) Longs.constrainToRange(length / 7, usual, 4L * usual) : usual;
   }
 

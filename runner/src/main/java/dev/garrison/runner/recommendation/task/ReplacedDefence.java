@@ -1,7 +1,5 @@
 package dev.garrison.runner.recommendation.task;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.garrison.aggregators.Average;
 import dev.garrison.core.OptionValues;
@@ -46,6 +44,8 @@ public final class ReplacedDefence {
 
   /** The options that say where the data and the code are now. */
   private static final Set<String> PLACES = Flags.names(Flags.EXPERIMENT, Flags.PLUGINS);
+
+  private static final Set<String> PARTITION = Flags.names(Flags.PARTITION);
 
   private ReplacedDefence() {}
 
@@ -94,7 +94,7 @@ public final class ReplacedDefence {
     OptionValues task = withoutPartition(stored.without(POOLING));
     OptionValues located = task.with(given.without(Sets.difference(given.given(), PLACES)));
     try (PluginRegistry registry = Abilities.pluginsAtHand(located)) {
-      PluginSpec table = withoutPartition(RunConfig.experiment(located));
+      PluginSpec table = RunConfig.experiment(located).without(PARTITION);
       DataSummary data = DataSummary.read(registry, table);
       if (!data.hasSources()) {
         return stored;
@@ -136,14 +136,7 @@ public final class ReplacedDefence {
     String name = Flags.EXPERIMENT.name();
     return options
         .text(name)
-        .map(text -> options.with(name, withoutPartition(PluginSpec.parse(text))))
+        .map(text -> options.with(name, PluginSpec.parse(text).without(PARTITION)))
         .orElse(options);
-  }
-
-  private static PluginSpec withoutPartition(PluginSpec experiment) {
-    String partition = Flags.PARTITION.name();
-    return new PluginSpec(
-        experiment.name(),
-        ImmutableMap.copyOf(Maps.filterKeys(experiment.args(), key -> !key.equals(partition))));
   }
 }

@@ -11,7 +11,6 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
-import dev.garrison.runner.options.Scope;
 import dev.garrison.runner.options.ValidationOptions;
 import dev.garrison.runner.recommendation.Recommendation;
 import java.util.ArrayList;
@@ -79,10 +78,6 @@ public final class ShardedTask {
     return earlier.filter(EarlierRun::resumed);
   }
 
-  private boolean hasLength() {
-    return Flags.in(Scope.LENGTH).stream().anyMatch(given::has);
-  }
-
   /** Returns whether the user shapes the update, whose rest is then that of the full form. */
   private boolean hasOwnUpdate() {
     return Flags.names(
@@ -104,7 +99,7 @@ public final class ShardedTask {
 
   private boolean stopsEarly() {
     return !isLinear()
-        && !hasLength()
+        && !Flags.hasLength(given)
         && !hasOwnUpdate()
         && Flags.VALIDATION_SHARE.find(given).orElse(VALIDATION_SHARE) > 0;
   }
@@ -113,7 +108,7 @@ public final class ShardedTask {
   public OptionValues complete(PluginRegistry registry, PluginSpec shards) {
     DataSummary data = summary(registry, shards);
     OptionValues chosen = resumed().map(this::inherit).orElseGet(() -> choose(registry, data));
-    if (!hasLength() && !Flags.UNTIL_STEP.isGiven(chosen)) {
+    if (!Flags.hasLength(given) && !Flags.UNTIL_STEP.isGiven(chosen)) {
       chosen = chosen.with(Flags.UNTIL_STEP.name(), Recipe.linear(data).steps());
     }
     return chosen
@@ -133,13 +128,9 @@ public final class ShardedTask {
     double rarestShare = Math.min(1, classes.getMin() / (double) train.size());
     DataSummary.Sample all =
         new DataSummary.Sample(train, (int) classes.getCount(), train.size(), rarestShare);
-    // No choice depends on the test rows, so they are not read
+
     return new DataSummary(
-        shards.with(given.all(Flags.EXPERIMENT.argsName())),
-        train.schema(),
-        train,
-        train,
-        () -> all);
+        shards.with(given.all(Flags.EXPERIMENT.argsName())), train.schema(), train, () -> all);
   }
 
   private OptionValues inherit(EarlierRun run) {
@@ -148,7 +139,7 @@ public final class ShardedTask {
     if (Flags.AGGREGATOR.isGiven(given)) {
       kept.addAll(UPDATE);
     }
-    if (!hasLength()) {
+    if (!Flags.hasLength(given)) {
       kept.addAll(STOPPING);
       kept.add(Flags.UNTIL_STEP);
     }

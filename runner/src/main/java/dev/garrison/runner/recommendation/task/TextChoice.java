@@ -91,15 +91,13 @@ final class TextChoice {
                         ReaderArgument.of("drop", column.name())));
       }
     }
-    rejected.forEach(
-        (name, scores) ->
-            notes.accept(
-                "no inputs from the words of the column %s, since they do not clearly help: %s; %s uses them"
-                    .formatted(
-                        Escape.excerpt(name),
-                        scores,
-                        ReaderArgument.of(
-                            TEXT, String.join("+", Iterables.concat(useful, List.of(name)))))));
+    for (String name : rejected.keySet()) {
+      String remedy =
+          ReaderArgument.of(TEXT, String.join("+", Iterables.concat(useful, List.of(name))));
+      notes.accept(
+          "no inputs from the words of the column %s, since they do not clearly help: %s; %s uses them"
+              .formatted(Escape.excerpt(name), rejected.get(name), remedy));
+    }
     return useful;
   }
 

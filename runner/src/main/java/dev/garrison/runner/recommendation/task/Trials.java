@@ -30,8 +30,10 @@ import java.util.stream.IntStream;
  *
  * <p>It has its own loop and optimizer, because a small table takes thousands of tiny steps on its
  * five folds. With the real trainer, its whole run takes over a third longer.
+ *
+ * @param threads the run's, since a process's first session fixes their number for all
  */
-final class Trials {
+record Trials(PluginRegistry registry, int threads, List<Fold> folds) {
   private static final int FOLDS = 5;
   private static final int STEPS = 400;
   private static final int MIN_TEXT_STEPS = 100;
@@ -46,18 +48,7 @@ final class Trials {
   /** The run's seed has no say, so that runs which differ only in it have the same model. */
   private static final Seed SEED = new Seed(0);
 
-  private record Fold(Dataset train, Dataset held) {}
-
-  private final PluginRegistry registry;
-  private final int threads;
-  private final List<Fold> folds;
-
-  /** Takes the run's number of threads, since a process's first session fixes it for all. */
-  private Trials(PluginRegistry registry, int threads, List<Fold> folds) {
-    this.registry = registry;
-    this.threads = threads;
-    this.folds = folds;
-  }
+  record Fold(Dataset train, Dataset held) {}
 
   /** On folds of the training rows. The test rows are never read. */
   static Trials crossValidated(PluginRegistry registry, int threads, DataSummary data) {
@@ -73,11 +64,6 @@ final class Trials {
       wanted -= fold.held().size();
     }
     return new Trials(registry, threads, folds);
-  }
-
-  /** On the test rows, for a score that is only reported. */
-  static Trials tested(PluginRegistry registry, int threads, DataSummary data) {
-    return new Trials(registry, threads, List.of(new Fold(data.train(), data.test())));
   }
 
   /** Returns the same folds, with other labels for training. */
@@ -120,12 +106,10 @@ final class Trials {
   private Optional<RowSources> sources() {
     List<String> names = new ArrayList<>();
     for (Fold fold : folds) {
-      fold.held()
-          .rowSources()
-          .ifPresent(
-              sources ->
-                  IntStream.range(0, fold.held().size())
-                      .forEach(row -> names.add(sources.names().get(sources.sourceOf(row)))));
+      Optional<RowSources> sources = fold.held().rowSources();
+      for (int row = 0; sources.isPresent() && row < fold.held().size(); row++) {
+        names.add(sources.get().names().get(sources.get().sourceOf(row)));
+      }
     }
     return names.isEmpty() ? Optional.empty() : Optional.of(RowSources.of(names));
   }
