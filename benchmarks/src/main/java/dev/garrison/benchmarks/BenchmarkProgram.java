@@ -39,4 +39,13 @@ record BenchmarkProgram(CommandSyntax syntax, Work work) {
     syntax.flag(option, "this benchmark");
     return syntax;
   }
+
+  /** Describes this machine, for the first line of a report. */
+  static String machine() {
+    return "%s, java %s, %d processors"
+        .formatted(
+            System.getProperty("os.arch"),
+            Runtime.version(),
+            Runtime.getRuntime().availableProcessors());
+  }
 }

@@ -1,26 +1,22 @@
 package dev.garrison.benchmarks;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.ImmutableSet;
+import com.google.common.io.Closer;
+import com.google.common.math.Quantiles;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.MajorityVote;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.SignRow;
 import dev.garrison.cluster.Change;
-import dev.garrison.cluster.FixedTimeout;
 import dev.garrison.cluster.LocalWork;
 import dev.garrison.cluster.RunSetup;
-import dev.garrison.cluster.SharedSetup;
 import dev.garrison.cluster.StepRequest;
 import dev.garrison.cluster.StepResults;
 import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WorkerResult;
-import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
-import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.core.PluginRegistry;
@@ -29,14 +25,10 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Option;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.process.ConsoleProgram;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,7 +38,6 @@ import java.util.Optional;
  * user's.
  */
 public final class CodecBenchmark extends ConsoleProgram {
-  private static final Duration PATIENCE = Duration.ofSeconds(120);
   private static final int WARM_UP = 3;
   private static final float MOVE = 1e-6f;
 
@@ -63,7 +54,8 @@ public final class CodecBenchmark extends ConsoleProgram {
       SYNTAX.integer("steps", "STEPS", 1, "measured").orElse(10);
 
   private final PrintStream out = System.out;
-  private final CertificateAuthority authority = CertificateAuthority.create("be");
+  private final Optional<CertificateAuthority> authority =
+      Optional.of(CertificateAuthority.create("be"));
   private final int dimension;
   private final int workers;
   private final int steps;
@@ -92,32 +84,19 @@ public final class CodecBenchmark extends ConsoleProgram {
 
   private void run() throws IOException {
     out.printf(
-        "%s, java %s, %d processors; d = %d, n = %d, %d steps%n%n",
-        System.getProperty("os.arch"),
-        Runtime.version(),
-        Runtime.getRuntime().availableProcessors(),
-        dimension,
-        workers,
-        steps);
+        "%s; d = %d, n = %d, %d steps%n%n", BenchmarkProgram.machine(), dimension, workers, steps);
     out.println(
         "| codec | bytes out, worker and step | bytes in | of d/8, out and in | float32's, of these"
             + " | ms a step, median | ms a vote |");
     out.println("|---|---|---|---|---|---|---|");
-    List<NodeProcess> nodes = new ArrayList<>();
-    try {
-      ImmutableList.Builder<NodeAddress> addresses = ImmutableList.builder();
-      for (int i = 0; i < workers; i++) {
-        nodes.add(new NodeProcess(i, Optional.of(authority)));
-        addresses.add(nodes.get(i).address());
-      }
+    try (Closer closer = Closer.create()) {
+      List<NodeProcess> nodes = NodeProcess.startAll(workers, authority, closer);
       double full = 0;
       for (String codec : List.of("float32", "bfloat16", "sign")) {
-        Row row = measure(addresses.build(), codec);
+        Row row = measure(nodes, codec);
         full = full == 0 ? row.sent() + row.received() : full;
         print(codec, row, full);
       }
-    } finally {
-      nodes.forEach(NodeProcess::close);
     }
   }
 
@@ -139,31 +118,13 @@ public final class CodecBenchmark extends ConsoleProgram {
     out.flush();
   }
 
-  private Row measure(ImmutableList<NodeAddress> nodes, String name) {
+  private Row measure(List<NodeProcess> nodes, String name) {
     ChosenCodec codec;
     try (PluginRegistry registry = PluginRegistry.load(List.of(Codec.KIND), List.of())) {
       codec = ChosenCodec.of(registry, PluginSpec.parse(name));
     }
-    RunSetup run =
-        new RunSetup(
-            new PluginSpec("wide", ImmutableMap.of("parameters", Integer.toString(dimension))),
-            ReplicaOptions.defaults(),
-            new WorkerSettings(
-                workers, ImmutableSet.of(), ImmutableSet.of(), Optional.empty(), 0, new Seed(1)),
-            dimension,
-            codec,
-            new SharedSetup(new WideExperiment(dimension).fingerprint(), ImmutableMap.of()));
-    try (RemotePool pool =
-        new RemotePool(
-            nodes,
-            Optional.of(authority.issue(NodeProcess.SERVER)),
-            run,
-            FixedTimeout.none(),
-            workers,
-            0,
-            Optional.empty(),
-            () -> false)) {
-      pool.awaitReady(PATIENCE);
+    RunSetup run = WireBenchmark.wide(workers, dimension, codec);
+    try (RemotePool pool = NodeProcess.pool(nodes, authority, run)) {
       return measure(pool);
     }
   }
@@ -202,7 +163,11 @@ public final class CodecBenchmark extends ConsoleProgram {
       throw new IllegalStateException("nodes drifted " + moved.resent() + " times");
     }
     double each = (double) workers * steps;
-    return new Row(moved.sent() / each, moved.received() / each, median(times), median(votes));
+    return new Row(
+        moved.sent() / each,
+        moved.received() / each,
+        Quantiles.median().compute(times),
+        Quantiles.median().compute(votes));
   }
 
   /** Empty if the proposals are no signs. */
@@ -224,11 +189,5 @@ public final class CodecBenchmark extends ConsoleProgram {
                 .toArray(SignRow[]::new)),
         vote);
     return Optional.of(new Change.Vote(vote, 1, MOVE));
-  }
-
-  private static double median(double[] values) {
-    double[] sorted = values.clone();
-    Arrays.sort(sorted);
-    return sorted[sorted.length / 2];
   }
 }

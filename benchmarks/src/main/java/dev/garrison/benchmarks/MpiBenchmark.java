@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.io.Closer;
 import dev.garrison.cluster.FixedTimeout;
 import dev.garrison.cluster.RunSetup;
+import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.mpi.MpiWorld;
@@ -66,7 +67,7 @@ public final class MpiBenchmark extends ConsoleProgram {
       return;
     }
     int workers = world.routes().size();
-    RunSetup run = WireBenchmark.wide(workers, d);
+    RunSetup run = WireBenchmark.wide(workers, d, ChosenCodec.FLOAT32);
     try (Closer all = Closer.create()) {
       Map<String, RemotePool> pools = new LinkedHashMap<>();
       ImmutableMap.of(
@@ -132,9 +133,7 @@ public final class MpiBenchmark extends ConsoleProgram {
   private static ImmutableList<Route> nodes(
       int count, Optional<CertificateAuthority> authority, Closer all) throws IOException {
     ImmutableList.Builder<Route> routes = ImmutableList.builder();
-    for (int index = 0; index < count; index++) {
-      NodeProcess node = new NodeProcess(index, authority);
-      all.register(node::close);
+    for (NodeProcess node : NodeProcess.startAll(count, authority, all)) {
       routes.add(
           new Dialler(node.address(), authority.map(signer -> signer.issue(NodeProcess.SERVER))));
     }

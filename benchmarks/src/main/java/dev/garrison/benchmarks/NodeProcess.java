@@ -1,13 +1,17 @@
 package dev.garrison.benchmarks;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.io.Closer;
 import com.google.common.net.HostAndPort;
 import dev.garrison.attacks.Attack;
+import dev.garrison.cluster.FixedTimeout;
+import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.node.Limits;
 import dev.garrison.cluster.node.NodeOptions;
 import dev.garrison.cluster.node.NodeServer;
+import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
@@ -35,6 +39,7 @@ import java.util.concurrent.TimeUnit;
 final class NodeProcess extends ConsoleProgram implements AutoCloseable {
   static final TaskId SERVER = new TaskId("ps", 0);
   private static final int END_SECONDS = 20;
+  private static final Duration PATIENCE = Duration.ofMinutes(10);
 
   private final Process process;
   private final NodeAddress address;
@@ -67,6 +72,34 @@ final class NodeProcess extends ConsoleProgram implements AutoCloseable {
     command.addAll(List.of("-cp", System.getProperty("java.class.path"), main.getName()));
     command.addAll(words);
     return new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start();
+  }
+
+  /** Starts so many nodes, which end with the closer. */
+  static List<NodeProcess> startAll(
+      int count, Optional<CertificateAuthority> authority, Closer closer) throws IOException {
+    List<NodeProcess> nodes = new ArrayList<>();
+    for (int index = 0; index < count; index++) {
+      nodes.add(new NodeProcess(index, authority));
+      closer.register(nodes.get(index)::close);
+    }
+    return nodes;
+  }
+
+  /** Connects to the nodes, and waits until all are ready. */
+  static RemotePool pool(
+      List<NodeProcess> nodes, Optional<CertificateAuthority> authority, RunSetup run) {
+    RemotePool pool =
+        new RemotePool(
+            nodes.stream().map(NodeProcess::address).collect(ImmutableList.toImmutableList()),
+            authority.map(signer -> signer.issue(SERVER)),
+            run,
+            FixedTimeout.none(),
+            nodes.size(),
+            0,
+            Optional.empty(),
+            () -> false);
+    pool.awaitReady(PATIENCE);
+    return pool;
   }
 
   NodeAddress address() {

@@ -66,11 +66,7 @@ public final class PeerBenchmark extends ConsoleProgram {
   private static void run(int d, int steps, Optional<CertificateAuthority> authority)
       throws IOException {
     System.out.printf(
-        "%s, java %s, %d processors, %s%n",
-        System.getProperty("os.arch"),
-        Runtime.version(),
-        Runtime.getRuntime().availableProcessors(),
-        authority.isPresent() ? "TLS 1.3" : "plain text");
+        "%s, %s%n", BenchmarkProgram.machine(), authority.isPresent() ? "TLS 1.3" : "plain text");
     HostAndPort[] addresses = {address(), address()};
     float[] model = new float[d];
     try (PeerNode one = open(0, addresses, d, authority);

@@ -134,12 +134,7 @@ public final class RuleBenchmark extends ConsoleProgram {
     Optional<List<String>> only = ONLY.find(arguments);
     try (PluginRegistry registry = PluginRegistry.load(KINDS, List.of())) {
       RuleTimer timer = timer(registry, only);
-      out.printf(
-          "%s, java %s, %d processors, kernels %s%n",
-          System.getProperty("os.arch"),
-          Runtime.version(),
-          Runtime.getRuntime().availableProcessors(),
-          Vectors.implementation());
+      out.printf("%s, kernels %s%n", BenchmarkProgram.machine(), Vectors.implementation());
       if (scaling.isPresent()) {
         sweep(timer, arguments);
         ScalingChart.write(timings, scaling.get());

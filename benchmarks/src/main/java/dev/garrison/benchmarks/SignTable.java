@@ -1,5 +1,7 @@
 package dev.garrison.benchmarks;
 
+import com.google.common.math.LinearTransformation;
+import com.google.common.math.PairedStatsAccumulator;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.cli.Option;
 import dev.garrison.runner.cli.CommandSyntax;
@@ -72,26 +74,17 @@ public final class SignTable extends ConsoleProgram {
 
   /** The straight line nearest to the votes' times, and how far they are from it. */
   private void line(double[] times) {
-    double meanN = 0;
-    double meanTime = 0;
+    PairedStatsAccumulator points = new PairedStatsAccumulator();
     for (int i = 0; i < times.length; i++) {
-      meanN += (double) WORKERS[i] / times.length;
-      meanTime += times[i] / times.length;
+      points.add(WORKERS[i], times[i]);
     }
-    double covariance = 0;
-    double variance = 0;
-    for (int i = 0; i < times.length; i++) {
-      covariance += (WORKERS[i] - meanN) * (times[i] - meanTime);
-      variance += (WORKERS[i] - meanN) * (WORKERS[i] - meanN);
-    }
-    double slope = covariance / variance;
-    double start = meanTime - slope * meanN;
+    LinearTransformation line = points.leastSquaresFit();
     double farthest = 0;
     for (int i = 0; i < times.length; i++) {
-      farthest = Math.max(farthest, Math.abs(times[i] - start - slope * WORKERS[i]));
+      farthest = Math.max(farthest, Math.abs(times[i] - line.transform(WORKERS[i])));
     }
     out.printf(
         "vote: %.2f ms + %.3f ms per row; the farthest of the %d times is %.2f ms off that line%n",
-        start, slope, times.length, farthest);
+        line.transform(0), line.slope(), times.length, farthest);
   }
 }

@@ -1,7 +1,6 @@
 package dev.garrison.benchmarks;
 
 import com.google.common.base.Preconditions;
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
@@ -13,7 +12,7 @@ import dev.garrison.cluster.FixedTimeout;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.StepResults;
 import dev.garrison.cluster.WorkerPool;
-import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.core.PluginRegistry;
@@ -123,11 +122,7 @@ final class SiteBenchmark extends ConsoleProgram {
           int hidden = D.get(given) / PER_UNIT;
           Path dir = Files.createTempDirectory("garrison-sites-");
           try (PluginRegistry registry = NodeProcess.registry()) {
-            System.out.printf(
-                "%s, java %s, %d processors%n",
-                System.getProperty("os.arch"),
-                Runtime.version(),
-                Runtime.getRuntime().availableProcessors());
+            System.out.printf("%s%n", BenchmarkProgram.machine());
             SiteBenchmark benchmark = new SiteBenchmark(dir, registry);
             if (seats > 0) {
               benchmark.memory(seats, hidden);
@@ -147,7 +142,8 @@ final class SiteBenchmark extends ConsoleProgram {
 
   private RunSetup setup(int workers, int hidden) {
     PluginSpec spec = table.set("model", "mlp,hidden:" + hidden);
-    return WireBenchmark.run(spec, workers, PER_UNIT * hidden + 2, experiment(spec).fingerprint());
+    return WireBenchmark.run(
+        spec, workers, PER_UNIT * hidden + 2, ChosenCodec.FLOAT32, experiment(spec).fingerprint());
   }
 
   private SitePool sites(RunSetup run, int perProcess, Closer closer) throws IOException {
@@ -211,26 +207,11 @@ final class SiteBenchmark extends ConsoleProgram {
 
   private void speed(int count, int steps, int hidden) throws IOException {
     RunSetup run = setup(count, hidden);
-    CertificateAuthority authority = CertificateAuthority.create("be");
+    Optional<CertificateAuthority> authority = Optional.of(CertificateAuthority.create("be"));
     try (Closer closer = Closer.create()) {
-      ImmutableList.Builder<NodeAddress> addresses = ImmutableList.builder();
-      for (int index = 0; index < count; index++) {
-        NodeProcess node = new NodeProcess(index, Optional.of(authority));
-        closer.register(node::close);
-        addresses.add(node.address());
-      }
       RemotePool nodes =
-          new RemotePool(
-              addresses.build(),
-              Optional.of(authority.issue(NodeProcess.SERVER)),
-              run,
-              FixedTimeout.none(),
-              count,
-              0,
-              Optional.empty(),
-              () -> false);
+          NodeProcess.pool(NodeProcess.startAll(count, authority, closer), authority, run);
       closer.register(nodes::close);
-      nodes.awaitReady(PATIENCE);
       List<WorkerPool> pools = List.of(nodes, sites(run, 1, closer));
       double[][] rates = new double[2][ROUNDS];
       for (int round = -WARM_UP_ROUNDS; round < ROUNDS; round++) {

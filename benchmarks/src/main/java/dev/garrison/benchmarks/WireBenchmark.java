@@ -1,17 +1,16 @@
 package dev.garrison.benchmarks;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.io.Closer;
+import com.google.common.math.Quantiles;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
-import dev.garrison.cluster.FixedTimeout;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.SharedSetup;
 import dev.garrison.cluster.StepResults;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.ChosenCodec;
-import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.remote.RemoteEvaluator;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.tls.CertificateAuthority;
@@ -23,18 +22,14 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Option;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.Model;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.ReplicaOptions;
-import dev.garrison.experiments.objectives.Objective;
 import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.process.ConsoleProgram;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -64,11 +59,9 @@ public final class WireBenchmark extends ConsoleProgram {
 
   private final PrintStream out = System.out;
   private final Optional<CertificateAuthority> authority;
-  private final Optional<Credentials> own;
 
   private WireBenchmark(boolean tls) {
     authority = tls ? Optional.of(CertificateAuthority.create("be")) : Optional.empty();
-    own = authority.map(all -> all.issue(NodeProcess.SERVER));
   }
 
   /**
@@ -90,28 +83,25 @@ public final class WireBenchmark extends ConsoleProgram {
 
   private void run(int d, int nodes, int steps) throws IOException {
     out.printf(
-        "%s, java %s, %d processors, %s%n",
-        System.getProperty("os.arch"),
-        Runtime.version(),
-        Runtime.getRuntime().availableProcessors(),
-        authority.isPresent() ? "TLS 1.3" : "plain text");
+        "%s, %s%n", BenchmarkProgram.machine(), authority.isPresent() ? "TLS 1.3" : "plain text");
     vectors(d, steps);
     steps(nodes, 20 * steps);
   }
 
-  static RunSetup wide(int workers, int d) {
+  static RunSetup wide(int workers, int d, ChosenCodec codec) {
     PluginSpec wide = new PluginSpec("wide", ImmutableMap.of("parameters", Integer.toString(d)));
-    return run(wide, workers, d, new WideExperiment(d).fingerprint());
+    return run(wide, workers, d, codec, new WideExperiment(d).fingerprint());
   }
 
-  static RunSetup run(PluginSpec experiment, int workers, int dimension, DataFingerprint data) {
+  static RunSetup run(
+      PluginSpec experiment, int workers, int dimension, ChosenCodec codec, DataFingerprint data) {
     return new RunSetup(
         experiment,
         ReplicaOptions.defaults(),
         new WorkerSettings(
             workers, ImmutableSet.of(), ImmutableSet.of(), Optional.empty(), 0, new Seed(1)),
         dimension,
-        ChosenCodec.FLOAT32,
+        codec,
         new SharedSetup(data, ImmutableMap.of()));
   }
 
@@ -120,9 +110,10 @@ public final class WireBenchmark extends ConsoleProgram {
    * is asked again is parameters out and the last proposal in: neither computes anything.
    */
   private void vectors(int d, int steps) throws IOException {
-    RunSetup run = wide(1, d);
+    RunSetup run = wide(1, d, ChosenCodec.FLOAT32);
+    Optional<Credentials> own = authority.map(all -> all.issue(NodeProcess.SERVER));
     try (NodeProcess node = new NodeProcess(0, authority);
-        RemotePool pool = pool(ImmutableList.of(node.address()), run);
+        RemotePool pool = NodeProcess.pool(List.of(node), authority, run);
         RemoteEvaluator evaluator = new RemoteEvaluator(node.address(), own, run);
         Parameters parameters = Parameters.copyOf(new float[d])) {
       Cost outwards = cost(steps, node, () -> evaluate(evaluator, parameters));
@@ -179,15 +170,10 @@ public final class WireBenchmark extends ConsoleProgram {
   private void steps(int nodes, int steps) throws IOException {
     boolean mnist = System.getenv("GARRISON_DATA_DIR") != null;
     PluginSpec experiment = PluginSpec.parse((mnist ? "mnist" : "digits") + ",model:mlp");
-    List<NodeProcess> processes = new ArrayList<>();
-    try {
-      ImmutableList.Builder<NodeAddress> addresses = ImmutableList.builder();
-      for (int i = 0; i < nodes; i++) {
-        processes.add(new NodeProcess(i, authority));
-        addresses.add(processes.get(i).address());
-      }
-      try (RemotePool pool =
-              pool(addresses.build(), run(experiment, nodes, MLP_DIMENSION, data(experiment)));
+    RunSetup run = run(experiment, nodes, MLP_DIMENSION, ChosenCodec.FLOAT32, data(experiment));
+    try (Closer closer = Closer.create()) {
+      List<NodeProcess> processes = NodeProcess.startAll(nodes, authority, closer);
+      try (RemotePool pool = NodeProcess.pool(processes, authority, run);
           Parameters parameters = Parameters.copyOf(new float[MLP_DIMENSION])) {
         long[] step = new long[1];
         for (int i = 0; i < 20 * WARM_UP; i++) {
@@ -204,28 +190,17 @@ public final class WireBenchmark extends ConsoleProgram {
             1e3 / milliseconds,
             (processorMillis(processes) - before) / steps);
       }
-    } finally {
-      processes.forEach(NodeProcess::close);
     }
   }
 
   private static DataFingerprint data(PluginSpec experiment) {
-    try (PluginRegistry registry =
-        PluginRegistry.load(
-            List.of(Experiment.KIND, Model.KIND, Partition.KIND, Objective.KIND), List.of())) {
+    try (PluginRegistry registry = NodeProcess.registry()) {
       return Experiment.create(registry, experiment, new Seed(1)).fingerprint();
     }
   }
 
   private static double processorMillis(List<NodeProcess> nodes) {
     return processorMillis() + nodes.stream().mapToDouble(NodeProcess::processorMillis).sum();
-  }
-
-  private RemotePool pool(ImmutableList<NodeAddress> nodes, RunSetup run) {
-    RemotePool pool =
-        new RemotePool(nodes, own, run, FixedTimeout.none(), 1, 0, Optional.empty(), () -> false);
-    pool.awaitReady(PATIENCE);
-    return pool;
   }
 
   static void step(RemotePool pool, long step, Parameters parameters) {
@@ -244,7 +219,6 @@ public final class WireBenchmark extends ConsoleProgram {
       what.run();
       milliseconds[i] = (System.nanoTime() - start) / 1e6;
     }
-    Arrays.sort(milliseconds);
-    return milliseconds[times / 2];
+    return Quantiles.median().compute(milliseconds);
   }
 }
