@@ -56,7 +56,7 @@ def test_peers_say_once_that_they_record_nothing(capsys):
     peers = {"trainer": "peer-to-peer", "pre_aggregators": counting}
     simulate(net(), SETS, cross_entropy, test=TEST, lr=0.5, max_step=2, **peers)
     err = capsys.readouterr().err
-    assert err.count("pre-aggregator's notes are ignored") == 1
+    assert err.count("plugins' notes are ignored") == 1
 
 
 def test_a_check_that_repeats_the_call_adds_nothing():

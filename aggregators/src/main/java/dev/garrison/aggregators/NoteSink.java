@@ -34,12 +34,9 @@ public interface NoteSink {
     return (name, worker, value) -> add(prefix + name, worker, value);
   }
 
-  /**
-   * Returns a sink for peers, which only warns that the numbers of a part, like "rule", are lost.
-   */
-  static NoteSink ofPeers(PluginRegistry registry, String part) {
-    String warning = "the " + part + "'s notes are ignored, since peers record none";
-    return (name, worker, value) ->
-        PluginChecks.of(registry).ifPresent(checks -> checks.warn(warning));
-  }
+/** Returns a sink for peers, which only warns that the numbers are lost. */
+static NoteSink ofPeers(PluginRegistry registry) {
+String warning = "the plugins' notes are ignored, since peers record none; take a trainer with a server to record them";
+return (name, worker, value) -> PluginChecks.of(registry).ifPresent(checks -> checks.warn(warning));
+}
 }

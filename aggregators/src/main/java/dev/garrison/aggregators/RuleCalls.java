@@ -64,7 +64,7 @@ public final class RuleCalls {
         };
     guard.get().call(call);
     proposals.adoptNotes(call.noted);
-    checkStep(guard.get(), rule, proposals);
+    checkStep( rule, proposals);
   }
 
   /** Calls {@link Aggregator#select}. */
@@ -120,12 +120,12 @@ public final class RuleCalls {
           }
         };
     guard.get().call(call);
-    checkStep(guard.get(), stage, proposals);
+    checkStep( stage, proposals);
     return call.result;
   }
 
   /** Skips a step that the plugin should have skipped. An attack may try any rows. */
-  private static void checkStep(PluginGuard guard, Object plugin, Proposals proposals) {
+  private static void checkStep(Object plugin, Proposals proposals) {
     Integer f = DECLARED_F.get(plugin);
     Requirement requirement = Requirement.of(plugin.getClass());
     if (f == null || PluginGuard.isInTrial() || requirement.holds(proposals.count(), f)) {
@@ -133,10 +133,6 @@ public final class RuleCalls {
     }
     int usable = (int) Arrays.stream(proposals.rows()).filter(Vectors::allFinite).count();
     int hostile = Math.max(0, f - (proposals.count() - usable));
-    if (!requirement.holds(usable, hostile)) {
-      guard.warn(
-          "accepts fewer rows than its @Requires allows, so such steps are skipped for it; call Requirement.checkStep");
-      requirement.checkStep(usable, hostile);
-    }
+    requirement.checkStep(usable, hostile);
   }
 }

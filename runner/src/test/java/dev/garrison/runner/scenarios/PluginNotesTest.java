@@ -98,7 +98,7 @@ class PluginNotesTest {
     String err =
         run(1, "--trainer peer-to-peer,graph:complete,algorithm:(robust,rule:" + rule + PROBED)
             .err();
-    assertEquals(2, err.lines().filter(line -> line.contains("notes are ignored")).count(), err);
+    assertEquals(1, err.lines().filter(line -> line.contains("notes are ignored")).count(), err);
     assertFalse(Files.exists(dir.resolve(NotesFile.NAME)));
   }
 }

@@ -210,7 +210,7 @@ class PluginSlipsTest {
     String err =
         run("--aggregator mean --nb-workers 5 --nb-real-byz-workers 1 --attack silent").err();
     assertTrue(
-        err.contains("lab.Mean: accepts fewer rows") && err.contains("step 1 is skipped"), err);
+        !err.contains("accepts fewer rows") && err.contains("step 1 is skipped"), err);
   }
 
   @Test

@@ -56,7 +56,7 @@ public final class Robust implements MixingRule, Stateful {
     this.rule = rule;
     this.registry = registry;
     this.seed = seed;
-    this.notes = NoteSink.ofPeers(registry, "rule");
+    this.notes = NoteSink.ofPeers(registry);
     this.requirement =
         Suppliers.memoize(
             () -> Requirement.of(registry.describe(Aggregator.KIND, rule.name()).type()));

@@ -158,7 +158,7 @@ final class PeerComponents implements AutoCloseable {
         codec instanceof SparseCodec sparse
             ? new SparseExchange(exchange(algorithm), network, sparse, seed, replica.dimension())
             : exchange(algorithm);
-    NoteSink attackNotes = NoteSink.ofPeers(parts.registry(), "attack");
+    NoteSink attackNotes = NoteSink.ofPeers(parts.registry());
     liars = plan.forgingAttack().map(all -> new Liars(all, network, attackNotes));
     course =
         only.isPresent()

@@ -91,7 +91,7 @@ final class PreAggregatedMixing implements MixingRule, Stateful {
     this.context = context;
     this.specs = specs;
     PluginRegistry registry = context.get(PluginRegistry.class);
-    notes = NoteSink.ofPeers(registry, "pre-aggregator");
+    notes = NoteSink.ofPeers(registry);
     for (PluginSpec spec : specs) {
       if (Stateful.class.isAssignableFrom(
           registry.describe(PreAggregator.KIND, spec.name()).type())) {
