@@ -3,7 +3,6 @@ package dev.garrison.aggregators;
 import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.ColumnSorter;
-import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 
@@ -39,7 +38,6 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 2, plus = 1)
 public final class Aksel implements Aggregator {
   private final FiniteRows rows;
-  private final CentreDistances distances = new CentreDistances();
   private final ColumnSorter median = new ColumnSorter(Median.MIDDLE);
   private final Mode mode;
 
@@ -68,18 +66,12 @@ public final class Aksel implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    distances.compute(proposals.rows(), median, 0);
-    rows.select(proposals, i -> !Double.isNaN(distances.squared(i)));
-    if (rows.count() < proposals.count()) {
-      distances.compute(rows.all(), median, 0);
-    }
+    double[] squared = rows.selectBy(proposals, CentreDistances.squared(proposals.rows(), median));
     int n = rows.count();
-    double[] squared = new double[n];
-    for (int i = 0; i < n; i++) {
-      squared[i] = distances.squared(i);
+    if (n < proposals.count()) {
+      squared = CentreDistances.squared(rows.all(), median);
     }
     int[] nearest = KrumScores.least(squared, mode == Mode.HALF ? (n + 1) / 2 : n - rows.f());
-    rows.keep(nearest);
-    RowMeans.mean(rows.select(nearest), out);
+    rows.mean(nearest, out);
   }
 }

@@ -66,7 +66,6 @@ public final class Anchored implements Aggregator, Stateful {
   private final Aggregator ofBalances;
 
   private final WorkerRows balances = new WorkerRows();
-  private final RowNorms norms = new RowNorms();
   private float[] lag = {};
 
   /**
@@ -141,12 +140,9 @@ public final class Anchored implements Aggregator, Stateful {
 
   /** Sets the lag to the balances' robust mean, and returns the factor that makes it c. */
   private float measureLag(Proposals present, double sigma) {
-    if (lag.length != present.dimension()) {
-      lag = new float[present.dimension()];
-    }
+    lag = Vectors.sized(lag, present.dimension());
     ofBalances.aggregate(present, lag);
-    norms.compute(new float[][] {lag});
-    double length = Math.sqrt(norms.squared(0));
+    double length = RowNorms.of(lag);
     double gain = length > 0 ? Math.min(GAIN, MAX_CORRECTION * sigma / length) : 0;
     // A sample's balances also differ from the others' by chance, which would add noise
     return (float) (gain * rows.count() / balances.count());

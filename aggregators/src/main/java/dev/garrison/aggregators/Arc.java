@@ -2,7 +2,6 @@ package dev.garrison.aggregators;
 
 import dev.garrison.core.Plugin;
 import dev.garrison.core.marks.Internal;
-import java.util.Arrays;
 
 /**
  * Adaptive robust clipping: scales the rows of greatest norm down to the greatest norm of the
@@ -62,17 +61,10 @@ public final class Arc implements PreAggregator, NormLimit, DropsNonFinite {
   @Override
   public double normLimit(Proposals proposals) {
     rows.measure(proposals);
-    double[] norms = new double[proposals.count()];
-    int finite = 0;
-    for (int i = 0; i < norms.length; i++) {
-      double norm = rows.norm(i);
-      if (!Double.isNaN(norm)) {
-        norms[finite++] = norm;
-      }
-    }
-    int f = Math.max(0, declaredF - (norms.length - finite));
+    double[] norms = rows.finiteNorms();
+    int finite = norms.length;
+    int f = Math.max(0, declaredF - (proposals.count() - finite));
     requirement.checkStep(finite, f);
-    Arrays.sort(norms, 0, finite);
     return norms[finite - 1 - clipped(finite, f)];
   }
 

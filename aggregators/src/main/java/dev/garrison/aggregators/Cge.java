@@ -1,7 +1,6 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.KrumScores;
-import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.core.Plugin;
 
@@ -35,7 +34,6 @@ import dev.garrison.core.Plugin;
 @KeepsOutliers(onlyAtZeroF = true)
 public final class Cge implements Aggregator {
   private final FiniteRows rows;
-  private final RowNorms norms = new RowNorms();
 
   /**
    * @param cohort n ≥ 2f + 1
@@ -47,14 +45,8 @@ public final class Cge implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    norms.compute(proposals.rows());
-    rows.select(proposals, i -> !Double.isNaN(norms.squared(i)));
-    double[] squared = new double[rows.count()];
-    for (int i = 0; i < squared.length; i++) {
-      squared[i] = norms.squared(rows.index(i));
-    }
+    double[] squared = rows.selectBy(proposals, RowNorms.squared(proposals.rows()));
     int[] shortest = KrumScores.least(squared, rows.count() - rows.f());
-    rows.keep(shortest);
-    RowMeans.mean(rows.select(shortest), out);
+    rows.mean(shortest, out);
   }
 }

@@ -1,7 +1,6 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.WeightedMedian;
-import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.marks.Internal;
@@ -38,7 +37,6 @@ import java.util.OptionalDouble;
 @RotationEquivariant
 public final class ClippedAverage implements Aggregator, NormLimit {
   private final FiniteRows rows;
-  private final RowNorms norms = new RowNorms();
   private final OptionalDouble threshold;
 
   /**
@@ -65,7 +63,7 @@ public final class ClippedAverage implements Aggregator, NormLimit {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    double[] lengths = rows.selectByNorm(proposals, norms);
+    double[] lengths = rows.selectByNorm(proposals);
     long[] weights = rows.weights();
     double longest = limit(lengths, weights);
     double[] shares = Weights.shares(weights);
@@ -78,7 +76,7 @@ public final class ClippedAverage implements Aggregator, NormLimit {
   @Internal
   @Override
   public double normLimit(Proposals proposals) {
-    double[] lengths = rows.selectByNorm(proposals, norms);
+    double[] lengths = rows.selectByNorm(proposals);
     return limit(lengths, rows.weights());
   }
 

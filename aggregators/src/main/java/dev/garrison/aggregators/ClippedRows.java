@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
  * is measured and scaled again. The result passes that promise on while the threshold stays.
  */
 final class ClippedRows {
-  private final RowNorms measured = new RowNorms();
   private Proposals proposals;
   private double[] norms = {};
   private float[][] own = {};
@@ -39,24 +38,19 @@ final class ClippedRows {
     Optional<float[]> promised = step.change().map(Proposals.Change::row);
     float[][] rows = step.rows();
     if (step == proposals && changing.isPresent() && changing.equals(promised)) {
-      measured.compute(new float[][] {changing.get()});
-      Arrays.setAll(norms, i -> rows[i] == changing.get() ? measuredNorm(0) : norms[i]);
+      double norm = RowNorms.of(changing.get());
+      Arrays.setAll(norms, i -> rows[i] == changing.get() ? norm : norms[i]);
       return;
     }
-    measured.compute(rows);
-    norms = IntStream.range(0, rows.length).mapToDouble(this::measuredNorm).toArray();
+    norms = RowNorms.of(rows);
     proposals = step;
     changing = promised;
     kept = Optional.empty();
   }
 
-  private double measuredNorm(int i) {
-    return Math.sqrt(measured.squared(i));
-  }
-
-  /** ‖x_i‖₂; NaN if the row is not finite. */
-  double norm(int i) {
-    return norms[i];
+  /** The norms of the finite rows, increasing. */
+  double[] finiteNorms() {
+    return Arrays.stream(norms).filter(Double::isFinite).sorted().toArray();
   }
 
   /** The proposals with every norm at most {@code threshold}; may be the given ones if all were. */

@@ -10,7 +10,6 @@ import java.util.Arrays;
 final class ClippedTrials {
   private final double threshold;
   private final ClippedRows fixedRows = new ClippedRows();
-  private final RowNorms norms = new RowNorms();
   private float[] forged = {};
 
   ClippedTrials(double threshold) {
@@ -33,8 +32,7 @@ final class ClippedTrials {
     for (int k = 0; k < trials; k++) {
       int trial = k;
       ColumnBlocks.forEach(forged.length, (from, to, block) -> writer.write(trial, from, to));
-      norms.compute(new float[][] {forged});
-      double factor = Math.min(1, threshold / Math.sqrt(norms.squared(0)));
+      double factor = Math.min(1, threshold / RowNorms.of(forged));
       // NaN hands a row that needs double precision over to a run of the whole defence
       factors[k] = factor >= Float.MIN_NORMAL ? (float) factor : Float.NaN;
     }

@@ -1,7 +1,6 @@
 package dev.garrison.aggregators;
 
-import java.util.function.IntToDoubleFunction;
-import java.util.stream.IntStream;
+import java.util.Arrays;
 
 /** The radius τ of the rules that clip around a centre. */
 final class ClippingRadius {
@@ -14,8 +13,8 @@ final class ClippingRadius {
    * The lower median of n distances, given by their squares. With n ≥ 2f + 1 it lies between two
    * honest ones, so f liars can neither inflate it nor shrink it to nothing.
    */
-  static double median(int n, IntToDoubleFunction squared) {
-    return Math.sqrt(IntStream.range(0, n).mapToDouble(squared).sorted().toArray()[(n - 1) / 2]);
+  static double median(double[] squared) {
+    return Math.sqrt(Arrays.stream(squared).sorted().toArray()[(squared.length - 1) / 2]);
   }
 
   /** min(1, τ / distance), also where both are 0. */

@@ -2,6 +2,7 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowGram;
+import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.kernels.WeightedSums;
@@ -16,7 +17,7 @@ import java.util.stream.IntStream;
  * <p>Rows are numbered anew, without gaps, in the order of their workers. Reused from step to step,
  * one thread at a time.
  */
-final class FiniteRows {
+class FiniteRows {
   private final Requirement requirement;
   private final int declaredF;
   private final Weights weights;
@@ -78,22 +79,24 @@ final class FiniteRows {
    * @return the norm of each
    * @throws NotEnoughProposalsException as {@link #select(Proposals, IntPredicate)} does
    */
-  double[] selectByNorm(Proposals step, RowNorms norms) {
-    norms.compute(step.rows());
-    select(step, i -> !Double.isNaN(norms.squared(i)));
-    return IntStream.range(0, count).mapToDouble(i -> Math.sqrt(norms.squared(index[i]))).toArray();
+  double[] selectByNorm(Proposals step) {
+    return selectBy(step, RowNorms.of(step.rows()));
+  }
+
+  /** Takes the rows whose value, such as a distance, is finite, and returns their values. */
+  double[] selectBy(Proposals step, double[] values) {
+    select(step, i -> Double.isFinite(values[i]));
+    return IntStream.range(0, count).mapToDouble(i -> values[index[i]]).toArray();
   }
 
   /**
-   * As {@link #selectByNorm(Proposals, RowNorms)}, and leaves the inner products of all rows in
-   * {@code gram}.
+   * As {@link #selectByNorm(Proposals)}, and leaves the inner products of all rows in {@code gram}.
    */
   double[] selectByNorm(Proposals step, RowGram gram) {
     gram.compute(step.rows());
-    select(step, i -> Double.isFinite(gram.get(i, i)));
-    return IntStream.range(0, count)
-        .mapToDouble(i -> Math.sqrt(gram.get(index[i], index[i])))
-        .toArray();
+    return selectBy(
+        step,
+        IntStream.range(0, step.count()).mapToDouble(i -> Math.sqrt(gram.get(i, i))).toArray());
   }
 
   /** Weight of each finite row's worker; all 1 if they are equal. */
@@ -125,11 +128,7 @@ final class FiniteRows {
 
   /** All of them, in order. */
   float[][] all() {
-    float[][] all = new float[count][];
-    for (int i = 0; i < count; i++) {
-      all[i] = proposals.row(index[i]);
-    }
-    return all;
+    return IntStream.range(0, count).mapToObj(this::row).toArray(float[][]::new);
   }
 
   /** Notes that a row had no part in the result. */
@@ -152,11 +151,7 @@ final class FiniteRows {
 
   /** Those of these numbers, in the order given. */
   float[][] select(int[] numbers) {
-    float[][] selected = new float[numbers.length][];
-    for (int k = 0; k < numbers.length; k++) {
-      selected[k] = row(numbers[k]);
-    }
-    return selected;
+    return IntStream.of(numbers).mapToObj(this::row).toArray(float[][]::new);
   }
 
   /** As {@link #select(Proposals, IntPredicate)}, and finds the finite rows itself, in parallel. */
@@ -212,5 +207,11 @@ final class FiniteRows {
   void sum(double[] factors, float[] out) {
     WeightedSums.sum(factors, all(), out);
     weigh(() -> factors);
+  }
+
+  /** Writes the mean of the rows with these numbers, summed in that order, and notes it. */
+  void mean(int[] numbers, float[] out) {
+    keep(numbers);
+    RowMeans.mean(select(numbers), out);
   }
 }

@@ -58,7 +58,6 @@ public final class Fldetector implements Aggregator, Stateful {
   private final int pairs;
   private final int warmup;
   private final HessianEstimate hessian = new HessianEstimate();
-  private final PredictionErrors predictions = new PredictionErrors();
   private final WorkerRows sent = new WorkerRows();
   private final WorkerRows errors = new WorkerRows();
 
@@ -175,7 +174,7 @@ public final class Fldetector implements Aggregator, Stateful {
       known[i] = sent.has(worker);
       before[i] = sent.of(worker, change.length);
     }
-    double[] finite = predictions.measureAndKeep(rows.all(), before, change);
+    double[] finite = PredictionErrors.measureAndKeep(rows.all(), before, change);
     Arrays.setAll(finite, i -> known[i] ? finite[i] : 0);
     return finite;
   }

@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.ReferenceProducts;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Plugin;
 
 /**
@@ -55,9 +56,7 @@ public final class Fltrust implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    if (reference.length != out.length) {
-      reference = new float[out.length];
-    }
+    reference = Vectors.sized(reference, out.length);
     trusted.compute(proposals.step(), reference);
     products.compute(proposals.rows(), reference);
     double length = Math.sqrt(products.squaredReference());

@@ -5,7 +5,6 @@ import dev.garrison.aggregators.algorithms.Shuffles;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.PieceDistances;
-import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.Spares;
 import dev.garrison.core.Arg;
 import dev.garrison.core.ParameterRanges;
@@ -53,7 +52,6 @@ public final class Gas implements Aggregator {
   private final List<Aggregator> rules;
   private final int pieces;
   private final Seed seed;
-  private final CentreDistances distances = new CentreDistances();
   private int[] order = {};
 
   /** The other rule must have no memory. */
@@ -89,8 +87,7 @@ public final class Gas implements Aggregator {
             scores(
                 proposals.only(IntStream.range(0, rows.count()).map(rows::index).toArray()), out),
             rows.count() - rows.f());
-    rows.keep(kept);
-    RowMeans.mean(rows.select(kept), out);
+    rows.mean(kept, out);
   }
 
   /** The vector is scratch. */
@@ -171,9 +168,9 @@ public final class Gas implements Aggregator {
         });
     for (float[][] piece : some) {
       RuleCalls.aggregate(rule, finite.withRows(piece), centre);
-      distances.compute(piece, centre);
+      double[] squared = CentreDistances.squared(piece, centre);
       for (int i = 0; i < scores.length; i++) {
-        scores[i] += Math.sqrt(distances.squared(i));
+        scores[i] += Math.sqrt(squared[i]);
       }
     }
   }

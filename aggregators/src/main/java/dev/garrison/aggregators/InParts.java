@@ -76,12 +76,8 @@ public final class InParts implements Aggregator, Stateful {
       throw new NotEnoughProposalsException(
           "in-parts: needs at least %d proposals, got %d".formatted(parts, proposals.count()));
     }
-    int[] ends = new int[parts];
-    for (int part = 0; part < parts; part++) {
-      ends[part] = (int) ((part + 1L) * proposals.count() / parts);
-    }
     int[][] groups =
-        RowGroups.shuffled(proposals.count(), seed.derive("in-parts", proposals.step()), ends);
+        RowGroups.shuffled(proposals.count(), seed.derive("in-parts", proposals.step()), parts);
     if (results.length == 0 || results[0].length != out.length) {
       results = new float[parts][out.length];
     }

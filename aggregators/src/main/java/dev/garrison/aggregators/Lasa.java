@@ -3,7 +3,6 @@ package dev.garrison.aggregators;
 import com.google.common.math.Quantiles;
 import com.google.common.math.Stats;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
-import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.SparseLayers;
 import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
@@ -48,7 +47,6 @@ public final class Lasa implements Aggregator {
   }
 
   private final FiniteRows rows;
-  private final RowNorms norms = new RowNorms();
   private final ParameterRanges ranges;
   private final double sparsity;
   private final double ofNorms;
@@ -91,7 +89,7 @@ public final class Lasa implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    double[] lengths = rows.selectByNorm(proposals, norms);
+    double[] lengths = rows.selectByNorm(proposals);
     int n = lengths.length;
     double limit = Arrays.stream(lengths).sorted().toArray()[(n - 1) / 2];
     double[] factors =

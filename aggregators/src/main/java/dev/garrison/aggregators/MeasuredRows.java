@@ -10,8 +10,7 @@ import java.util.function.Consumer;
  * The finite rows of one step and the distances between them, for rules that select by distance.
  * Reused from step to step, one thread at a time.
  */
-final class MeasuredRows {
-  private final FiniteRows rows;
+final class MeasuredRows extends FiniteRows {
   private final PairwiseDistances distances = new PairwiseDistances();
   private Optional<Distances> assumed = Optional.empty();
 
@@ -20,7 +19,7 @@ final class MeasuredRows {
    * @throws IllegalArgumentException if the cohort does not meet it
    */
   MeasuredRows(Class<?> rule, Cohort cohort) {
-    this(rule, cohort, Weights.equal());
+    super(rule, cohort);
   }
 
   /**
@@ -28,7 +27,7 @@ final class MeasuredRows {
    * @throws IllegalArgumentException if the cohort or the weights do not meet the requirement
    */
   MeasuredRows(Class<?> rule, Cohort cohort, Weights weights) {
-    this.rows = new FiniteRows(rule, cohort, weights);
+    super(rule, cohort, weights);
   }
 
   /**
@@ -48,83 +47,18 @@ final class MeasuredRows {
     take(step, step::measureInFloat);
   }
 
-  /**
-   * Takes the finite rows of a step without measuring them, for a caller that needs no distance.
-   */
-  void selectFinite(Proposals step) {
-    rows.selectFinite(step);
-  }
-
   private void take(Proposals step, Consumer<PairwiseDistances> measuring) {
     assumed = step.assumed();
     if (assumed.isEmpty()) {
       measuring.accept(distances);
     }
-    rows.select(step, i -> assumed.isPresent() || distances.isFinite(i));
-  }
-
-  /** Number of finite rows. */
-  int count() {
-    return rows.count();
-  }
-
-  /** How many of them may be Byzantine. */
-  int f() {
-    return rows.f();
-  }
-
-  /** Weight of each finite row's worker; all 1 if they are equal. */
-  long[] weights() {
-    return rows.weights();
-  }
-
-  /** The row itself. */
-  float[] row(int i) {
-    return rows.row(i);
+    select(step, i -> assumed.isPresent() || distances.isFinite(i));
   }
 
   /** ‖x_i − x_j‖². */
   double squaredDistance(int i, int j) {
     return assumed.isPresent()
         ? assumed.get().squared(i, j)
-        : distances.squared(rows.index(i), rows.index(j));
-  }
-
-  /** All finite rows, in order. */
-  float[][] all() {
-    return rows.all();
-  }
-
-  /** The rows of these numbers, in the order given. */
-  float[][] select(int[] numbers) {
-    return rows.select(numbers);
-  }
-
-  /** Notes every finite row as excluded but those of these numbers. */
-  void excludeAllBut(int[] numbers) {
-    rows.excludeAllBut(numbers);
-  }
-
-  /** Notes the weight of each finite row in the result. */
-  void weigh(Influence influence) {
-    rows.weigh(influence);
-  }
-
-  /** Notes that the result is the mean of the rows with these numbers, and excludes the others. */
-  void keep(int[] numbers) {
-    rows.keep(numbers);
-  }
-
-  /**
-   * Notes that the result is a weighted sum of the rows with these numbers, and excludes the
-   * others.
-   */
-  void keep(int[] numbers, Influence ofThose) {
-    rows.keep(numbers, ofThose);
-  }
-
-  /** Writes a weighted sum of the finite rows, and notes its weights. */
-  void sum(double[] factors, float[] out) {
-    rows.sum(factors, out);
+        : distances.squared(index(i), index(j));
   }
 }

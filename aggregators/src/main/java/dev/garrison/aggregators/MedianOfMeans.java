@@ -81,18 +81,11 @@ public final class MedianOfMeans implements Aggregator {
     requirement.checkStep(proposals.count(), f);
     int n = proposals.count();
     int[][] groups =
-        RowGroups.shuffled(n, seed.derive("median-of-means", proposals.step()), ends(n));
+        RowGroups.shuffled(
+            n, seed.derive("median-of-means", proposals.step()), Math.min(buckets, n));
     float[][][] members = RowGroups.rows(proposals.rows(), groups);
     mixtures.combine(members, f, out);
     proposals.weigh(
         () -> ColumnInfluence.MEDIAN.ofMeans(proposals.rows(), members, f, proposals.step()));
-  }
-
-  private int[] ends(int n) {
-    int[] ends = new int[Math.min(buckets, n)];
-    for (int g = 0; g < ends.length; g++) {
-      ends[g] = (int) ((g + 1L) * n / ends.length);
-    }
-    return ends;
   }
 }

@@ -1,7 +1,6 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.LeastDiameter;
-import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.core.Plugin;
 
 /**
@@ -65,7 +64,6 @@ public final class MinimumDiameterAveraging implements Aggregator, DistanceRule,
       }
     }
     int[] closest = new LeastDiameter(distances, LongSearch::checkInterrupt).choose(n - rows.f());
-    rows.keep(closest);
-    RowMeans.mean(rows.select(closest), out);
+    rows.mean(closest, out);
   }
 }

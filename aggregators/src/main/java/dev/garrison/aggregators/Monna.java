@@ -5,7 +5,6 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.base.Joiner;
 import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.kernels.CentreDistances;
-import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -45,7 +44,6 @@ import java.util.OptionalInt;
 @Traits(Traits.Trait.NEEDS_TRUSTED_WORKER)
 public final class Monna implements Aggregator {
   private final FiniteRows rows;
-  private final CentreDistances distances = new CentreDistances();
   private final int trusted;
 
   /**
@@ -87,16 +85,11 @@ public final class Monna implements Aggregator {
       throw new NotEnoughProposalsException(
           "monna: needs a finite proposal of worker " + trusted + ", got none");
     }
-    distances.compute(proposals.rows(), proposals.row(centre));
-    rows.select(proposals, i -> !Double.isNaN(distances.squared(i)));
-    double[] squared = new double[rows.count()];
-    for (int i = 0; i < squared.length; i++) {
-      // Its copies are as near, but it comes first
-      squared[i] = rows.index(i) == centre ? -1 : distances.squared(rows.index(i));
-    }
-    int[] nearest = KrumScores.least(squared, rows.count() - rows.f());
-    rows.keep(nearest);
-    RowMeans.mean(rows.select(nearest), out);
+    double[] all = CentreDistances.squared(proposals.rows(), proposals.row(centre));
+    // Its copies are as near, but it comes first
+    all[centre] = -1;
+    double[] squared = rows.selectBy(proposals, all);
+    rows.mean(KrumScores.least(squared, rows.count() - rows.f()), out);
   }
 
   /** Number of the trusted worker's row, or −1. */

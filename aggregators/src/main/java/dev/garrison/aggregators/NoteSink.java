@@ -34,9 +34,11 @@ public interface NoteSink {
     return (name, worker, value) -> add(prefix + name, worker, value);
   }
 
-/** Returns a sink for peers, which only warns that the numbers are lost. */
-static NoteSink ofPeers(PluginRegistry registry) {
-String warning = "the plugins' notes are ignored, since peers record none; take a trainer with a server to record them";
-return (name, worker, value) -> PluginChecks.of(registry).ifPresent(checks -> checks.warn(warning));
-}
+  /** Returns a sink for peers, which only warns that the numbers are lost. */
+  static NoteSink ofPeers(PluginRegistry registry) {
+    String warning =
+        "the plugins' notes are ignored, since peers record none; take a trainer with a server to record them";
+    return (name, worker, value) ->
+        PluginChecks.of(registry).ifPresent(checks -> checks.warn(warning));
+  }
 }

@@ -5,6 +5,7 @@ import com.google.common.math.Quantiles;
 import com.google.common.primitives.Doubles;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Stateful;
@@ -69,7 +70,6 @@ public final class Reputation implements PreAggregator, Ledger, Stateful {
   private final SortedMap<Integer, Account> accounts = new TreeMap<>();
   private final Set<Integer> passed = new HashSet<>();
   private final Median median = new Median(new Cohort(1, 0), Weights.equal());
-  private final CentreDistances distances = new CentreDistances();
   private final ReferenceProducts products = new ReferenceProducts();
   private float[] centre = {};
 
@@ -129,13 +129,11 @@ public final class Reputation implements PreAggregator, Ledger, Stateful {
     if (active.length == 0) {
       return;
     }
-    if (centre.length != proposals.dimension()) {
-      centre = new float[proposals.dimension()];
-    }
+    centre = Vectors.sized(centre, proposals.dimension());
     median.aggregate(proposals.only(active), centre);
-    distances.compute(proposals.rows(), centre);
+    double[] squared = CentreDistances.squared(proposals.rows(), centre);
     products.compute(proposals.rows(), centre);
-    IntToDoubleFunction far = unusual(i -> Math.sqrt(distances.squared(i)), active);
+    IntToDoubleFunction far = unusual(i -> Math.sqrt(squared[i]), active);
     IntToDoubleFunction askew = unusual(i -> 1 - products.cosine(i), active);
     finite.stream()
         .forEach(

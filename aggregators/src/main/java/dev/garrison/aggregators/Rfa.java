@@ -4,10 +4,10 @@ import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.algorithms.MeanDistances;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
+import dev.garrison.aggregators.kernels.Ranks;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
@@ -47,7 +47,6 @@ public final class Rfa implements Aggregator {
 
   private static final double TOLERANCE = 1e-6;
   private final FiniteRows rows;
-  private final CentreDistances distances = new CentreDistances();
   private final PairwiseDistances pairs = new PairwiseDistances();
 
   private final Start start;
@@ -114,9 +113,7 @@ public final class Rfa implements Aggregator {
       }
       case ZERO -> {
         Arrays.fill(scratch, 0);
-        distances.compute(proposals.rows(), scratch);
-        rows.select(proposals, i -> !Double.isNaN(distances.squared(i)));
-        yield ofEachRow(i -> distances.squared(rows.index(i)));
+        yield rows.selectBy(proposals, CentreDistances.squared(proposals.rows(), scratch));
       }
     };
   }
@@ -125,11 +122,7 @@ public final class Rfa implements Aggregator {
   private double[] squaredDistancesTo(double[] point, float[] scratch) {
     Optional<double[]> inferred =
         start == Start.MEDOID ? MeanDistances.squared(this::squared, point, 0) : Optional.empty();
-    return inferred.orElseGet(
-        () -> {
-          distances.computeToSum(point, rows.all(), scratch);
-          return ofEachRow(distances::squared);
-        });
+    return inferred.orElseGet(() -> CentreDistances.squaredToSum(point, rows.all(), scratch));
   }
 
   private double squared(int i, int j) {
@@ -150,13 +143,9 @@ public final class Rfa implements Aggregator {
 
   private double reach(int row, long[] weights) {
     double[] squared = ofEachRow(j -> squared(row, j));
-    long wanted = Weights.sum(weights) / 2 + 1;
+    long wanted = Arrays.stream(weights).sum() / 2 + 1;
     double reach = 0;
-    for (int j :
-        IntStream.range(0, weights.length)
-            .boxed()
-            .sorted(Comparator.comparingDouble(k -> squared[k]))
-            .toList()) {
+    for (int j : Ranks.ascending(weights.length, k -> squared[k])) {
       reach = wanted > 0 ? squared[j] : reach;
       wanted -= weights[j];
     }

@@ -64,7 +64,7 @@ public final class RuleCalls {
         };
     guard.get().call(call);
     proposals.adoptNotes(call.noted);
-    checkStep( rule, proposals);
+    checkStep(rule, proposals);
   }
 
   /** Calls {@link Aggregator#select}. */
@@ -120,7 +120,7 @@ public final class RuleCalls {
           }
         };
     guard.get().call(call);
-    checkStep( stage, proposals);
+    checkStep(stage, proposals);
     return call.result;
   }
 

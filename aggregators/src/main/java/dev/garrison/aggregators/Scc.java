@@ -6,6 +6,7 @@ import dev.garrison.aggregators.algorithms.Shuffles;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
 import dev.garrison.aggregators.kernels.RowMeans;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -48,7 +49,6 @@ public final class Scc implements Aggregator, Stateful {
   private float[] mean = {};
   private final WorkerRows memory = new WorkerRows();
   private final ReferenceProducts products = new ReferenceProducts();
-  private final CentreDistances distances = new CentreDistances();
 
   /** The first centre is zero. A τ of NaN is the lower median of ‖x_i − v‖ as each step begins. */
   public Scc(
@@ -90,16 +90,15 @@ public final class Scc implements Aggregator, Stateful {
             rows.count());
     double radius = tau;
     if (Double.isNaN(tau)) {
-      distances.compute(rows.all(), kept);
-      radius = ClippingRadius.median(rows.count(), distances::squared);
+      radius = ClippingRadius.median(CentreDistances.squared(rows.all(), kept));
     }
     float[] centre = kept;
     for (int[] bucket : deal(order, products.squaredReference() == 0, proposals.step())) {
       float[][] members = members(bucket, out.length);
-      distances.compute(members, centre);
+      double[] squared = CentreDistances.squared(members, centre);
       double[] weights = new double[members.length + 1];
       for (int k = 0; k < members.length; k++) {
-        double share = ClippingRadius.share(radius, distances.squared(k));
+        double share = ClippingRadius.share(radius, squared[k]);
         weights[k + 1] = share / members.length;
         weights[0] += (1 - share) / members.length;
       }
@@ -149,9 +148,7 @@ public final class Scc implements Aggregator, Stateful {
     if (!average) {
       return rows.select(bucket);
     }
-    if (mean.length != d) {
-      mean = new float[d];
-    }
+    mean = Vectors.sized(mean, d);
     RowMeans.mean(rows.select(bucket), mean);
     return new float[][] {mean};
   }

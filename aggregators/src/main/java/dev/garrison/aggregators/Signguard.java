@@ -4,7 +4,6 @@ import dev.garrison.aggregators.algorithms.ColumnSample;
 import dev.garrison.aggregators.algorithms.NormMedian;
 import dev.garrison.aggregators.algorithms.TwoMeans;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
-import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
@@ -45,7 +44,6 @@ public final class Signguard implements Aggregator {
   private static final double LONGEST = 3;
 
   private final FiniteRows rows;
-  private final RowNorms norms = new RowNorms();
   private final ColumnSample columns = new ColumnSample();
   private final Seed seed;
 
@@ -60,7 +58,7 @@ public final class Signguard implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    NormMedian lengths = new NormMedian(rows.selectByNorm(proposals, norms));
+    NormMedian lengths = new NormMedian(rows.selectByNorm(proposals));
     int d = proposals.dimension();
     int[] some =
         columns.draw(

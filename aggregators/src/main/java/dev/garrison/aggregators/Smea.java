@@ -2,7 +2,6 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.LeastVariance;
 import dev.garrison.aggregators.algorithms.RowGeometry;
-import dev.garrison.aggregators.kernels.RowMeans;
 import dev.garrison.core.Plugin;
 
 /**
@@ -62,15 +61,8 @@ public final class Smea implements Aggregator, DistanceRule, LongSearch {
     proposals.checkOutput(out);
     rows.measureInFloat(proposals);
     geometry.measure(rows.all(), rows::squaredDistance);
-    int n = rows.count();
-    double[][] gram = new double[n][n];
-    for (int i = 0; i < n; i++) {
-      for (int j = 0; j < n; j++) {
-        gram[i][j] = geometry.gram(i, j);
-      }
-    }
-    int[] chosen = new LeastVariance(gram, n - rows.f(), LongSearch::checkInterrupt).choose();
-    rows.keep(chosen);
-    RowMeans.mean(rows.select(chosen), out);
+    int kept = rows.count() - rows.f();
+    int[] chosen = new LeastVariance(geometry.matrix(), kept, LongSearch::checkInterrupt).choose();
+    rows.mean(chosen, out);
   }
 }

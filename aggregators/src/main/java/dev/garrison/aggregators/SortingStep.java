@@ -30,27 +30,22 @@ final class SortingStep {
    */
   SortingStep(
       Class<?> rule, Cohort cohort, ColumnSorter.Combiner combiner, ColumnInfluence influence) {
-    // With equal weights the last one is never called
-    this(rule, cohort, combiner, influence, Weights.equal(), (sorted, heaviest, out, at) -> {});
+    // With equal weights the weighted combiner is never called
+    this(
+        rule,
+        cohort,
+        combiner,
+        influence,
+        Weights.equal(),
+        (sorted, heaviest, out, at) -> {},
+        rows -> cohort.f());
   }
 
   /**
    * @param weights of the workers
    * @param weighted takes the combiner's place where the weights differ
-   * @throws IllegalArgumentException if the cohort or the weights do not meet the requirement
-   */
-  SortingStep(
-      Class<?> rule,
-      Cohort cohort,
-      ColumnSorter.Combiner combiner,
-      ColumnInfluence influence,
-      Weights weights,
-      WeightedSorter.Combiner weighted) {
-    this(rule, cohort, combiner, influence, weights, weighted, rows -> cohort.f());
-  }
-
-  /**
    * @param trimmed gives the f that the combiners get at a step with that many rows
+   * @throws IllegalArgumentException if the cohort or the weights do not meet the requirement
    */
   SortingStep(
       Class<?> rule,

@@ -3,6 +3,7 @@ package dev.garrison.aggregators;
 import dev.garrison.aggregators.algorithms.RowGeometry;
 import dev.garrison.aggregators.algorithms.WeightedMedian;
 import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
 
@@ -44,7 +45,6 @@ public final class Tempered implements Aggregator {
 
   private final MeasuredRows rows;
   private final RowGeometry geometry = new RowGeometry();
-  private final RowNorms norms = new RowNorms();
 
   /**
    * Creates the rule.
@@ -61,11 +61,10 @@ public final class Tempered implements Aggregator {
     boolean full = proposals.count() <= RowGeometry.MAX_FULL_ROWS;
     double[] weights =
         Caf.ofDistances(proposals, rows, geometry, full).weights(rows.count() - 2 * rows.f());
-    norms.compute(rows.all());
-    double[] lengths = new double[rows.count()];
-    Arrays.setAll(lengths, i -> Math.sqrt(norms.squared(i)));
+    double[] squaredNorms = RowNorms.squared(rows.all());
+    double[] lengths = Arrays.stream(squaredNorms).map(Math::sqrt).toArray();
     double limit = WeightedMedian.lower(lengths, rows.weights());
-    double[] votes = votes(lengths);
+    double[] votes = votes(lengths, squaredNorms);
     double allVotes = Arrays.stream(votes).sum();
     for (int i = 0; i < weights.length; i++) {
       double clipping = lengths[i] <= limit ? 1 : limit / lengths[i];
@@ -75,12 +74,12 @@ public final class Tempered implements Aggregator {
     rows.sum(weights, out);
   }
 
-  private double[] votes(double[] lengths) {
+  private double[] votes(double[] lengths, double[] squaredNorms) {
     double[] alignments = new double[lengths.length];
     Arrays.fill(alignments, 1);
     for (int i = 0; i < lengths.length; i++) {
       for (int j = 0; j < i; j++) {
-        double cosine = cosine(i, j, lengths[i], lengths[j]);
+        double cosine = cosine(i, j, lengths[i], lengths[j], squaredNorms);
         // The guarantee needs this limit, which rounding could exceed
         double squared = Math.min(1, cosine * cosine);
         alignments[i] += squared;
@@ -90,7 +89,7 @@ public final class Tempered implements Aggregator {
     return Arrays.stream(alignments).map(alignment -> 1 / Math.sqrt(alignment)).toArray();
   }
 
-  private double cosine(int i, int j, double first, double second) {
+  private double cosine(int i, int j, double first, double second, double[] squaredNorms) {
     if (first == 0 || second == 0) {
       return 0;
     }
@@ -100,16 +99,8 @@ public final class Tempered implements Aggregator {
             && Math.max(first, second) <= MAX_NORM_RATIO * Math.min(first, second);
     double product =
         isAccurate
-            ? (norms.squared(i) + norms.squared(j) - squaredDistance) / 2
-            : product(rows.row(i), rows.row(j));
+            ? (squaredNorms[i] + squaredNorms[j] - squaredDistance) / 2
+            : Vectors.dot(rows.row(i), rows.row(j), 0, rows.row(i).length);
     return product / (first * second);
-  }
-
-  private static double product(float[] first, float[] second) {
-    double sum = 0;
-    for (int c = 0; c < first.length; c++) {
-      sum += (double) first[c] * second[c];
-    }
-    return sum;
   }
 }

@@ -1,6 +1,6 @@
 package dev.garrison.aggregators;
 
-import java.util.Comparator;
+import dev.garrison.aggregators.kernels.Ranks;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -82,11 +82,8 @@ final class WeightLimit {
   }
 
   private int[] heaviestFirst(int[] workers) {
-    return IntStream.of(workers)
-        .boxed()
-        .sorted(Comparator.comparingLong(worker -> -weights.of(worker)))
-        .mapToInt(Integer::intValue)
-        .toArray();
+    int[] order = Ranks.ascending(workers.length, i -> -weights.of(workers[i]));
+    return IntStream.of(order).map(i -> workers[i]).toArray();
   }
 
   private long sum(int[] workers, int from, int to, long cap) {

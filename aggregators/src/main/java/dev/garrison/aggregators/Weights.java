@@ -3,6 +3,8 @@ package dev.garrison.aggregators;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.primitives.ImmutableLongArray;
+import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * How much each worker counts in a rule: as many times as its weight says, as if it had sent its
@@ -97,28 +99,12 @@ public final class Weights {
 
   /** Weights of the workers whose rows these are, in order. */
   long[] ofRows(Proposals proposals) {
-    long[] weights = new long[proposals.count()];
-    for (int i = 0; i < weights.length; i++) {
-      weights[i] = of(proposals.worker(i));
-    }
-    return weights;
+    return IntStream.range(0, proposals.count()).mapToLong(i -> of(proposals.worker(i))).toArray();
   }
 
   /** Each weight over the sum of all. */
   static double[] shares(long[] weights) {
-    double total = sum(weights);
-    double[] shares = new double[weights.length];
-    for (int i = 0; i < weights.length; i++) {
-      shares[i] = weights[i] / total;
-    }
-    return shares;
-  }
-
-  static long sum(long[] weights) {
-    long sum = 0;
-    for (long weight : weights) {
-      sum += weight;
-    }
-    return sum;
+    double total = Arrays.stream(weights).sum();
+    return Arrays.stream(weights).mapToDouble(weight -> weight / total).toArray();
   }
 }

@@ -1,7 +1,5 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.aggregators.kernels.RowMeans;
-import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -41,7 +39,6 @@ import java.util.stream.IntStream;
 @KeepsOutliers(onlyAtZeroF = true)
 public final class Zeno implements Aggregator {
   private final FiniteRows rows;
-  private final RowNorms norms = new RowNorms();
   private final ServerParameters server;
   private final TrustedGradient trusted;
   private final double rho;
@@ -74,7 +71,7 @@ public final class Zeno implements Aggregator {
   @Override
   public void aggregate(Proposals proposals, float[] out) {
     proposals.checkOutput(out);
-    double[] lengths = rows.selectByNorm(proposals, norms);
+    double[] lengths = rows.selectByNorm(proposals);
     if (parameters.length != out.length) {
       parameters = new float[out.length];
       moved = new float[out.length];
@@ -95,8 +92,7 @@ public final class Zeno implements Aggregator {
             .limit(rows.count() - rows.f())
             .mapToInt(Integer::intValue)
             .toArray();
-    rows.keep(best);
-    RowMeans.mean(rows.select(best), out);
+    rows.mean(best, out);
   }
 
   /** Returns L(x − γ·row), or infinity if that point or its loss is not finite. */

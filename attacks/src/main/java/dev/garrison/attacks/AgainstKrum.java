@@ -1,7 +1,9 @@
 package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
+import dev.garrison.aggregators.kernels.ReferenceProducts;
 import java.util.Arrays;
 
 /** {@link Adaptive} against rules that select by distance. One thread at a time. */
@@ -9,7 +11,7 @@ final class AgainstKrum {
   private static final int HALVINGS = 30;
 
   private final PairwiseDistances distances = new PairwiseDistances();
-  private final HonestProjections projections = new HonestProjections();
+  private final ReferenceProducts projections = new ReferenceProducts();
   private float[] signs = {};
   private float[] origin = {};
 
@@ -24,7 +26,7 @@ final class AgainstKrum {
       signs[k] = mean[k] > 0 ? 1 : mean[k] < 0 ? -1 : 0;
     }
     distances.compute(honest.rows());
-    projections.compute(honest, origin, signs);
+    projections.compute(honest.rows(), signs, origin);
     double lambda = lambda(honest.count(), forged.length, view.cohort().f());
     for (int k = 0; k < signs.length; k++) {
       forged[0][k] = (float) (-lambda * signs[k]);
@@ -52,7 +54,7 @@ final class AgainstKrum {
       least = Math.min(least, score(i, h, 0, 0, neighbours));
       longest = Math.max(longest, projections.squared(i));
     }
-    double length = projections.length();
+    double length = projections.squaredReference();
     return Math.sqrt(least / (Math.max(1, divisor) * length)) + Math.sqrt(longest / length);
   }
 
@@ -60,12 +62,15 @@ final class AgainstKrum {
   private boolean isSelected(double lambda, int h, int b, int neighbours) {
     double[] toHonest = new double[h];
     for (int i = 0; i < h; i++) {
-      toHonest[i] = projections.squaredDistance(i, -lambda);
+      double cross = 2 * lambda * projections.product(i);
+      toHonest[i] =
+          Math.max(
+              0, projections.squared(i) + cross + lambda * lambda * projections.squaredReference());
     }
     double[] ofForged = toHonest.clone();
     Arrays.sort(ofForged);
     // The other forged rows are at distance 0
-    double forged = sum(ofForged, neighbours - (b - 1));
+    double forged = KrumScores.sum(ofForged, Math.min(h, neighbours - (b - 1)));
     for (int i = 0; i < h; i++) {
       if (score(i, h, toHonest[i], b, neighbours) <= forged) {
         return false;
@@ -82,14 +87,6 @@ final class AgainstKrum {
     }
     Arrays.fill(others, h - 1, others.length, toForged);
     Arrays.sort(others);
-    return sum(others, neighbours);
-  }
-
-  private static double sum(double[] sorted, int count) {
-    double sum = 0;
-    for (int k = 0; k < Math.min(count, sorted.length); k++) {
-      sum += sorted[k];
-    }
-    return sum;
+    return KrumScores.sum(others, Math.min(others.length, neighbours));
   }
 }

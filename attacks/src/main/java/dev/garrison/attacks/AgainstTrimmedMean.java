@@ -2,6 +2,7 @@ package dev.garrison.attacks;
 
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Seed;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -17,9 +18,7 @@ final class AgainstTrimmedMean {
 
   /** Fills the forged rows, each with draws of its own. */
   void forge(Proposals honest, float[] mean, float[][] forged) {
-    if (extreme.length != mean.length) {
-      extreme = new float[mean.length];
-    }
+    extreme = Vectors.sized(extreme, mean.length);
     float[][] rows = honest.rows();
     ColumnBlocks.forEach(
         mean.length,

@@ -35,7 +35,6 @@ import java.util.Arrays;
 public final class AntiCge implements ColludingAttack {
   private final double factor;
   private final HonestSpread spread = new HonestSpread();
-  private final RowNorms norms = new RowNorms();
 
   /**
    * @param factor 0 … 1
@@ -55,25 +54,16 @@ public final class AntiCge implements ColludingAttack {
   public void forge(AdversaryView view, float[][] forged) {
     Proposals honest = view.honest();
     spread.computeMean(honest);
-    int h = honest.count();
-    float[][] rows = Arrays.copyOf(honest.rows(), h + 1);
-    rows[h] = spread.mean();
-    norms.compute(rows);
-    double length = Math.sqrt(norms.squared(h));
-    double scale = length == 0 ? 0 : -factor * cut(h, view.cohort().f()) / length;
+    double length = RowNorms.of(spread.mean());
+    double scale = length == 0 ? 0 : -factor * cut(honest, view.cohort().f()) / length;
     spread.combine(scale, 0, forged[0]);
     HonestSpread.copyFirst(forged);
   }
 
-  private double cut(int h, int f) {
-    double[] finite = new double[h];
-    int count = 0;
-    for (int i = 0; i < h; i++) {
-      if (!Double.isNaN(norms.squared(i))) {
-        finite[count++] = Math.sqrt(norms.squared(i));
-      }
-    }
-    Arrays.sort(finite, 0, count);
-    return count == 0 ? 0 : finite[Math.min(Math.max(0, h - f), count - 1)];
+  private static double cut(Proposals honest, int f) {
+    double[] finite =
+        Arrays.stream(RowNorms.of(honest.rows())).filter(Double::isFinite).sorted().toArray();
+    int count = finite.length;
+    return count == 0 ? 0 : finite[Math.min(Math.max(0, honest.count() - f), count - 1)];
   }
 }

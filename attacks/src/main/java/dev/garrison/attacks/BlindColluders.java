@@ -15,7 +15,6 @@ import java.util.Map;
  */
 final class BlindColluders implements Stateful {
   private final KnownModel model;
-  private final Directions directions = new Directions();
   private final float[][] momenta = {{}, {}};
   private final float[][] lookAheads = {{}, {}};
 
@@ -28,23 +27,19 @@ final class BlindColluders implements Stateful {
     float beta = model.workerMomentum();
     boolean looksAhead = model.workersLookAhead();
     for (int k = 0; k < 2; k++) {
-      if (momenta[k].length != row.length) {
-        momenta[k] = new float[row.length];
-      }
+      momenta[k] = Vectors.sized(momenta[k], row.length);
       model.update(workers.get(k % workers.size()), 2 * step + k, row);
       Vectors.scale(beta, momenta[k], momenta[k], 0, row.length);
       Vectors.axpy(1 - beta, row, momenta[k]);
       if (looksAhead) {
-        if (lookAheads[k].length != row.length) {
-          lookAheads[k] = new float[row.length];
-        }
+        lookAheads[k] = Vectors.sized(lookAheads[k], row.length);
         Vectors.mix(beta, momenta[k], row, 0, lookAheads[k]);
       }
     }
     float[][] honest = looksAhead ? lookAheads : momenta;
     Vectors.scale(0.5f, honest[0], row, 0, row.length);
     Vectors.axpy(0.5f, honest[1], row);
-    directions.add(0.5 * Math.sqrt(Vectors.squaredDistance(honest[0], honest[1])), goal, row);
+    Directions.add(0.5 * Math.sqrt(Vectors.squaredDistance(honest[0], honest[1])), goal, row);
     HonestSpread.copyFirst(forged);
   }
 

@@ -2,6 +2,7 @@ package dev.garrison.attacks;
 
 import com.google.common.collect.ObjectArrays;
 import dev.garrison.aggregators.kernels.CentreDistances;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.SeparationSearch.Found;
 import java.util.Arrays;
 import java.util.Optional;
@@ -64,9 +65,8 @@ final class DefenceSearch {
   private final LineShifts shifts = new LineShifts();
   private final RowSpan span = new RowSpan();
   private final WeightedSample sample = new WeightedSample();
-  private final CentreDistances distances = new CentreDistances();
-  private final Harm real = new Harm(this::squaredDistance);
-  private final Harm spanned = new Harm(this::squaredDistance);
+  private final Harm real = new Harm(DefenceSearch::squaredDistance);
+  private final Harm spanned = new Harm(DefenceSearch::squaredDistance);
   private final Harm sampled = new Harm(sample::squaredDistance);
 
   DefenceSearch(SearchEffort effort, boolean distinct) {
@@ -188,9 +188,8 @@ final class DefenceSearch {
             });
   }
 
-  private double squaredDistance(float[] a, float[] b) {
-    distances.compute(new float[][] {a}, b);
-    return distances.squared(0);
+  private static double squaredDistance(float[] a, float[] b) {
+    return CentreDistances.squared(new float[][] {a}, b)[0];
   }
 
   private boolean pays(int k, int d) {
@@ -200,11 +199,7 @@ final class DefenceSearch {
   }
 
   private static double norm(float[] row) {
-    double squared = 0;
-    for (double value : row) {
-      squared += value * value;
-    }
-    return Math.sqrt(squared);
+    return Math.sqrt(Vectors.dot(row, row, 0, row.length));
   }
 
   /** How far rows take the defence from the honest mean. Keeps one vector of their length. */
@@ -225,9 +220,7 @@ final class DefenceSearch {
     /** The same, with a rehearsal that is asked for after each row is written. */
     DoubleUnaryOperator along(
         Line line, Supplier<Rehearsal> rehearsals, HonestSpread spread, float[] forged) {
-      if (out.length != forged.length) {
-        out = new float[forged.length];
-      }
+      out = Vectors.sized(out, forged.length);
       return x -> {
         line.write(x, spread, forged);
         return rehearsals.get().run(out) ? distance(spread.mean()) : 0;

@@ -3,14 +3,13 @@ package dev.garrison.attacks;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 
-/** Adds vectors by their direction alone. One thread at a time. */
+/** Adds vectors by their direction alone. Thread-safe. */
 final class Directions {
-  private final RowNorms norms = new RowNorms();
+  private Directions() {}
 
   /** out ← out + length·v/‖v‖; nothing happens if v is zero or not finite. */
-  void add(double length, float[] v, float[] out) {
-    norms.compute(new float[][] {v});
-    float factor = (float) (length / Math.sqrt(norms.squared(0)));
+  static void add(double length, float[] v, float[] out) {
+    float factor = (float) (length / RowNorms.of(v));
     if (Float.isFinite(factor)) {
       Vectors.axpy(factor, v, out);
     }

@@ -22,7 +22,6 @@ import dev.garrison.core.marks.Caution;
 public final class EdgeCase implements ColludingAttack {
   private final double epsilon;
   private final HonestSpread spread = new HonestSpread();
-  private final CentreDistances distances = new CentreDistances();
 
   /** With ε = 0 it copies that row. */
   public EdgeCase(
@@ -38,10 +37,10 @@ public final class EdgeCase implements ColludingAttack {
   public void forge(AdversaryView view, float[][] forged) {
     Proposals honest = view.honest();
     spread.computeMean(honest);
-    distances.compute(honest.rows(), spread.mean());
+    double[] squared = CentreDistances.squared(honest.rows(), spread.mean());
     int far = 0;
     for (int i = 1; i < honest.count(); i++) {
-      far = distances.squared(i) > distances.squared(far) ? i : far;
+      far = squared[i] > squared[far] ? i : far;
     }
     WeightedSums.sum(
         new double[] {1 + epsilon, -epsilon},

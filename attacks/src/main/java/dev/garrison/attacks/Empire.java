@@ -26,7 +26,6 @@ import dev.garrison.core.Plugin;
             + " Manipulation")
 public final class Empire implements ColludingAttack {
   private final double epsilon;
-  private final HonestMoments moments = new HonestMoments();
 
   /**
    * @param epsilon at least 0
@@ -43,6 +42,6 @@ public final class Empire implements ColludingAttack {
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {
-    moments.combine(view.honest(), -epsilon, 0, forged);
+    HonestMoments.combine(view.honest(), -epsilon, 0, forged);
   }
 }

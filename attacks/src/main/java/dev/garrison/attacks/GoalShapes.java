@@ -3,12 +3,11 @@ package dev.garrison.attacks;
 import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
+import dev.garrison.aggregators.kernels.Ranks;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 
 /**
@@ -44,7 +43,6 @@ final class GoalShapes {
 
   private final HonestSpread spread = new HonestSpread();
   private final ReferenceProducts products = new ReferenceProducts();
-  private final RowNorms norms = new RowNorms();
   private float[] unit = {};
   private float[] low = {};
   private float[] high = {};
@@ -65,14 +63,13 @@ final class GoalShapes {
     }
     allocate(goal.length);
     int h = rows.length;
-    norms.compute(rows);
-    medianNorm = Math.sqrt(norms.squared(ordered(h, norms::squared)[h / 2]));
+    medianNorm = Arrays.stream(RowNorms.of(rows)).sorted().toArray()[h / 2];
     radius = Math.sqrt(IntStream.range(0, h).mapToDouble(products::squared).sum() / h);
     if (radius == 0) {
       radius = medianNorm;
     }
-    float[] central = rows[ordered(h, products::squared)[0]];
-    int[] leaning = ordered(h, products::product);
+    float[] central = rows[Ranks.ascending(h, products::squared)[0]];
+    int[] leaning = Ranks.ascending(h, products::product);
     ColumnBlocks.forEach(
         goal.length,
         (from, to, block) -> {
@@ -97,14 +94,6 @@ final class GoalShapes {
       signed = new float[d];
       side = new float[d];
     }
-  }
-
-  private static int[] ordered(int count, ToDoubleFunction<Integer> key) {
-    return IntStream.range(0, count)
-        .boxed()
-        .sorted(Comparator.comparingDouble(key))
-        .mapToInt(i -> i)
-        .toArray();
   }
 
   private void normalize(float[] goal, double inverse, int from, int to) {

@@ -29,12 +29,14 @@ final class HonestMoments {
 
   private static final ThreadLocal<Strip> STRIP = ThreadLocal.withInitial(Strip::new);
 
+  private HonestMoments() {}
+
   /**
    * Fills every forged row with {@code ofMean·μ + ofDeviation·σ}, rounded to float once.
    *
    * @param ofDeviation 0 for rows without σ, which is then not computed
    */
-  void combine(Proposals honest, double ofMean, double ofDeviation, float[][] forged) {
+  static void combine(Proposals honest, double ofMean, double ofDeviation, float[][] forged) {
     float[][] rows = honest.rows();
     forEach(
         honest.dimension(),
@@ -49,7 +51,7 @@ final class HonestMoments {
   }
 
   /** The same from moments that were rounded before. */
-  void combine(
+  static void combine(
       double ofMean, float[] mean, double ofDeviation, float[] deviation, float[]... forged) {
     forEach(
         mean.length,
@@ -64,7 +66,7 @@ final class HonestMoments {
   }
 
   /** The work that writes μ and σ of a block of columns. */
-  ColumnBlocks.Body writing(Proposals honest, float[] mean, float[] deviation) {
+  static ColumnBlocks.Body writing(Proposals honest, float[] mean, float[] deviation) {
     float[][] rows = honest.rows();
     return inStrips(
         strip -> {

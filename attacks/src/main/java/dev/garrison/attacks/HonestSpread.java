@@ -3,6 +3,7 @@ package dev.garrison.attacks;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.kernels.Vectors;
 import java.util.BitSet;
 
 /**
@@ -11,8 +12,6 @@ import java.util.BitSet;
  * are reused from step to step; one thread at a time.
  */
 final class HonestSpread {
-  private final HonestMoments moments = new HonestMoments();
-  private final RowNorms norms = new RowNorms();
   private float[] mean = {};
   private float[] deviation = {};
 
@@ -26,10 +25,8 @@ final class HonestSpread {
 
   /** Reads the honest rows for their mean alone. */
   void computeMean(Proposals honest) {
-    if (mean.length != honest.dimension()) {
-      mean = new float[honest.dimension()];
-    }
-    moments.combine(honest, 1, 0, new float[][] {mean});
+    mean = Vectors.sized(mean, honest.dimension());
+    HonestMoments.combine(honest, 1, 0, new float[][] {mean});
   }
 
   /** Reads the honest rows. */
@@ -43,13 +40,13 @@ final class HonestSpread {
       mean = new float[honest.dimension()];
       deviation = new float[mean.length];
     }
-    return moments.writing(honest, mean, deviation);
+    return HonestMoments.writing(honest, mean, deviation);
   }
 
   /** How many times ‖μ‖ the spread ‖σ‖ is; 1 where that is not a number above 0. */
   double relative() {
-    norms.compute(new float[][] {mean, deviation});
-    double times = Math.sqrt(norms.squared(1) / norms.squared(0));
+    double[] squared = RowNorms.squared(mean, deviation);
+    double times = Math.sqrt(squared[1] / squared[0]);
     return times > 0 && times < Double.POSITIVE_INFINITY ? times : 1;
   }
 
@@ -65,7 +62,7 @@ final class HonestSpread {
 
   /** row ← ofMean·μ + ofDeviation·σ, in double; without σ where its factor is 0. */
   void combine(double ofMean, double ofDeviation, float[] row) {
-    moments.combine(ofMean, mean, ofDeviation, deviation, row);
+    HonestMoments.combine(ofMean, mean, ofDeviation, deviation, row);
   }
 
   /** Makes every forged row the first. */
@@ -77,7 +74,7 @@ final class HonestSpread {
 
   /** Each row ← μ + t·direction, in double; the direction may be one of them. */
   void move(double t, float[] direction, float[]... rows) {
-    moments.combine(1, mean, t, direction, rows);
+    HonestMoments.combine(1, mean, t, direction, rows);
   }
 
   /** Lowers σ to a limit at these coordinates. */

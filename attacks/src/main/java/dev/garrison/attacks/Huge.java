@@ -12,9 +12,6 @@ import dev.garrison.core.Plugin;
 public final class Huge implements ColludingAttack {
   private static final float VALUE = 3.4e38f;
 
-  /** The attack. */
-  public Huge() {}
-
   @Override
   public void forge(AdversaryView view, float[][] forged) {
     for (float[] row : forged) {

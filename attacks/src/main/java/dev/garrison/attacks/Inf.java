@@ -11,8 +11,6 @@ import java.util.Arrays;
  */
 @Plugin(name = "inf", aliases = "infinity", summary = "all coordinates +infinity")
 public final class Inf implements ColludingAttack {
-  /** The attack. */
-  public Inf() {}
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {

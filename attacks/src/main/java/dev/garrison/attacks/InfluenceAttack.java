@@ -40,8 +40,6 @@ public final class InfluenceAttack implements ColludingAttack, Stateful {
   private final KnownModel model;
   private final GoalSearch search;
   private final HonestSpread spread = new HonestSpread();
-  private final RowNorms norms = new RowNorms();
-  private final Directions directions = new Directions();
   private final RunningSum uphill = new RunningSum();
   private final RunningSum momentum = new RunningSum();
 
@@ -96,15 +94,14 @@ public final class InfluenceAttack implements ColludingAttack, Stateful {
     spread.computeMean(honest);
     float[] recentMeans = uphill.faded(d, UPHILL_MEMORY);
     Vectors.axpy(1, spread.mean(), recentMeans);
-    directions.add(-PUSH * meanNorm(honest), recentMeans, ghostGradient);
+    Directions.add(-PUSH * meanNorm(honest), recentMeans, ghostGradient);
     return ghostGradient;
   }
 
   private double meanNorm(Proposals honest) {
-    norms.compute(honest.rows());
     double sum = 0;
-    for (int i = 0; i < honest.count(); i++) {
-      sum += Math.sqrt(norms.squared(i));
+    for (double norm : RowNorms.of(honest.rows())) {
+      sum += norm;
     }
     return sum / honest.count();
   }

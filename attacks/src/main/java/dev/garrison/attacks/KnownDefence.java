@@ -54,11 +54,7 @@ public final class KnownDefence implements Aggregator {
    * @param defence the rule, pre-aggregators included
    */
   public KnownDefence(Aggregator defence) {
-    this.defence = defence;
-    this.projected = ProjectedTrials.of(defence);
-    this.twinFactory = Optional.empty();
-    this.copies = Optional.empty();
-    this.remembers = true;
+    this(defence, Optional.empty(), true);
   }
 
   /**
@@ -69,19 +65,19 @@ public final class KnownDefence implements Aggregator {
    *     trial if the defence has state
    */
   public KnownDefence(Aggregator defence, Supplier<Aggregator> another) {
-    this(defence, another, true);
+    this(defence, Optional.of(another), true);
   }
 
-  private KnownDefence(Aggregator defence, Supplier<Aggregator> another, boolean remembers) {
+  private KnownDefence(
+      Aggregator defence, Optional<Supplier<Aggregator>> another, boolean remembers) {
     this.remembers = remembers;
     this.defence = defence;
     this.projected = ProjectedTrials.of(defence);
-    this.copies =
-        Pipeline.statefulParts(defence).isEmpty() ? Optional.empty() : Optional.of(another);
+    this.copies = Pipeline.statefulParts(defence).isEmpty() ? Optional.empty() : another;
     this.twinFactory =
         copies.isEmpty()
                 && (Pipeline.isRotationEquivariant(defence) || Pipeline.endsCoordinateWise(defence))
-            ? Optional.of(another)
+            ? another
             : Optional.empty();
   }
 
@@ -100,7 +96,7 @@ public final class KnownDefence implements Aggregator {
   /** Returns the defence as it was before its first step, or itself if it cannot be copied. */
   KnownDefence withoutMemory() {
     if (forgetful.isEmpty()) {
-      forgetful = copies.map(factory -> new KnownDefence(defence, factory, false));
+      forgetful = copies.map(factory -> new KnownDefence(defence, copies, false));
     }
     return forgetful.orElse(this);
   }

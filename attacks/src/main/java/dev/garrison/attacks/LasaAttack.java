@@ -50,9 +50,7 @@ public final class LasaAttack implements ColludingAttack {
     float[] row = forged[0];
     int d = row.length;
     spread.computeMean(view.honest());
-    if (counts.length != d) {
-      counts = new float[d];
-    }
+    counts = Vectors.sized(counts, d);
     Arrays.fill(counts, 0);
     for (float[] one : honest) {
       LargestValues.find(one, d - (int) (SMALL * d), c -> counts[c]++);
@@ -73,10 +71,6 @@ public final class LasaAttack implements ColludingAttack {
   }
 
   private static double norm(float[] row, ParameterRanges.Span span) {
-    double squares = 0;
-    for (int c = span.from(); c < span.to(); c++) {
-      squares += (double) row[c] * row[c];
-    }
-    return Math.sqrt(squares);
+    return Math.sqrt(Vectors.dot(row, row, span.from(), span.to()));
   }
 }

@@ -70,6 +70,18 @@ public final class LineSearch {
     return low;
   }
 
+  /**
+   * The largest t ≥ 0 with {@code length·t² − 2·dot·t ≤ room}; 0 when length is 0 or there is no
+   * such finite number, as with non-finite rows.
+   */
+  static double largestRoot(double length, double dot, double room) {
+    double inside = Math.max(0, room);
+    double root = Math.sqrt(dot * dot + length * inside);
+    // Of the two forms of the same root the one that does not cancel
+    double t = dot < 0 ? inside / (root - dot) : (root + dot) / length;
+    return length > 0 && Double.isFinite(t) ? t : 0;
+  }
+
   private static final class Search {
     private final DoubleUnaryOperator function;
     private final NavigableSet<Double> tried = new TreeSet<>();

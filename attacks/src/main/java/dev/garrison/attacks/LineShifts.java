@@ -21,9 +21,7 @@ final class LineShifts {
 
   /** Prepares a step, and forgets the earlier trials. */
   void prepare(DefenceSearch.Line line, HonestSpread spread) {
-    if (direction.length != spread.mean().length) {
-      direction = new float[spread.mean().length];
-    }
+    direction = Vectors.sized(direction, spread.mean().length);
     line.write(1, spread, direction);
     Vectors.axpy(-1, spread.mean(), direction);
     meanPosition = position(spread.mean());

@@ -11,8 +11,6 @@ import java.util.Arrays;
  */
 @Plugin(name = "nan", summary = "all coordinates NaN")
 public final class Nan implements ColludingAttack {
-  /** The attack. */
-  public Nan() {}
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {

@@ -3,6 +3,7 @@ package dev.garrison.attacks;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
+import dev.garrison.aggregators.kernels.ReferenceProducts;
 
 /**
  * The line {@code μ − γ·p} on which {@link MinMax} and {@link MinSum} choose their row, and the
@@ -12,7 +13,7 @@ import dev.garrison.aggregators.kernels.PairwiseDistances;
 final class PerturbedMean {
   private final Perturbation perturbation;
   private final HonestSpread spread = new HonestSpread();
-  private final HonestProjections projections = new HonestProjections();
+  private final ReferenceProducts projections = new ReferenceProducts();
   private final PairwiseDistances distances = new PairwiseDistances();
 
   PerturbedMean(Perturbation perturbation) {
@@ -27,9 +28,9 @@ final class PerturbedMean {
   void measure(Proposals honest, float[][] forged) {
     ColumnBlocks.Body moments = spread.computing(honest);
     projections.compute(
-        honest,
-        spread.mean(),
+        honest.rows(),
         perturbation.of(spread, forged[0]),
+        spread.mean(),
         project ->
             distances.compute(
                 honest.rows(),
@@ -41,7 +42,7 @@ final class PerturbedMean {
   }
 
   /** Of the honest rows on the line from μ along p. */
-  HonestProjections projections() {
+  ReferenceProducts projections() {
     return projections;
   }
 

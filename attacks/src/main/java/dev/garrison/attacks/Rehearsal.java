@@ -1,5 +1,6 @@
 package dev.garrison.attacks;
 
+import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
 import java.util.Arrays;
@@ -10,7 +11,7 @@ import java.util.TreeMap;
  * One step as the defence would see it if the Byzantine workers sent certain rows, which may change
  * between runs. One thread at a time.
  */
-final class Rehearsal {
+public final class Rehearsal {
   private final AdversaryView view;
   private final Proposals all;
 
@@ -24,7 +25,7 @@ final class Rehearsal {
   }
 
   /** Places each Byzantine worker's own row among the honest ones. */
-  Rehearsal(AdversaryView view, float[][] forged) {
+  public Rehearsal(AdversaryView view, float[][] forged) {
     this.view = view;
     Proposals honest = view.honest();
     TreeMap<Integer, float[]> rows = new TreeMap<>();
@@ -36,9 +37,7 @@ final class Rehearsal {
     }
     this.all =
         new Proposals(
-            honest.step(),
-            rows.keySet().stream().mapToInt(Integer::intValue).toArray(),
-            rows.values().toArray(float[][]::new));
+            honest.step(), Ints.toArray(rows.keySet()), rows.values().toArray(float[][]::new));
   }
 
   Proposals proposals() {
@@ -50,7 +49,7 @@ final class Rehearsal {
    *
    * @return whether it gave a result; not when too few rows were usable, a step the server skips
    */
-  boolean run(float[] out) {
+  public boolean run(float[] out) {
     return attempt(() -> view.defence().aggregate(all, out));
   }
 

@@ -28,7 +28,6 @@ import dev.garrison.core.Plugin;
             + " Gradient Aggregation")
 public final class Reverse implements ColludingAttack {
   private final double factor;
-  private final HonestMoments moments = new HonestMoments();
 
   /**
    * @param factor at least 0
@@ -41,6 +40,6 @@ public final class Reverse implements ColludingAttack {
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {
-    moments.combine(view.honest(), -factor, 0, forged);
+    HonestMoments.combine(view.honest(), -factor, 0, forged);
   }
 }

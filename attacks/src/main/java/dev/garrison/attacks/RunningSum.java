@@ -16,9 +16,7 @@ final class RunningSum implements Stateful {
 
   /** The sum itself, of length d, to which the caller adds. */
   float[] get(int d) {
-    if (sum.length != d) {
-      sum = new float[d];
-    }
+    sum = Vectors.sized(sum, d);
     return sum;
   }
 

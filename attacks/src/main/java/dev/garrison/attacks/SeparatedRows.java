@@ -25,7 +25,6 @@ final class SeparatedRows {
   private static final double NOISE_BOUND = Math.sqrt(3);
 
   private final HonestSpread spread = new HonestSpread();
-  private final RowNorms norms = new RowNorms();
   private final List<float[]> patterns = new ArrayList<>();
   private float[] meanPattern = {};
   private int attackers;
@@ -35,8 +34,7 @@ final class SeparatedRows {
   void prepare(Proposals honest, int count) {
     int d = honest.dimension();
     spread.compute(honest);
-    norms.compute(new float[][] {spread.deviation()});
-    radius = Math.sqrt(norms.squared(0));
+    radius = RowNorms.of(spread.deviation());
     if (meanPattern.length != d) {
       patterns.clear();
       meanPattern = new float[d];

@@ -17,13 +17,9 @@ import dev.garrison.core.Plugin;
     aliases = {"sign-flipping", "signflipping"},
     summary = "minus the mean of the honest gradients")
 public final class SignFlip implements ColludingAttack {
-  private final HonestMoments moments = new HonestMoments();
-
-  /** The attack. */
-  public SignFlip() {}
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {
-    moments.combine(view.honest(), -1, 0, forged);
+    HonestMoments.combine(view.honest(), -1, 0, forged);
   }
 }

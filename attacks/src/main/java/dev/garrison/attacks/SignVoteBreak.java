@@ -34,17 +34,14 @@ import java.util.Arrays;
 public final class SignVoteBreak implements ColludingAttack {
   private final SignVotes votes = new SignVotes();
 
-  /** The attack. */
-  public SignVoteBreak() {}
-
   @Override
   public void forge(AdversaryView view, float[][] forged) {
     float[] sums = forged[0];
-    Count count = count(view.honest());
+    ColumnBlocks.Body count = counting(view.honest(), sums);
     ColumnBlocks.forEach(
         sums.length,
         (from, to, block) -> {
-          count.columns(from, to, sums);
+          count.accept(from, to, block);
           // The sums go last: they are in the first row
           for (int row = forged.length - 1; row >= 0; row--) {
             vote(sums, from, to, row, forged.length, forged[row]);
@@ -52,21 +49,16 @@ public final class SignVoteBreak implements ColludingAttack {
         });
   }
 
-  /** Sums of the others' signs over a range of columns. */
-  private interface Count {
-    void columns(int from, int to, float[] sums);
-  }
-
   /** Packed signs are counted as they are: as floats they would take 32 times the room. */
-  private Count count(Proposals honest) {
+  private ColumnBlocks.Body counting(Proposals honest, float[] sums) {
     if (honest.signs().isEmpty()) {
       float[][] rows = honest.rows();
-      return (from, to, sums) -> votes.count(rows, from, to, sums);
+      return (from, to, block) -> votes.count(rows, from, to, sums);
     }
     SignRow[] rows = honest.signs().get();
     long[][] negatives = Arrays.stream(rows).map(SignRow::negatives).toArray(long[][]::new);
     long[][] silent = Arrays.stream(rows).map(SignRow::silent).toArray(long[][]::new);
-    return (from, to, sums) -> votes.count(negatives, silent, from, to, sums);
+    return (from, to, block) -> votes.count(negatives, silent, from, to, sums);
   }
 
   private static void vote(float[] sums, int from, int to, int row, int b, float[] out) {

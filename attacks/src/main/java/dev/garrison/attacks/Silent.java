@@ -8,8 +8,6 @@ import dev.garrison.core.Plugin;
  */
 @Plugin(name = "silent", aliases = "crash", summary = "sends nothing")
 public final class Silent implements LocalAttack {
-  /** The attack. */
-  public Silent() {}
 
   @Override
   public boolean tamper(long step, float[] proposal) {

@@ -1,12 +1,12 @@
 package dev.garrison.attacks;
 
+import com.google.common.primitives.Doubles;
 import dev.garrison.aggregators.NeedsWholeRows;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import java.util.BitSet;
-import java.util.stream.IntStream;
 
 /**
  * As {@link Sparse}, with the greatest z that leaves the row as central as any honest one.
@@ -29,7 +29,6 @@ public final class SparseOpt implements ColludingAttack {
   private final Seed seed;
   private final HonestSpread spread = new HonestSpread();
   private final BitSet mask = new BitSet();
-  private final CentreDistances distances = new CentreDistances();
 
   /** The seed draws a random mask. */
   public SparseOpt(@ArgGroup SparseMask how, Seed seed) {
@@ -41,12 +40,7 @@ public final class SparseOpt implements ColludingAttack {
   public void forge(AdversaryView view, float[][] forged) {
     spread.compute(view.honest());
     how.choose(spread, seed, mask);
-    distances.compute(view.honest().rows(), spread.mean());
-    double room =
-        IntStream.range(0, view.honest().count())
-            .mapToDouble(distances::squared)
-            .min()
-            .orElseThrow();
+    double room = Doubles.min(CentreDistances.squared(view.honest().rows(), spread.mean()));
     double outside = 0;
     for (int c = 0; c < forged[0].length; c++) {
       double unit = how.unit(spread, c);

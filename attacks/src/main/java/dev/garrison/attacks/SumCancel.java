@@ -23,13 +23,10 @@ import dev.garrison.core.Plugin;
         "Blanchard et al. 2017, Machine Learning with Adversaries: Byzantine Tolerant Gradient"
             + " Descent (lemma 1)")
 public final class SumCancel implements ColludingAttack {
-  private final HonestMoments moments = new HonestMoments();
-
-  /** The attack. */
-  public SumCancel() {}
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {
-    moments.combine(view.honest(), -(double) view.honest().count() / forged.length, 0, forged);
+    HonestMoments.combine(
+        view.honest(), -(double) view.honest().count() / forged.length, 0, forged);
   }
 }

@@ -17,7 +17,6 @@ import java.util.Arrays;
  * Generalization of Sampling Without Replacement From a Finite Universe.
  */
 final class WeightedSample {
-  private final RowNorms norms = new RowNorms();
   private int[] columns = {};
   private double[] weights = {};
   private int count;
@@ -31,10 +30,10 @@ final class WeightedSample {
     }
     float[] mean = spread.mean();
     float[] deviation = spread.deviation();
-    norms.compute(new float[][] {mean, deviation});
+    double[] squared = RowNorms.squared(mean, deviation);
     double third = size / 3.0;
-    double ofMean = norms.squared(0) > 0 ? third / norms.squared(0) : 0;
-    double ofDeviation = norms.squared(1) > 0 ? third / norms.squared(1) : 0;
+    double ofMean = squared[0] > 0 ? third / squared[0] : 0;
+    double ofDeviation = squared[1] > 0 ? third / squared[1] : 0;
     double ofEach = third / mean.length;
     double sum = 0.5;
     count = 0;

@@ -11,8 +11,6 @@ import java.util.Arrays;
  */
 @Plugin(name = "zero", summary = "all coordinates 0")
 public final class Zero implements ColludingAttack {
-  /** The attack. */
-  public Zero() {}
 
   @Override
   public void forge(AdversaryView view, float[][] forged) {

@@ -79,17 +79,16 @@ class HonestMomentsTest {
 
   @Test
   void canBeUsedForAnotherDimension() {
-    HonestMoments moments = new HonestMoments();
     float[][] wide = new float[1][5000];
-    moments.combine(Proposals.of(new float[5000]), 1, 1, wide);
+    HonestMoments.combine(Proposals.of(new float[5000]), 1, 1, wide);
     float[][] narrow = new float[1][2];
-    moments.combine(Proposals.of(new float[] {1, 5}, new float[] {3, 5}), 1, 1, narrow);
+    HonestMoments.combine(Proposals.of(new float[] {1, 5}, new float[] {3, 5}), 1, 1, narrow);
     assertArrayEquals(new float[] {3, 5}, narrow[0]);
   }
 
   private static float[] combine(double ofMean, double ofDeviation, float[]... rows) {
     float[][] forged = new float[2][rows[0].length];
-    new HonestMoments().combine(Proposals.of(rows), ofMean, ofDeviation, forged);
+    HonestMoments.combine(Proposals.of(rows), ofMean, ofDeviation, forged);
     assertArrayEquals(forged[0], forged[1]);
     return forged[0];
   }

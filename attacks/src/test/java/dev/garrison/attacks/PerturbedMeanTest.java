@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
+import dev.garrison.aggregators.kernels.ReferenceProducts;
 import java.util.SplittableRandom;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -32,17 +33,17 @@ class PerturbedMeanTest {
       spread.compute(honest);
       float[] row = new float[D];
       perturbation.fill(spread, row, 0, D);
-      HonestProjections projections = new HonestProjections();
-      projections.compute(honest, spread.mean(), perturbation.of(spread, row));
+      ReferenceProducts projections = new ReferenceProducts();
+      projections.compute(honest.rows(), perturbation.of(spread, row), spread.mean());
       PairwiseDistances distances = new PairwiseDistances();
       distances.compute(honest.rows());
       spread.move(-0.5, perturbation.of(spread, row), row);
 
       assertArrayEquals(new float[][] {row, row}, forged);
-      assertEquals(projections.length(), line.projections().length());
+      assertEquals(projections.squaredReference(), line.projections().squaredReference());
       for (int i = 0; i < H; i++) {
         assertEquals(projections.squared(i), line.projections().squared(i));
-        assertEquals(projections.dot(i), line.projections().dot(i));
+        assertEquals(projections.product(i), line.projections().product(i));
         assertEquals(distances.squared(0, i), line.distances().squared(0, i));
       }
     }

@@ -55,7 +55,6 @@ public class KernelBenchmark {
   public int d;
 
   private final PairwiseDistances distances = new PairwiseDistances();
-  private final RowNorms norms = new RowNorms();
   private final RowGram gram = new RowGram();
   private final SignVotes votes = new SignVotes();
   private final ColumnSorter median =
@@ -73,7 +72,6 @@ public class KernelBenchmark {
     weights = new double[n];
     Arrays.fill(weights, 1.0 / n);
     distances.compute(rows);
-    norms.compute(rows);
     gram.compute(rows);
     double distance = 0;
     double norm = 0;
@@ -84,7 +82,7 @@ public class KernelBenchmark {
     }
     check("distance", distance, distances.squared(0, 1));
     check("distance", distance, Vectors.squaredDistance(rows[0], rows[1]));
-    check("norm", norm, norms.squared(0));
+    check("norm", norm, RowNorms.squared(rows)[0]);
     check("inner product", norm, gram.get(0, 0));
     pass = pass();
   }
@@ -94,7 +92,7 @@ public class KernelBenchmark {
       case "finite" -> () -> out[0] = Vectors.allFinite(rows[0]) ? 1 : 0;
       case "distance" -> () -> out[0] = (float) Vectors.squaredDistance(rows[0], rows[1]);
       case "votes" -> () -> votes.count(rows, 0, d, out);
-      case "norms" -> () -> norms.compute(rows);
+      case "norms" -> () -> out[0] = (float) RowNorms.squared(rows)[0];
       case "mean" -> () -> RowMeans.mean(rows, out);
       case "weighted-sum" -> () -> WeightedSums.sum(weights, rows, out);
       case "distances" -> () -> distances.compute(rows);

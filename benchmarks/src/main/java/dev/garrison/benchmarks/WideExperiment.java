@@ -2,7 +2,6 @@ package dev.garrison.benchmarks;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Arg;
-import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Plugin;
 import dev.garrison.experiments.Dataset;
@@ -19,7 +18,7 @@ import org.tensorflow.types.TFloat32;
 /** As many parameters as wanted, of which the model looks at one: to time how vectors travel. */
 @Plugin(name = "wide", summary = "many parameters, hardly any computation")
 public final class WideExperiment implements Experiment {
-  private static final DataShape SHAPE = new DataShape(ImmutableList.of(1), 0);
+  private static final Dataset ONE = Dataset.of(new float[][] {{1}}, new float[] {1}).unscaled();
 
   private final int parameters;
 
@@ -33,12 +32,12 @@ public final class WideExperiment implements Experiment {
 
   @Override
   public Dataset train() {
-    return new Ones();
+    return ONE;
   }
 
   @Override
   public Dataset test() {
-    return new Ones();
+    return ONE;
   }
 
   @Override
@@ -62,33 +61,10 @@ public final class WideExperiment implements Experiment {
         IntStream.range(0, workers).mapToObj(worker -> new int[] {0}).toArray(int[][]::new);
   }
 
-  private static final class Ones implements Dataset {
-    @Override
-    public DataShape shape() {
-      return SHAPE;
-    }
-
-    @Override
-    public int size() {
-      return 1;
-    }
-
-    @Override
-    public void read(int index, Batch batch, int slot) {
-      batch.inputs()[slot] = 1;
-      batch.targets()[slot] = 1;
-    }
-
-    @Override
-    public float target(int index) {
-      return 1;
-    }
-  }
-
   private final class Wide implements Model {
     @Override
     public boolean fits(DataShape data) {
-      return data.equals(SHAPE);
+      return data.equals(ONE.shape());
     }
 
     @Override

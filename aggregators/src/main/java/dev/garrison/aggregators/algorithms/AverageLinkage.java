@@ -1,5 +1,8 @@
 package dev.garrison.aggregators.algorithms;
 
+import com.google.common.primitives.Ints;
+import java.util.stream.IntStream;
+
 /**
  * Agglomerative clustering with average linkage: the two clusters with the least mean distance
  * between their points are merged, of equally near pairs the first, until two are left. Clusters
@@ -36,18 +39,8 @@ public final class AverageLinkage {
       size[into] += size[from];
       size[from] = 0;
     }
-    int best = 0;
-    for (int i = 1; i < n; i++) {
-      best = size[i] > size[best] ? i : best;
-    }
-    int[] members = new int[size[best]];
-    int count = 0;
-    for (int i = 0; i < n; i++) {
-      if (cluster[i] == best) {
-        members[count++] = i;
-      }
-    }
-    return members;
+    int best = Ints.indexOf(size, Ints.max(size));
+    return IntStream.range(0, n).filter(i -> cluster[i] == best).toArray();
   }
 
   private static int[] nearest(double[][] sums, int[] size) {

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.algorithms;
 
+import com.google.common.primitives.Doubles;
 import java.util.Arrays;
 import java.util.function.Function;
 
@@ -57,18 +58,15 @@ public final class CovarianceFilter {
         weights[i] = c[i] / total;
       }
       PrincipalAxis axis = axisOfWeights.apply(weights);
-      if (axis.variance < bestValue) {
-        bestValue = axis.variance;
+      if (axis.variance() < bestValue) {
+        bestValue = axis.variance();
         best = weights;
       }
       double[] tau = new double[n];
       for (int i = 0; i < n; i++) {
-        tau[i] = weights[i] > 0 ? axis.projections[i] * axis.projections[i] : 0;
+        tau[i] = weights[i] > 0 ? axis.projections()[i] * axis.projections()[i] : 0;
       }
-      double greatest = 0;
-      for (double t : tau) {
-        greatest = Math.max(greatest, t);
-      }
+      double greatest = Doubles.max(tau);
       if (greatest == 0) {
         break;
       }

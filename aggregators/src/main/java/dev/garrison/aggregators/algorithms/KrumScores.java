@@ -67,7 +67,7 @@ public final class KrumScores {
   }
 
   /** Sum of the first {@code count}. */
-  static double sum(double[] sorted, int count) {
+  public static double sum(double[] sorted, int count) {
     double sum = 0;
     for (int k = 0; k < count; k++) {
       sum += sorted[k];

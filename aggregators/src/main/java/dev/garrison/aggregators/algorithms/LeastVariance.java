@@ -1,6 +1,7 @@
 package dev.garrison.aggregators.algorithms;
 
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * Finds the m of n points whose scatter about their mean has the least top eigenvalue, exactly.
@@ -47,17 +48,11 @@ public final class LeastVariance {
     for (int i = 0; i < n; i++) {
       greatest = Math.max(greatest, gram[i][i]);
     }
-    best = first();
+    best = IntStream.range(0, m).toArray();
     // Above the greedy choice's eigenvalue by more than rounding, so that it or its equal is found
     bound = greedy() * (1 + 1e-9) + 1e-14 * greatest;
     extend(0, 0);
     return best;
-  }
-
-  private int[] first() {
-    int[] first = new int[m];
-    Arrays.setAll(first, i -> i);
-    return first;
   }
 
   /** Operations for m of n points when no part can be given up early. */

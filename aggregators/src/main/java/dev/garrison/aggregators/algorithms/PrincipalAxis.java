@@ -3,18 +3,14 @@ package dev.garrison.aggregators.algorithms;
 import dev.garrison.aggregators.kernels.DoubleRows;
 import java.util.Arrays;
 
-/** The direction in which weighted rows vary most about their mean. The weights sum to 1. */
-final class PrincipalAxis {
-  /** The variance along the direction. */
-  final double variance;
-
-  /** Each row's projection on the direction, about the mean, up to a common factor. */
-  final double[] projections;
-
-  private PrincipalAxis(double variance, double[] projections) {
-    this.variance = variance;
-    this.projections = projections;
-  }
+/**
+ * The direction in which weighted rows vary most about their mean. The weights sum to 1.
+ *
+ * @param variance the variance along the direction
+ * @param projections each row's projection on the direction, about the mean, up to a common factor
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record PrincipalAxis(double variance, double[] projections) {
 
   /** Finds it by a full decomposition of the n×n matrix of inner products. */
   static PrincipalAxis byDecomposition(RowGeometry geometry, double[] weights) {

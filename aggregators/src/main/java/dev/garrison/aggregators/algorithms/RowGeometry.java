@@ -139,13 +139,8 @@ public final class RowGeometry {
   }
 
   /** Returns G itself, which the caller must not modify. */
-  double[][] matrix() {
+  public double[][] matrix() {
     return g;
-  }
-
-  /** G_ij. */
-  public double gram(int i, int j) {
-    return g[i][j];
   }
 
   /** Distances of the rows to Σ w_j x_j for weights whose sum is 1; 0 where rounding ate them. */
@@ -199,7 +194,7 @@ public final class RowGeometry {
     double[] equal = new double[n];
     Arrays.fill(equal, 1.0 / n);
     PrincipalAxis axis = PrincipalAxis.byInnerProducts(g, equal, new double[n][n]);
-    return Arrays.stream(axis.projections).map(x -> x * x).toArray();
+    return Arrays.stream(axis.projections()).map(x -> x * x).toArray();
   }
 
   /** ‖Σ w_j (x_j − x_m)‖², for any weights. */

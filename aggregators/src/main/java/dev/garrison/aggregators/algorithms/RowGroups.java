@@ -3,6 +3,7 @@ package dev.garrison.aggregators.algorithms;
 import dev.garrison.core.Seed;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 /** Random groups of rows, the same whenever they are drawn again. */
 public final class RowGroups {
@@ -30,6 +31,12 @@ public final class RowGroups {
     }
     Arrays.sort(groups, (a, b) -> Integer.compare(a[0], b[0]));
     return groups;
+  }
+
+  /** The same for so many groups, whose sizes differ by 1 at most. */
+  public static int[][] shuffled(int n, Seed seed, int groups) {
+    int[] ends = IntStream.range(0, groups).map(g -> (int) ((g + 1L) * n / groups)).toArray();
+    return shuffled(n, seed, ends);
   }
 
   /** The rows of each group, themselves. */

@@ -1,8 +1,7 @@
 package dev.garrison.aggregators.algorithms;
 
+import dev.garrison.aggregators.kernels.Ranks;
 import java.util.Arrays;
-import java.util.Comparator;
-import java.util.stream.IntStream;
 
 /** The middle of a few numbers that count differently. */
 public final class WeightedMedian {
@@ -15,12 +14,7 @@ public final class WeightedMedian {
    * @param weights as many, each at least 1, with a sum of at most 2⁵³
    */
   public static double lower(double[] values, long[] weights) {
-    int[] sorted =
-        IntStream.range(0, values.length)
-            .boxed()
-            .sorted(Comparator.comparingDouble(i -> values[i]))
-            .mapToInt(Integer::intValue)
-            .toArray();
+    int[] sorted = Ranks.ascending(values.length, i -> values[i]);
     long total = Arrays.stream(weights).sum();
     long below = 0;
     int at = 0;

@@ -84,7 +84,7 @@ final class GradientHistory implements Stateful {
 
   /** Copies into an array, or into a new one if that has another length. */
   static float[] copy(float[] from, float[] into) {
-    float[] copy = into.length == from.length ? into : new float[from.length];
+    float[] copy = Vectors.sized(into, from.length);
     System.arraycopy(from, 0, copy, 0, from.length);
     return copy;
   }

@@ -21,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntPredicate;
-import java.util.stream.IntStream;
 
 /**
  * Kardam's filter for an asynchronous server: drops gradients that change faster than most workers'
@@ -132,11 +131,9 @@ public final class Kardam implements PreAggregator, Stateful {
 
   /** Without a limit, the published filter lets a first row of any length through. */
   private IntPredicate notAmongTheLongest(Proposals proposals) {
-    RowNorms norms = new RowNorms();
-    norms.compute(proposals.rows());
-    double[] sorted =
-        IntStream.range(0, proposals.count()).mapToDouble(norms::squared).sorted().toArray();
-    return i -> sorted.length > f && norms.squared(i) <= sorted[sorted.length - f - 1];
+    double[] squared = RowNorms.squared(proposals.rows());
+    double[] sorted = Arrays.stream(squared).sorted().toArray();
+    return i -> sorted.length > f && squared[i] <= sorted[sorted.length - f - 1];
   }
 
   private double ratio(float[] gradient, float[] parameters) {

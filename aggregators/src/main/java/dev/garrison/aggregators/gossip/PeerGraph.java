@@ -1,6 +1,8 @@
 package dev.garrison.aggregators.gossip;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.graph.Traverser;
 import dev.garrison.aggregators.Indices;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -113,16 +115,9 @@ public record PeerGraph(List<Indices> neighbours, List<Indices> slots) {
     if (first < 0) {
       return;
     }
-    List<Integer> open = new ArrayList<>(List.of(first));
-    reached.set(first);
-    while (!open.isEmpty()) {
-      for (int next : neighbours.get(open.remove(open.size() - 1)).asList()) {
-        if (some.get(next) && !reached.get(next)) {
-          reached.set(next);
-          open.add(next);
-        }
-      }
-    }
+    Traverser.<Integer>forGraph(node -> Iterables.filter(neighbours.get(node).asList(), some::get))
+        .breadthFirst(first)
+        .forEach(reached::set);
     if (!reached.equals(some)) {
       BitSet apart = (BitSet) some.clone();
       apart.andNot(reached);

@@ -97,12 +97,10 @@ interface Kernels {
   /** out ← out + values of the keys. */
   void addDecoded(int[] keys, float[] out, int at, int length);
 
-  /** Element by element, the lesser into {@code low}, the greater into {@code high}. */
-  void compareExchange(int[] low, int[] high, int length);
-
   /**
-   * As {@link #compareExchange(int[], int[], int)} over {@code length} elements, a multiple of
-   * {@link #LANES}; each element's tag goes where it goes, and stays where the two are equal.
+   * Puts the lesser of each two elements into {@code low} and the greater into {@code high}, over
+   * {@code length} elements, a multiple of {@link #LANES}; each element's tag goes where it goes,
+   * and stays where the two are equal.
    */
   void compareExchange(int[] low, int[] high, int[] lowTags, int[] highTags, int length);
 

@@ -213,7 +213,7 @@ public final class PairwiseDistances {
     if (count > 0) {
       first = Arrays.copyOf(first, count);
       second = Arrays.copyOf(second, count);
-      double[] measured = new WideDistances(distinct, first, second).compute(overflowedPairs());
+      double[] measured = WideDistances.squared(distinct, first, second, overflowedPairs());
       for (int k = 0; k < count; k++) {
         squared[first[k] * n + second[k]] = measured[k];
         squared[second[k] * n + first[k]] = measured[k];

@@ -1,10 +1,12 @@
 package dev.garrison.aggregators.kernels;
 
+import java.util.Arrays;
+
 /**
  * How far n finite rows are from their last values plus one common change.
  *
- * <p>Formula: ‖(x_i − last_i) − change‖, in double. One call at a time, itself parallel over blocks
- * of columns. Cost: one reading of 2·n·d floats, and one writing of n·d.
+ * <p>Formula: ‖(x_i − last_i) − change‖, in double. Any thread; a call is parallel over blocks of
+ * columns. Cost: one reading of 2·n·d floats, and one writing of n·d.
  */
 public final class PredictionErrors {
   /** Columns whose three vectors of doubles stay in the first-level cache. */
@@ -13,30 +15,21 @@ public final class PredictionErrors {
   private static final ThreadLocal<double[][]> WIDE =
       ThreadLocal.withInitial(() -> new double[4][STRIP]);
 
-  private double[] partial = {};
+  private PredictionErrors() {}
 
   /** Returns the errors, and copies each row over its last values. */
-  public double[] measureAndKeep(float[][] rows, float[][] last, float[] change) {
-    int n = rows.length;
-    int strips = ColumnBlocks.count(change.length, STRIP);
-    if (partial.length != strips * n) {
-      partial = new double[strips * n];
-    }
-    ColumnBlocks.forEach(
-        change.length,
-        STRIP,
-        (from, to, strip) -> strip(rows, last, change, from, to - from, strip * n));
-    double[] errors = new double[n];
-    for (int i = 0; i < n; i++) {
-      for (int strip = 0; strip < strips; strip++) {
-        errors[i] += partial[strip * n + i];
-      }
-      errors[i] = Math.sqrt(errors[i]);
-    }
-    return errors;
+  public static double[] measureAndKeep(float[][] rows, float[][] last, float[] change) {
+    double[] squared =
+        BlockSums.of(
+            rows.length,
+            change.length,
+            STRIP,
+            (from, to, sums) -> strip(rows, last, change, from, to - from, sums));
+    return Arrays.stream(squared).map(Math::sqrt).toArray();
   }
 
-  private void strip(float[][] rows, float[][] last, float[] change, int from, int length, int at) {
+  private static void strip(
+      float[][] rows, float[][] last, float[] change, int from, int length, double[] sums) {
     double[][] wide = WIDE.get();
     double[] common = wide[0];
     double[] before = wide[1];
@@ -49,8 +42,7 @@ public final class PredictionErrors {
       for (int k = 0; k < length; k++) {
         row[k] -= before[k];
       }
-      partial[at + i] =
-          Vectors.kernels().squaredDistance(row, common, RowGram.padded(length), wide[3]);
+      sums[i] = Vectors.kernels().squaredDistance(row, common, RowGram.padded(length), wide[3]);
       System.arraycopy(rows[i], from, last[i], from, length);
     }
   }

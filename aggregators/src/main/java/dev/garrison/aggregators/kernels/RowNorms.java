@@ -1,5 +1,8 @@
 package dev.garrison.aggregators.kernels;
 
+import java.util.Arrays;
+import java.util.stream.IntStream;
+
 /**
  * Squared norms of n rows of length d, and which rows are finite, in one pass.
  *
@@ -7,85 +10,47 @@ package dev.garrison.aggregators.kernels;
  * beyond, in the order of the columns; all in double where float overflows, and for rows so small
  * that squares underflow. A row that is not finite has norm NaN.
  *
- * <p>Rows are not modified. One call of {@link #compute} at a time, itself parallel over blocks of
- * columns; tables are reused from call to call. Cost: 2·n·d operations, one reading of n·d floats.
+ * <p>Rows are not modified. Any thread; a call is parallel over blocks of columns. Cost: 2·n·d
+ * operations, one reading of n·d floats.
  */
 public final class RowNorms {
   /** Squared norms below this may have lost terms that underflowed to a share that shows. */
   private static final double TINY = 1e-25;
 
-  private double[] partial = {};
-  private double[] squared = {};
+  private RowNorms() {}
 
-  /** Reads the rows, of equal length. */
-  public void compute(float[][] rows) {
-    if (squared.length != rows.length) {
-      squared = new double[rows.length];
-    }
-    addUp(rows, false);
-    boolean again = false;
-    for (double norm : squared) {
-      again |= norm < TINY;
-    }
-    if (again) {
-      addUp(rows, true);
-    }
+  /** Returns ‖x‖; NaN if the row is not finite. */
+  public static double of(float[] row) {
+    return Math.sqrt(squared(row)[0]);
   }
 
-  /** ‖x_i‖²; NaN if the row is not finite. */
-  public double squared(int i) {
-    return squared[i];
+  /** Returns ‖x_i‖ of each row; NaN if it is not finite. */
+  public static double[] of(float[][] rows) {
+    return Arrays.stream(squared(rows)).map(Math::sqrt).toArray();
   }
 
-  private void addUp(float[][] rows, boolean tinyOnly) {
-    int n = rows.length;
-    int d = rows[0].length;
-    int blocks = ColumnBlocks.count(d, ColumnBlocks.COLUMNS);
-    if (partial.length < blocks * n) {
-      partial = new double[blocks * n];
-    }
-    int[] first = SharedArrays.firstOfEach(rows);
-    ColumnBlocks.forEach(
-        d,
-        (from, to, block) -> {
-          float[] scratch = Segments.scratch();
-          for (int i = 0; i < n; i++) {
-            if (first[i] != i) {
-              partial[block * n + i] = partial[block * n + first[i]];
-            } else if (!tinyOnly) {
-              partial[block * n + i] = squaredNorm(rows[i], from, to, scratch);
-            } else if (squared[i] < TINY) {
-              partial[block * n + i] = squaredNormInDouble(rows[i], from, to);
-            }
-          }
-        });
-    for (int i = 0; i < n; i++) {
-      if (tinyOnly && !(squared[i] < TINY)) {
-        continue;
+  /** Returns ‖x_i‖² of rows of equal length; NaN if a row is not finite. */
+  public static double[] squared(float[]... rows) {
+    double[] squared = BlockSums.ofSquares(rows, (from, to) -> row -> squaredNorm(row, from, to));
+    int[] tiny = IntStream.range(0, rows.length).filter(i -> squared[i] < TINY).toArray();
+    if (tiny.length > 0) {
+      float[][] again = IntStream.of(tiny).mapToObj(i -> rows[i]).toArray(float[][]::new);
+      double[] exact =
+          BlockSums.ofSquares(again, (from, to) -> row -> Vectors.dot(row, row, from, to));
+      for (int k = 0; k < tiny.length; k++) {
+        squared[tiny[k]] = exact[k];
       }
-      double sum = 0;
-      for (int block = 0; block < blocks; block++) {
-        sum += partial[block * n + i];
-      }
-      // Squares of floats cannot overflow a double, so an infinite sum is an infinite entry
-      squared[i] = Double.isInfinite(sum) ? Double.NaN : sum;
     }
+    return squared;
   }
 
-  private static double squaredNorm(float[] row, int from, int to, float[] scratch) {
+  private static double squaredNorm(float[] row, int from, int to) {
+    float[] scratch = Segments.scratch();
     double sum = 0;
     for (int start = from, length; start < to; start += length) {
       length = Segments.length(start, to);
       float part = Segments.squaredNorm(row, start, length, scratch);
-      sum += Float.isFinite(part) ? part : squaredNormInDouble(row, start, start + length);
-    }
-    return sum;
-  }
-
-  private static double squaredNormInDouble(float[] row, int from, int to) {
-    double sum = 0;
-    for (int i = from; i < to; i++) {
-      sum += (double) row[i] * row[i];
+      sum += Float.isFinite(part) ? part : Vectors.dot(row, row, start, start + length);
     }
     return sum;
   }

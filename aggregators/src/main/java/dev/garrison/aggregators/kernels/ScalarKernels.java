@@ -42,20 +42,7 @@ final class ScalarKernels implements Kernels {
       float[] out,
       int length,
       float[] scratch) {
-    return clampAndProjectAny(x, direction, from, low, high, boundsFrom, out, length, scratch);
-  }
-
-  /** The same for any length. */
-  static float clampAndProjectAny(
-      float[] x,
-      float[] direction,
-      int from,
-      float[] low,
-      float[] high,
-      int boundsFrom,
-      float[] out,
-      int length,
-      float[] scratch) {
+    // Segments relies on this loop for any length
     Arrays.fill(scratch, 0, LANES, 0);
     for (int k = 0; k < length; k++) {
       float raised = x[from + k] < low[boundsFrom + k] ? low[boundsFrom + k] : x[from + k];
@@ -244,16 +231,6 @@ final class ScalarKernels implements Kernels {
   public void addDecoded(int[] keys, float[] out, int at, int length) {
     for (int k = 0; k < length; k++) {
       out[at + k] += Kernels.value(keys[k]);
-    }
-  }
-
-  @Override
-  public void compareExchange(int[] low, int[] high, int length) {
-    for (int k = 0; k < length; k++) {
-      int a = low[k];
-      int b = high[k];
-      low[k] = Math.min(a, b);
-      high[k] = Math.max(a, b);
     }
   }
 

@@ -87,24 +87,24 @@ final class ScalarTileKernels implements TileKernels {
 
   @Override
   public void sortFour(int[][] wires, int first, int length) {
-    plain.compareExchange(wires[first], wires[first + 1], length);
-    plain.compareExchange(wires[first + 2], wires[first + 3], length);
-    plain.compareExchange(wires[first], wires[first + 2], length);
-    plain.compareExchange(wires[first + 1], wires[first + 3], length);
-    plain.compareExchange(wires[first + 1], wires[first + 2], length);
+    compareExchange(wires[first], wires[first + 1], length);
+    compareExchange(wires[first + 2], wires[first + 3], length);
+    compareExchange(wires[first], wires[first + 2], length);
+    compareExchange(wires[first + 1], wires[first + 3], length);
+    compareExchange(wires[first + 1], wires[first + 2], length);
   }
 
   @Override
   public void mergeFours(int[][] wires, int low, int high, int length) {
-    plain.compareExchange(wires[low], wires[high], length);
-    plain.compareExchange(wires[low + 1], wires[high + 1], length);
-    plain.compareExchange(wires[low + 2], wires[high + 2], length);
-    plain.compareExchange(wires[low + 3], wires[high + 3], length);
-    plain.compareExchange(wires[low + 2], wires[high], length);
-    plain.compareExchange(wires[low + 3], wires[high + 1], length);
-    plain.compareExchange(wires[low + 1], wires[low + 2], length);
-    plain.compareExchange(wires[low + 3], wires[high], length);
-    plain.compareExchange(wires[high + 1], wires[high + 2], length);
+    compareExchange(wires[low], wires[high], length);
+    compareExchange(wires[low + 1], wires[high + 1], length);
+    compareExchange(wires[low + 2], wires[high + 2], length);
+    compareExchange(wires[low + 3], wires[high + 3], length);
+    compareExchange(wires[low + 2], wires[high], length);
+    compareExchange(wires[low + 3], wires[high + 1], length);
+    compareExchange(wires[low + 1], wires[low + 2], length);
+    compareExchange(wires[low + 3], wires[high], length);
+    compareExchange(wires[high + 1], wires[high + 2], length);
   }
 
   @Override
@@ -169,6 +169,15 @@ final class ScalarTileKernels implements TileKernels {
   public void narrow(double[] wide, float[] out, int at, int length) {
     for (int k = 0; k < length; k++) {
       out[at + k] = (float) wide[k];
+    }
+  }
+
+  private static void compareExchange(int[] low, int[] high, int length) {
+    for (int k = 0; k < length; k++) {
+      int a = low[k];
+      int b = high[k];
+      low[k] = Math.min(a, b);
+      high[k] = Math.max(a, b);
     }
   }
 }

@@ -13,6 +13,7 @@ final class Segments {
    */
   static final int LENGTH = 2048;
 
+  private static final Kernels SCALAR = new ScalarKernels();
   private static final float[] ZEROS = new float[LENGTH];
 
   private static final ThreadLocal<float[]> SCRATCH =
@@ -46,9 +47,7 @@ final class Segments {
 
   /** Sum of squares over one segment, in float. */
   static float squaredNorm(float[] a, int from, int length, float[] scratch) {
-    return length < Kernels.LANES
-        ? shortSquaredDistance(a, from, ZEROS, 0, length, scratch)
-        : Vectors.kernelsForColumns(length).squaredDistance(a, from, ZEROS, 0, length, scratch);
+    return squaredDistance(a, from, ZEROS, 0, length, scratch);
   }
 
   private static float shortSquaredDistance(
@@ -71,10 +70,8 @@ final class Segments {
       int boundsFrom,
       float[] out,
       int length) {
-    return length < Kernels.LANES
-        ? ScalarKernels.clampAndProjectAny(
-            x, direction, from, low, high, boundsFrom, out, length, scratch())
-        : Vectors.kernels()
-            .clampAndProject(x, direction, from, low, high, boundsFrom, out, length, scratch());
+    Kernels kernels = length < Kernels.LANES ? SCALAR : Vectors.kernels();
+    return kernels.clampAndProject(
+        x, direction, from, low, high, boundsFrom, out, length, scratch());
   }
 }

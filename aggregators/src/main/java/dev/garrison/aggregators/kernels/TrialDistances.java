@@ -166,14 +166,8 @@ public final class TrialDistances {
   }
 
   /** What one trial measured. */
-  public static final class Trial {
-    private final int[] index;
-    private final double[] sums;
-
-    private Trial(int[] index, double[] sums) {
-      this.index = index;
-      this.sums = sums;
-    }
+  @SuppressWarnings("ArrayRecordComponent")
+  public record Trial(int[] index, double[] sums) {
 
     /** Whether all rows were finite, and nothing overflowed a float. */
     public boolean isFinite() {

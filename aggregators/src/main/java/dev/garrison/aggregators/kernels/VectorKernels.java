@@ -371,23 +371,6 @@ final class VectorKernels implements Kernels {
   }
 
   @Override
-  public void compareExchange(int[] low, int[] high, int length) {
-    int k = 0;
-    for (; k <= length - WIDTH; k += WIDTH) {
-      IntVector a = IntVector.fromArray(INTS, low, k);
-      IntVector b = IntVector.fromArray(INTS, high, k);
-      a.min(b).intoArray(low, k);
-      a.max(b).intoArray(high, k);
-    }
-    for (; k < length; k++) {
-      int a = low[k];
-      int b = high[k];
-      low[k] = Math.min(a, b);
-      high[k] = Math.max(a, b);
-    }
-  }
-
-  @Override
   public void compareExchange(int[] low, int[] high, int[] lowTags, int[] highTags, int length) {
     for (int k = 0; k < length; k += WIDTH) {
       IntVector a = IntVector.fromArray(INTS, low, k);

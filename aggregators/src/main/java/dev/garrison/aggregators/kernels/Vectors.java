@@ -74,6 +74,20 @@ public final class Vectors {
     return sum;
   }
 
+  /** The inner product over columns [from, to), summed in double from the first on. */
+  public static double dot(float[] a, float[] b, int from, int to) {
+    double sum = 0;
+    for (int i = from; i < to; i++) {
+      sum += (double) a[i] * b[i];
+    }
+    return sum;
+  }
+
+  /** Returns the vector itself if it has that length, and otherwise a new one of zeros. */
+  public static float[] sized(float[] vector, int length) {
+    return vector.length == length ? vector : new float[length];
+  }
+
   /** y ← y + factor·x. */
   public static void axpy(float factor, float[] x, float[] y) {
     checkLengths(x, y);

@@ -1,9 +1,7 @@
 package dev.garrison.aggregators.kernels;
 
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.stream.IntStream;
 
 /**
  * Sorts the values at each coordinate, with their weights, and lets a combiner make one value of
@@ -81,12 +79,7 @@ public final class WeightedSorter {
       this.weights = Arrays.stream(weights).asDoubleStream().toArray();
       this.total = Arrays.stream(weights).sum();
       this.f = f;
-      this.heaviestFirst =
-          IntStream.range(0, rows.length)
-              .boxed()
-              .sorted(Comparator.comparingLong(i -> -weights[i]))
-              .mapToInt(Integer::intValue)
-              .toArray();
+      this.heaviestFirst = Ranks.ascending(rows.length, i -> -weights[i]);
     }
 
     /**

@@ -6,45 +6,30 @@ package dev.garrison.aggregators.kernels;
  * <p>Formula: D_ij² = Σ_c (x_ic − x_jc)². The square of a difference of floats is at most 4.7e77,
  * so a sum over any number of columns is finite.
  *
- * <p>Rows are not modified. One call at a time, itself parallel over blocks of columns. Cost for p
+ * <p>Rows are not modified. Any thread; a call is parallel over blocks of columns. Cost for p
  * pairs: 3·d·p operations in double, one reading of n·d floats.
  */
 final class WideDistances {
   /** Columns that all rows of doubles share the second-level cache with. */
   private static final int STRIP = 256;
 
-  private final float[][] rows;
-  private final int[] first;
-  private final int[] second;
+  private WideDistances() {}
 
   /**
+   * Returns the squared distance of each pair.
+   *
    * @param first rows of the pairs
    * @param second their partners, in the same order
    */
-  WideDistances(float[][] rows, int[] first, int[] second) {
-    this.rows = rows;
-    this.first = first;
-    this.second = second;
-  }
-
-  /** The squared distance of each pair. */
-  double[] compute(int pairsWithCopies) {
-    int pairs = first.length;
+  static double[] squared(float[][] rows, int[] first, int[] second, int pairsWithCopies) {
     int d = rows[0].length;
     int columns = ColumnBlocks.columnsFor(d, pairsWithCopies);
-    int blocks = ColumnBlocks.count(d, columns);
-    double[] partial = new double[blocks * pairs];
-    ColumnBlocks.forEach(d, columns, (from, to, block) -> block(from, to, partial, block * pairs));
-    double[] squared = new double[pairs];
-    for (int block = 0; block < blocks; block++) {
-      for (int k = 0; k < pairs; k++) {
-        squared[k] += partial[block * pairs + k];
-      }
-    }
-    return squared;
+    return BlockSums.of(
+        first.length, d, columns, (from, to, sums) -> block(rows, first, second, from, to, sums));
   }
 
-  private void block(int from, int to, double[] partial, int at) {
+  private static void block(
+      float[][] rows, int[] first, int[] second, int from, int to, double[] sums) {
     Kernels kernels = Vectors.kernels();
     double[] scratch = new double[Kernels.WIDE_LANES];
     double[][] strip = new double[rows.length][];
@@ -62,7 +47,7 @@ final class WideDistances {
         }
       }
       for (int k = 0; k < first.length; k++) {
-        partial[at + k] +=
+        sums[k] +=
             kernels.squaredDistance(
                 strip[first[k]], strip[second[k]], RowGram.padded(length), scratch);
       }

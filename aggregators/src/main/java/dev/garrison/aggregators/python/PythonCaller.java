@@ -76,6 +76,18 @@ public final class PythonCaller {
     }
   }
 
+  /** Returns Python's answer to a question about the function or object of that name. */
+  public int ask(String question, String name, int... arguments) {
+    return call(
+        python -> {
+          python.writeText(question);
+          python.writeText(name);
+          python.writeInts(arguments);
+          python.flush();
+          return python.readInt();
+        });
+  }
+
   /** Notes which weights Python's model is to have; true if it has others so far. */
   public synchronized boolean switchTo(Object weights) {
     boolean differs = !weights.equals(loaded);

@@ -64,15 +64,7 @@ final class PythonPart {
 
   /** Python's answer to a question about it. */
   int ask(String question, int... arguments) {
-    return PythonCaller.current()
-        .call(
-            python -> {
-              python.writeText(question);
-              python.writeText(name);
-              python.writeInts(arguments);
-              python.flush();
-              return python.readInt();
-            });
+    return PythonCaller.current().ask(question, name, arguments);
   }
 
   /** The numbers of the rows that are finite, rising. */

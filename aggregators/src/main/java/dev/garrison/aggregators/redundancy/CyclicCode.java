@@ -1,9 +1,9 @@
 package dev.garrison.aggregators.redundancy;
 
 import com.google.common.primitives.ImmutableDoubleArray;
+import dev.garrison.aggregators.kernels.Ranks;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -189,12 +189,8 @@ final class CyclicCode {
       }
     }
     double[] weights = new OrthogonalColumns(columns).solve(wanted);
-    return IntStream.range(0, workers)
-        .filter(worker -> !missing.get(worker))
-        .boxed()
-        .sorted(Comparator.comparingDouble(worker -> size(weights, worker)))
-        .limit(errors)
-        .mapToInt(Integer::intValue);
+    int[] likeliestFirst = Ranks.ascending(workers, worker -> size(weights, worker));
+    return IntStream.of(likeliestFirst).filter(worker -> !missing.get(worker)).limit(errors);
   }
 
   /** |1 + Σ λ_t z^t| at z = e^(2πi·worker/n). */

@@ -6,6 +6,7 @@ import dev.garrison.aggregators.KeepsOutliers;
 import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
+import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
@@ -126,9 +127,7 @@ public final class Decode implements Aggregator {
 
   /** Uniform on [−1, 1). */
   private float[] random(Proposals proposals, int number) {
-    if (random.length != proposals.dimension()) {
-      random = new float[proposals.dimension()];
-    }
+    random = Vectors.sized(random, proposals.dimension());
     SplittableRandom draws =
         seed.derive("step", proposals.step()).derive("vector", number).random();
     for (int k = 0; k < random.length; k++) {

@@ -1,5 +1,7 @@
 package dev.garrison.aggregators.redundancy;
 
+import com.google.common.math.IntMath;
+
 /**
  * A finite field with q elements, numbered from 0; 0 and 1 are its zero and one. For a prime q
  * these are the numbers modulo q, for a prime power polynomials whose coefficients are the digits
@@ -20,7 +22,7 @@ final class Field {
 
   /** Whether there is such a field here: for primes, 4, 8, 9 and 16. */
   static boolean exists(int size) {
-    return isPrime(size) || size == 4 || size == 8 || size == 9 || size == 16;
+    return IntMath.isPrime(size) || size == 4 || size == 8 || size == 9 || size == 16;
   }
 
   /**
@@ -35,25 +37,8 @@ final class Field {
       case 8 -> new Field(2, size, 1, 1, 0);
       case 9 -> new Field(3, size, 1, 0);
       case 16 -> new Field(2, size, 1, 1, 0, 0);
-      default -> {
-        if (!isPrime(size)) {
-          throw new IllegalArgumentException("size: no field of " + size + " elements here");
-        }
-        yield new Field(size, size, 0);
-      }
+      default -> new Field(size, size, 0);
     };
-  }
-
-  static boolean isPrime(int number) {
-    if (number < 2) {
-      return false;
-    }
-    for (int divisor = 2; (long) divisor * divisor <= number; divisor++) {
-      if (number % divisor == 0) {
-        return false;
-      }
-    }
-    return true;
   }
 
   int plus(int a, int b) {

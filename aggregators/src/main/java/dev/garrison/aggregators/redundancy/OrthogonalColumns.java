@@ -1,5 +1,7 @@
 package dev.garrison.aggregators.redundancy;
 
+import dev.garrison.aggregators.kernels.DoubleRows;
+
 /**
  * The columns of a small matrix as an orthogonal basis Q and a triangle R, by the Gram-Schmidt
  * process, done twice. Immutable.
@@ -23,7 +25,7 @@ final class OrthogonalColumns {
         for (int i = 0; i < j; i++) {
           double part = product(basis[i], rest);
           triangle[i][j] += part;
-          subtract(basis[i], part, rest);
+          DoubleRows.add(-part, basis[i], rest, 0);
         }
       }
       double length = length(rest);
@@ -40,7 +42,7 @@ final class OrthogonalColumns {
   double residual(double[] vector) {
     double[] rest = vector.clone();
     for (double[] one : basis) {
-      subtract(one, product(one, rest), rest);
+      DoubleRows.add(-product(one, rest), one, rest, 0);
     }
     return length(rest);
   }
@@ -68,7 +70,7 @@ final class OrthogonalColumns {
         value -= triangle[i][j] * ofBasis[i];
       }
       ofBasis[j] = triangle[j][j] == 0 ? 0 : value / triangle[j][j];
-      subtract(basis[j], -ofBasis[j], vector);
+      DoubleRows.add(ofBasis[j], basis[j], vector, 0);
     }
     return vector;
   }
@@ -83,11 +85,5 @@ final class OrthogonalColumns {
       sum += a[k] * b[k];
     }
     return sum;
-  }
-
-  private static void subtract(double[] what, double times, double... from) {
-    for (int k = 0; k < from.length; k++) {
-      from[k] -= times * what[k];
-    }
   }
 }

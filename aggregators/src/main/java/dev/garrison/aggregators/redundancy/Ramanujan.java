@@ -1,6 +1,7 @@
 package dev.garrison.aggregators.redundancy;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.math.IntMath;
 import dev.garrison.aggregators.Indices;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
@@ -47,7 +48,7 @@ public final class Ramanujan implements BatchAssignment {
   public Copies copies(int workers) {
     int side = kind == 1 ? workers / blocks : (int) Math.round(Math.sqrt(workers));
     boolean works =
-        Field.isPrime(side)
+        IntMath.isPrime(side)
             && (kind == 1
                 ? side * blocks == workers && blocks < side
                 : side * side == workers && side > 2 && blocks % side == 0);

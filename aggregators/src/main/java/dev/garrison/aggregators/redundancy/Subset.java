@@ -1,11 +1,9 @@
 package dev.garrison.aggregators.redundancy;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.math.IntMath;
 import dev.garrison.aggregators.Indices;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -50,9 +48,8 @@ public final class Subset implements BatchAssignment {
       }
       batch++;
     } while (next(set, workers));
-    List<Indices> all = new ArrayList<>();
-    batches.forEach(own -> all.add(Indices.copyOf(own.build())));
-    return new Copies(ImmutableList.copyOf(all), new AnyPlacement(workers, replication));
+    List<Indices> all = batches.stream().map(own -> Indices.copyOf(own.build())).toList();
+    return new Copies(all, new AnyPlacement(workers, replication));
   }
 
   /** With more workers there would be too many batches. */

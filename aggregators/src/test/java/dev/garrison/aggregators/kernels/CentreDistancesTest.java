@@ -7,7 +7,6 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class CentreDistancesTest {
-  private final CentreDistances distances = new CentreDistances();
 
   private static float[][] random(long seed, int n, int d) {
     SplittableRandom random = new SplittableRandom(seed);
@@ -33,11 +32,11 @@ class CentreDistancesTest {
     for (int d : new int[] {1, 31, 32, 33, 2048, 4097, 10_000}) {
       float[][] rows = random(d, 5, d);
       float[] centre = random(d + 1, 1, d)[0];
-      distances.compute(rows, centre);
+      double[] squared = CentreDistances.squared(rows, centre);
       for (int i = 0; i < 5; i++) {
         double expected = inDouble(rows[i], centre);
         // 64 additions in each of 32 lanes, then five more
-        assertEquals(expected, distances.squared(i), 72 * 0x1p-24 * expected, "seed " + d);
+        assertEquals(expected, squared[i], 72 * 0x1p-24 * expected, "seed " + d);
       }
     }
   }
@@ -55,11 +54,10 @@ class CentreDistancesTest {
           centre[c] = Math.max(centre[c], row[c]);
         }
       }
-      CentreDistances toVector = new CentreDistances();
-      toVector.compute(rows, centre);
-      distances.compute(rows, greatest, 0);
+      double[] toVector = CentreDistances.squared(rows, centre);
+      double[] squared = CentreDistances.squared(rows, greatest);
       for (int i = 0; i < 6; i++) {
-        assertEquals(toVector.squared(i), distances.squared(i), "seed " + d);
+        assertEquals(toVector[i], squared[i], "seed " + d);
       }
     }
   }
@@ -70,11 +68,11 @@ class CentreDistancesTest {
     Arrays.fill(max, Float.MAX_VALUE);
     float[] min = new float[5000];
     Arrays.fill(min, -Float.MAX_VALUE);
-    distances.compute(new float[][] {max, min}, max);
-    assertEquals(0, distances.squared(0));
+    double[] squared = CentreDistances.squared(new float[][] {max, min}, max);
+    assertEquals(0, squared[0]);
     double expected = 5000 * Math.pow(2.0 * Float.MAX_VALUE, 2);
     // 5000 additions in double
-    assertEquals(expected, distances.squared(1), 5000 * 0x1p-53 * expected);
+    assertEquals(expected, squared[1], 5000 * 0x1p-53 * expected);
   }
 
   @Test
@@ -83,11 +81,11 @@ class CentreDistancesTest {
     rows[0][4999] = Float.NEGATIVE_INFINITY;
     rows[1][0] = Float.NaN;
     rows[2][7] = 2;
-    distances.compute(rows, rows[3]);
-    assertEquals(Double.NaN, distances.squared(0));
-    assertEquals(Double.NaN, distances.squared(1));
-    assertEquals(4, distances.squared(2));
-    distances.compute(Arrays.copyOfRange(rows, 2, 4), rows[3]);
-    assertEquals(4, distances.squared(0));
+    double[] squared = CentreDistances.squared(rows, rows[3]);
+    assertEquals(Double.NaN, squared[0]);
+    assertEquals(Double.NaN, squared[1]);
+    assertEquals(4, squared[2]);
+    squared = CentreDistances.squared(Arrays.copyOfRange(rows, 2, 4), rows[3]);
+    assertEquals(4, squared[0]);
   }
 }

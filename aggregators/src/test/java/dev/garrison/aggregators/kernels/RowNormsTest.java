@@ -6,14 +6,13 @@ import java.util.Arrays;
 import org.junit.jupiter.api.Test;
 
 class RowNormsTest {
-  private final RowNorms norms = new RowNorms();
 
   private double squaredNorm(float value, int d) {
     float[] row = new float[d];
     Arrays.fill(row, value);
-    norms.compute(new float[][] {new float[d], row});
-    assertEquals(0, norms.squared(0));
-    return norms.squared(1);
+    double[] squared = RowNorms.squared(new float[][] {new float[d], row});
+    assertEquals(0, squared[0]);
+    return squared[1];
   }
 
   @Test
@@ -38,9 +37,9 @@ class RowNormsTest {
     rows[0][4999] = Float.NEGATIVE_INFINITY;
     rows[1][0] = Float.NaN;
     rows[2][7] = 2;
-    norms.compute(rows);
-    assertEquals(Double.NaN, norms.squared(0));
-    assertEquals(Double.NaN, norms.squared(1));
-    assertEquals(4, norms.squared(2));
+    double[] squared = RowNorms.squared(rows);
+    assertEquals(Double.NaN, squared[0]);
+    assertEquals(Double.NaN, squared[1]);
+    assertEquals(4, squared[2]);
   }
 }

@@ -125,9 +125,6 @@ class VectorsTest {
         int[][] one = keys(scalar, length, special);
         int[][] two = keys(chosen, length, special);
         assertArrayEquals(one, two, "encode " + length);
-        scalar.compareExchange(one[0], one[1], length);
-        chosen.compareExchange(two[0], two[1], length);
-        assertArrayEquals(one, two, "compareExchange " + length);
         float[] x = values(3, 520, false);
         float[] y = x.clone();
         scalar.decode(one[0], x, 7, length);

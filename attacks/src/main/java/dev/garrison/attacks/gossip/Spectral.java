@@ -2,10 +2,10 @@ package dev.garrison.attacks.gossip;
 
 import dev.garrison.aggregators.algorithms.SymmetricEigen;
 import dev.garrison.aggregators.gossip.PeerGraph;
+import dev.garrison.aggregators.kernels.Ranks;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.PeerView;
 import dev.garrison.core.Plugin;
-import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
@@ -54,9 +54,7 @@ public final class Spectral implements NeighbourhoodAttack {
       }
     }
     SymmetricEigen solved = new SymmetricEigen(laplacian);
-    Integer[] order = new Integer[honest.length];
-    Arrays.setAll(order, k -> k);
-    Arrays.sort(order, (a, b) -> Double.compare(solved.value(a), solved.value(b)));
+    int[] order = Ranks.ascending(honest.length, solved::value);
     double[] vector = solved.vector(order[Math.min(1, honest.length - 1)]);
     double[] parts = new double[view.graph().nodes()];
     for (int a = 0; a < honest.length; a++) {

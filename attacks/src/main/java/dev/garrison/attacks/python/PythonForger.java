@@ -2,7 +2,6 @@ package dev.garrison.attacks.python;
 
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
-import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.python.ExampleField;
 import dev.garrison.aggregators.python.PythonCaller;
@@ -14,6 +13,7 @@ import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.GoalSearch;
 import dev.garrison.attacks.KnownModel;
+import dev.garrison.attacks.Rehearsal;
 import dev.garrison.attacks.Steering;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
@@ -22,8 +22,6 @@ import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
@@ -81,7 +79,7 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
       case PythonNotes.REQUEST -> PythonNotes.receive(python, view.honest());
       case "defence" -> {
         python.readRows(forged);
-        python.reply(tryDefence(view, forged, row) ? row : new float[0]);
+        python.reply(new Rehearsal(view, forged).run(row) ? row : new float[0]);
       }
       case "search" -> {
         python.readRows(row);
@@ -120,27 +118,6 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
         python.reply(Floats.concat(row, loss));
       }
       default -> throw new IllegalStateException("unknown question " + asked);
-    }
-  }
-
-  /** False if the defence would skip the step. */
-  private static boolean tryDefence(AdversaryView view, float[][] forged, float[] out) {
-    Proposals honest = view.honest();
-    SortedMap<Integer, float[]> rows = new TreeMap<>();
-    for (int i = 0; i < honest.count(); i++) {
-      rows.put(honest.worker(i), honest.row(i));
-    }
-    for (int i = 0; i < forged.length; i++) {
-      rows.put(view.byzantine().asList().get(i), forged[i]);
-    }
-    Proposals all =
-        new Proposals(
-            honest.step(), Ints.toArray(rows.keySet()), rows.values().toArray(float[][]::new));
-    try {
-      view.defence().aggregate(all, out);
-      return true;
-    } catch (NotEnoughProposalsException skipped) {
-      return false;
     }
   }
 

@@ -18,15 +18,7 @@ public final class PythonPoison implements LocalAttack {
 
   /** Refuses to be built without a Python program. */
   public PythonPoison(@Arg(name = "function", help = "the function's name") String function) {
-    number =
-        PythonCaller.current()
-            .call(
-                python -> {
-                  python.writeText("number");
-                  python.writeText(function);
-                  python.flush();
-                  return python.readInt();
-                });
+    number = PythonCaller.current().ask("number", function);
   }
 
   @Override

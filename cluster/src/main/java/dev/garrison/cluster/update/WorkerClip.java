@@ -35,9 +35,7 @@ public record WorkerClip(@Arg(name = "norm", help = "maximum norm") float norm)
 
   @Override
   public void apply(float[] update, float[] memory, Supplier<RandomGenerator> random) {
-    RowNorms norms = new RowNorms();
-    norms.compute(new float[][] {update});
-    float factor = (float) Math.min(1, norm / Math.sqrt(norms.squared(0)));
+    float factor = (float) Math.min(1, norm / RowNorms.of(update));
     Vectors.scale(factor, update, update, 0, update.length);
   }
 }

@@ -209,8 +209,7 @@ class PluginSlipsTest {
         run("--aggregator mean --nb-workers 4"));
     String err =
         run("--aggregator mean --nb-workers 5 --nb-real-byz-workers 1 --attack silent").err();
-    assertTrue(
-        !err.contains("accepts fewer rows") && err.contains("step 1 is skipped"), err);
+    assertTrue(!err.contains("accepts fewer rows") && err.contains("step 1 is skipped"), err);
   }
 
   @Test

@@ -4,6 +4,7 @@ import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.core.Seed;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 
 /** Draws graphs until one works out. */
 final class Tries {
@@ -11,21 +12,16 @@ final class Tries {
 
   private Tries() {}
 
-  /** Draws the edges of a graph. */
-  @FunctionalInterface
-  interface Draw {
-    /** Edges; null if they do not work out. */
-    List<int[]> edges(SplittableRandom random);
-  }
-
   /**
    * The first graph drawn that is connected.
    *
    * @param what for the message if there is none
+   * @param draw gives the edges of a graph; null if they do not work out
    */
-  static PeerGraph connected(int nodes, Seed seed, String what, Draw draw) {
+  static PeerGraph connected(
+      int nodes, Seed seed, String what, Function<SplittableRandom, List<int[]>> draw) {
     for (int attempt = 0; attempt < MOST; attempt++) {
-      List<int[]> edges = draw.edges(seed.derive("graph", attempt).random());
+      List<int[]> edges = draw.apply(seed.derive("graph", attempt).random());
       if (edges != null) {
         try {
           return PeerGraph.of(nodes, edges);

@@ -26,9 +26,4 @@ public final class LowerMedian implements MixingRule {
   public void mix(Neighbourhood seen, float[] out) {
     sorter.combine(seen.rows(), 0, out);
   }
-
-  @Override
-  public boolean stands(int degree, int byzantine) {
-    return degree >= 2 * byzantine;
-  }
 }

@@ -77,9 +77,4 @@ public final class Monna implements WeightingRule {
         .forEach(k -> first[k] = true);
     return first;
   }
-
-  @Override
-  public boolean stands(int degree, int byzantine) {
-    return degree >= 2 * byzantine;
-  }
 }

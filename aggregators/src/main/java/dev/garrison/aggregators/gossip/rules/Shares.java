@@ -1,7 +1,7 @@
 package dev.garrison.aggregators.gossip.rules;
 
 import dev.garrison.aggregators.gossip.Neighbourhood;
-import java.util.Comparator;
+import dev.garrison.aggregators.kernels.Ranks;
 import java.util.stream.IntStream;
 
 /** What several rules need to find the messages' shares. */
@@ -10,11 +10,7 @@ final class Shares {
 
   /** The messages' numbers by distance from the node's own model, the nearest first. */
   static int[] nearestFirst(Neighbourhood seen) {
-    return IntStream.range(0, seen.count())
-        .boxed()
-        .sorted(Comparator.comparingDouble(seen::distance))
-        .mapToInt(Integer::intValue)
-        .toArray();
+    return Ranks.ascending(seen.count(), seen::distance);
   }
 
   /** The weight that a node gives on its own model. */

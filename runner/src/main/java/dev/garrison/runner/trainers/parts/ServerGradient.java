@@ -44,7 +44,6 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
   private final float[] gradient;
   private final float clip;
   private final boolean hasClient;
-  private final RowNorms norms = new RowNorms();
   private float[] model = {};
   private long step = -1;
 
@@ -137,8 +136,7 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
               .formatted(now + 1, loss));
     }
     if (clip > 0) {
-      norms.compute(new float[][] {gradient});
-      float factor = (float) Math.min(1, clip / Math.sqrt(norms.squared(0)));
+      float factor = (float) Math.min(1, clip / RowNorms.of(gradient));
       Vectors.scale(factor, gradient, gradient, 0, gradient.length);
     }
     step = now;

@@ -63,7 +63,6 @@ final class ParameterServer implements AutoCloseable {
   private final RollCall rollCall;
   private final StepBuffers buffers;
   private final Optional<SparseRows> sparse;
-  private final RowNorms norms = new RowNorms();
   private final SearchWatch watch;
   private Optional<SignRow> voted = Optional.empty();
   private TrafficCounts traffic = TrafficCounts.NONE;
@@ -354,8 +353,7 @@ final class ParameterServer implements AutoCloseable {
   }
 
   private double norm(float[] vector) {
-    norms.compute(new float[][] {vector});
-    return Math.sqrt(norms.squared(0));
+    return RowNorms.of(vector);
   }
 
   @Override
