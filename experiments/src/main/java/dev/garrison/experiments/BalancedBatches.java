@@ -1,11 +1,13 @@
 package dev.garrison.experiments;
 
+import com.google.common.primitives.Ints;
 import dev.garrison.core.Seed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -14,24 +16,22 @@ import java.util.stream.IntStream;
  * gradient is that of the loss in which a class of m examples has the weight n / (k·m). Under soft
  * balancing, {@link SoftBalance} gives the order of the classes instead.
  */
-final class BalancedBatches extends ShardPlan {
+final class BalancedBatches implements SeededPlan.Selection {
   private final List<Epochs> classes = new ArrayList<>();
   private final Epochs rounds;
   private final Optional<SoftBalance> soft;
   private final int[] drawn = new int[1];
 
   BalancedBatches(Dataset data, int[] shard, Seed seed, BatchOrder order) {
-    super(shard, seed);
-    Map<Float, IntStream.Builder> byClass = new TreeMap<>();
-    for (int index : shard) {
-      byClass.computeIfAbsent(data.target(index), target -> IntStream.builder()).add(index);
-    }
-    for (IntStream.Builder members : byClass.values()) {
-      classes.add(
-          new Epochs(members.build().toArray(), seed.derive("class", classes.size()), true));
+    Map<Float, List<Integer>> byClass =
+        IntStream.of(shard)
+            .boxed()
+            .collect(Collectors.groupingBy(data::target, TreeMap::new, Collectors.toList()));
+    for (List<Integer> members : byClass.values()) {
+      classes.add(new Epochs(Ints.toArray(members), seed.derive("class", classes.size()), true));
     }
     rounds = new Epochs(IntStream.range(0, classes.size()).toArray(), seed.derive("rounds"), true);
-    int[] sizes = classes.stream().mapToInt(members -> members.shard.length).toArray();
+    int[] sizes = byClass.values().stream().mapToInt(List::size).toArray();
     soft =
         order == BatchOrder.SOFTLY_BALANCED
             ? Optional.of(new SoftBalance(sizes, data.shape().classes(), seed))

@@ -42,19 +42,22 @@ public final class BatchSampler implements AutoCloseable {
       return;
     }
     for (int index : shard) {
-      if (index < 0 || index >= data.size()) {
-        throw new IllegalArgumentException(
-            "shard: expected indices 0 to " + (data.size() - 1) + ", got " + index);
-      }
+      checkArgument(
+          index >= 0 && index < data.size(),
+          "shard: expected indices 0 to %s, got %s",
+          data.size() - 1,
+          index);
     }
     this.stream =
         data.stream(
-            switch (order) {
-              case SHUFFLED, REPLAYED -> new Epochs(shard, seed, order == BatchOrder.SHUFFLED);
-              case GIVEN -> new WholeBatches(shard, seed);
-              case CONSECUTIVE -> new Stretches(shard, seed);
-              case BALANCED, SOFTLY_BALANCED -> new BalancedBatches(data, shard, seed, order);
-            });
+            SeededPlan.endless(
+                seed,
+                switch (order) {
+                  case SHUFFLED, REPLAYED -> new Epochs(shard, seed, order == BatchOrder.SHUFFLED);
+                  case GIVEN -> wholeBatches(shard.clone());
+                  case CONSECUTIVE -> stretches(IntStream.of(shard).sorted().toArray(), seed);
+                  case BALANCED, SOFTLY_BALANCED -> new BalancedBatches(data, shard, seed, order);
+                }));
   }
 
   /**
@@ -78,16 +81,18 @@ public final class BatchSampler implements AutoCloseable {
    * Batches in the order {@link BatchOrder#CONSECUTIVE}. After the shard's last example comes its
    * first.
    */
-  private static final class Stretches extends ShardPlan {
-
-    Stretches(int[] shard, Seed seed) {
-      super(IntStream.of(shard).sorted().toArray(), seed);
-    }
-
-    @Override
-    public void examples(long number, int[] indices) {
+  private static SeededPlan.Selection stretches(int[] shard, Seed seed) {
+    return (number, indices) -> {
       long first = seed.derive("stretch", number).random().nextInt(shard.length);
       Arrays.setAll(indices, slot -> shard[(int) ((first + slot) % shard.length)]);
-    }
+    };
+  }
+
+  /** Batches in the order {@link BatchOrder#GIVEN}. A shard smaller than a batch repeats in it. */
+  static SeededPlan.Selection wholeBatches(int[] shard) {
+    return (number, indices) -> {
+      int first = (int) (number % Math.max(1, shard.length / indices.length)) * indices.length;
+      Arrays.setAll(indices, slot -> shard[(first + slot) % shard.length]);
+    };
   }
 }

@@ -20,9 +20,7 @@ final class BatchTensors implements AutoCloseable {
   BatchTensors(DataShape data, int size) {
     this.data = data;
     this.size = size;
-    long[] shape = ModelGraph.inputShape(data).asArray();
-    shape[0] = size;
-    inputs = TFloat32.tensorOf(Shape.of(shape));
+    inputs = TFloat32.tensorOf(ModelGraph.inputShape(data).tail().prepend(size));
     targets = TFloat32.tensorOf(Shape.of((long) size * data.targets()));
     inputValues = inputs.asRawTensor().data().asFloats();
     targetValues = targets.asRawTensor().data().asFloats();

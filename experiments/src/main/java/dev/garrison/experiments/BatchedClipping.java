@@ -2,7 +2,6 @@ package dev.garrison.experiments;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
-import dev.garrison.core.Seed;
 import dev.garrison.experiments.tuning.GraphSession;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
@@ -11,7 +10,8 @@ import org.tensorflow.types.TInt64;
 
 /**
  * Runs a {@link ClippingGraph} on a batch, a fixed number of examples at a time. An example that
- * the graph leaves out is computed alone, so it does not change how the others are computed.
+ * the graph leaves out is computed alone, so it does not change how the others are computed. It is
+ * never given class weights, which come only with isolated examples.
  */
 final class BatchedClipping implements ClippedSum {
   private final ClippingGraph graph;
@@ -49,27 +49,26 @@ final class BatchedClipping implements ClippedSum {
   }
 
   @Override
-  public double add(
-      Parameters parameters, Batch batch, int from, int to, Seed seed, double clip, double[] sum) {
-    clipTensor.setFloat((float) clip);
+  public double add(Request request, int from, int to) {
+    clipTensor.setFloat((float) request.clip());
     double loss = 0;
     for (int first = from; first < to; first += graph.size()) {
       int count = Math.min(graph.size(), to - first);
-      tensors.set(batch, first, count);
+      tensors.set(request.batch(), first, count);
       countTensor.setFloat(count);
-      seedTensor.setLong(seed.derive("example", first).value());
-      run(parameters);
+      seedTensor.setLong(request.seed().derive("example", first).value());
+      run(request.parameters());
       boolean any = false;
       for (int i = 0; i < count; i++) {
         if (included[i] == 0) {
-          loss += alone().add(parameters, batch, first + i, first + i + 1, seed, clip, sum);
+          loss += alone().add(request, first + i, first + i + 1);
         } else {
           any = true;
           loss += Float.isFinite(losses[i]) ? losses[i] : 0;
         }
       }
       if (any) {
-        addPart(sum);
+        addPart(request.sum());
       }
     }
     return loss;

@@ -9,33 +9,26 @@ import dev.garrison.core.Seed;
  * thread at a time.
  */
 interface ClippedSum extends AutoCloseable {
-  /** Adds the examples in [from, to), and returns the sum of their finite losses. */
-  double add(
-      Parameters parameters, Batch batch, int from, int to, Seed seed, double clip, double[] sum);
-
   /**
-   * Like {@link #add} for the first examples, each multiplied by its class's weight after clipping.
+   * The arguments of one sum.
+   *
+   * @param classWeights multiply each class's gradients after clipping; empty for none
    */
-  default double addWeighted(
+  @SuppressWarnings("ArrayRecordComponent")
+  record Request(
       Parameters parameters,
       Batch batch,
-      int count,
       Seed seed,
       double clip,
       ImmutableDoubleArray classWeights,
       double[] sum) {
-    double[] one = new double[sum.length];
-    double losses = 0;
-    for (int i = 0; i < count; i++) {
-      losses += add(parameters, batch, i, i + 1, seed, clip, one);
-      double weight = classWeights.get((int) batch.targets()[i]);
-      for (int k = 0; k < sum.length; k++) {
-        sum[k] += weight * one[k];
-        one[k] = 0;
-      }
+    double weight(int example) {
+      return classWeights.isEmpty() ? 1 : classWeights.get((int) batch.targets()[example]);
     }
-    return losses;
   }
+
+  /** Adds the examples in [from, to), and returns the sum of their finite losses. */
+  double add(Request request, int from, int to);
 
   @Override
   void close();

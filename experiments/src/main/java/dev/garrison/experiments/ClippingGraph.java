@@ -60,7 +60,13 @@ record ClippingGraph(
     Graph graph = Graphs.empty();
     Optional<ClippingGraph> built = Optional.empty();
     try {
-      built = build(graph, model, data, batchSize);
+      Ops tf = Ops.create(graph);
+      Operand<TFloat32> count = ModelGraph.placeholder(tf, "count", Shape.scalar());
+      Operand<TFloat32> clip = ModelGraph.placeholder(tf, "clip", Shape.scalar());
+      built =
+          ExampleGraph.of(graph, tf, model, data)
+              .filter(examples -> TILE * examples.values() <= MOST_VALUES)
+              .map(examples -> build(graph, tf, examples, batchSize, count, clip));
       return built;
     } finally {
       if (built.isEmpty()) {
@@ -69,29 +75,20 @@ record ClippingGraph(
     }
   }
 
-  private static Optional<ClippingGraph> build(
-      Graph graph, Model model, DataShape data, int batchSize) {
-    Ops tf = Ops.create(graph);
-    Operand<TFloat32> count = ModelGraph.placeholder(tf, "count", Shape.scalar());
-    Operand<TFloat32> clip = ModelGraph.placeholder(tf, "clip", Shape.scalar());
-    return ExampleGraph.of(graph, tf, model, data)
-        .filter(examples -> TILE * examples.values() <= MOST_VALUES)
-        .map(
-            examples -> {
-              // With convolutions, longer runs are no faster, and the last one needs more padding
-              int size = examples.values() == 0 ? denseSize(batchSize) : TILE;
-              return new ClippingGraph(
-                  graph,
-                  size,
-                  ImmutableList.<Operand<?>>builder()
-                      .addAll(examples.feeds())
-                      .add(count, clip)
-                      .build(),
-                  ImmutableList.<Operand<?>>builder()
-                      .add(examples.losses())
-                      .addAll(clippedSum(tf, examples.gradients(), size, count, clip))
-                      .build());
-            });
+  private static ClippingGraph build(
+      Graph graph,
+      Ops tf,
+      ExampleGraph examples,
+      int batchSize,
+      Operand<TFloat32> count,
+      Operand<TFloat32> clip) {
+    // With convolutions, longer runs are no faster, and the last one needs more padding
+    int size = examples.values() == 0 ? denseSize(batchSize) : TILE;
+    ImmutableList.Builder<Operand<?>> feeds = ImmutableList.builder();
+    feeds.addAll(examples.feeds()).add(count, clip);
+    ImmutableList.Builder<Operand<?>> fetches = ImmutableList.builder();
+    fetches.add(examples.losses()).addAll(clippedSum(tf, examples.gradients(), size, count, clip));
+    return new ClippingGraph(graph, size, feeds.build(), fetches.build());
   }
 
   /** The size with which the fewest runs hold most Poisson samples of this mean size. */

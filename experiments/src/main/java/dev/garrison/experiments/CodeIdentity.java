@@ -81,7 +81,7 @@ public final class CodeIdentity {
     return source.name().startsWith("java-")
         || Stream.of(
                 source.type(),
-                model instanceof WrappedModel wrapped ? wrapped.origin() : model.getClass(),
+                WrappedModel.originOf(model),
                 model.objective(experiment.train().shape()).getClass())
             .anyMatch(UserCode::isOutside);
   }

@@ -83,15 +83,15 @@ final class ConvertedExamples implements AutoCloseable {
     int batches = examples.size() / batchSize;
     int rest = examples.size() % batchSize;
     if (batches > 0) {
-      convert(examples, new InOrder(0, batches), batchSize, action);
+      convert(examples, SeededPlan.inOrder(0, batches), batchSize, action);
     }
     if (rest > 0) {
-      convert(examples, new InOrder(batches * batchSize, 1), rest, action);
+      convert(examples, SeededPlan.inOrder(batches * batchSize, 1), rest, action);
     }
   }
 
   private static void convert(
-      Dataset examples, InOrder plan, int batchSize, BiConsumer<Batch, BatchTensors> action) {
+      Dataset examples, BatchPlan plan, int batchSize, BiConsumer<Batch, BatchTensors> action) {
     Batch batch = new Batch(examples.shape(), batchSize);
     try (BatchTensors tensors = new BatchTensors(examples.shape(), batchSize);
         BatchStream stream = examples.stream(plan)) {

@@ -8,7 +8,9 @@ import dev.garrison.data.statistics.Draws;
  * the next epoch, so within an epoch every example comes exactly once. A shard may be smaller than
  * a batch. Allocates nothing but a seed when the epoch changes.
  */
-final class Epochs extends ShardPlan {
+final class Epochs implements SeededPlan.Selection {
+  private final int[] shard;
+  private final Seed seed;
   private final boolean reshuffles;
   private final int[] order;
   private long epoch = -1;
@@ -17,7 +19,8 @@ final class Epochs extends ShardPlan {
    * @param shard indices of examples, at least one; copied
    */
   Epochs(int[] shard, Seed seed, boolean reshuffles) {
-    super(shard, seed);
+    this.shard = shard.clone();
+    this.seed = seed;
     this.reshuffles = reshuffles;
     this.order = new int[shard.length];
   }

@@ -43,7 +43,7 @@ final class ExampleIndependence {
 
   /** Whether all of a model's operations come from bundled layers and objectives. */
   static boolean hasBundledParts(Model model, DataShape data) {
-    Class<?> origin = model instanceof WrappedModel wrapped ? wrapped.origin() : model.getClass();
+    Class<?> origin = WrappedModel.originOf(model);
     return Layered.class.isAssignableFrom(origin)
         && !(model instanceof ModelWithGradient)
         && model
@@ -68,9 +68,8 @@ final class ExampleIndependence {
 
   /** Whether a model evidently normalizes by the batch, with or without running averages. */
   static boolean hasBatchStatistics(ModelGraph model) {
-    return model.stateSize() > 0
-        || Streams.stream(model.graph().operations())
-            .anyMatch(ExampleIndependence::isBatchStatistic);
+    return model.stateSize > 0
+        || Streams.stream(model.graph.operations()).anyMatch(ExampleIndependence::isBatchStatistic);
   }
 
   private static boolean isBatchStatistic(GraphOperation op) {

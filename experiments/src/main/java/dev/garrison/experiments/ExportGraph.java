@@ -5,7 +5,6 @@ import dev.garrison.experiments.imported.safety.StableBytes;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.tensorflow.Graph;
@@ -108,8 +107,11 @@ final class ExportGraph {
    * @param values the parameters, then the running averages
    */
   void write(Path dir, float[] values) throws IOException {
-    variables.save(
-        graph, Files.createDirectory(dir.resolve("variables")).resolve("variables"), values);
-    Files.write(dir.resolve("saved_model.pb"), toBytes());
+    Map<String, TFloat32> tensors = variables.tensors(values);
+    try {
+      ModelExport.writeFiles(dir, toBytes(), tensors);
+    } finally {
+      tensors.values().forEach(TFloat32::close);
+    }
   }
 }

@@ -4,11 +4,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Longs;
 import dev.garrison.core.Reason;
+import dev.garrison.experiments.graphs.FloatTensors;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.tensorflow.Graph;
@@ -18,7 +20,6 @@ import org.tensorflow.Session;
 import org.tensorflow.exceptions.TFInvalidArgumentException;
 import org.tensorflow.exceptions.TensorFlowException;
 import org.tensorflow.ndarray.Shape;
-import org.tensorflow.ndarray.buffer.DataBuffers;
 import org.tensorflow.op.Op;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.VarHandleOp;
@@ -139,31 +140,42 @@ final class ExportVariables {
   }
 
   /**
-   * Writes the variables' files.
+   * Cuts a vector into one tensor for each variable, by its name. The caller closes them.
    *
    * @param flat the parameters, then the running averages
    */
-  void save(Graph graph, Path prefix, float[] flat) throws IOException {
-    List<TFloat32> tensors = new ArrayList<>();
-    try (Session session = new Session(graph, ReplicaOptions.defaults().sessionConfig());
-        TString file = TString.scalarOf(prefix.toString())) {
-      Session.Runner runner = session.runner().feed(saver.getFilenameTensorName(), file);
-      int from = 0;
-      for (int i = 0; i < weights.size(); i++) {
-        Weight weight = weights.get(i);
-        tensors.add(
-            TFloat32.tensorOf(
-                shape(weight), DataBuffers.of(flat, true, false).slice(from, weight.size())));
-        runner.feed(values.get(i), tensors.get(i));
-        from += weight.size();
+  Map<String, TFloat32> tensors(float[] flat) {
+    Map<String, TFloat32> tensors = new LinkedHashMap<>();
+    int from = 0;
+    for (int i = 0; i < weights.size(); i++) {
+      tensors.put(values.get(i).op().name(), FloatTensors.of(shape(weights.get(i)), flat, from));
+      from += weights.get(i).size();
+    }
+    return tensors;
+  }
+
+  /** Writes the files that an export's saver restores. */
+  static void save(Path prefix, Map<String, TFloat32> variables) throws IOException {
+    try (Graph graph = Graphs.empty();
+        Session session = new Session(graph, ReplicaOptions.defaults().sessionConfig())) {
+      Ops tf = Ops.create(graph);
+      Session.Runner runner = session.runner();
+      List<Operand<?>> fed = new ArrayList<>();
+      for (TFloat32 tensor : variables.values()) {
+        Operand<TFloat32> value = tf.placeholder(TFloat32.class);
+        runner.feed(value, tensor);
+        fed.add(value);
       }
-      runner.fetch(saver.getSaveTensorName()).run().close();
+      Operand<TString> names = tf.array(variables.keySet().toArray(String[]::new));
+      Operand<TString> whole = tf.array(Collections.nCopies(fed.size(), "").toArray(String[]::new));
+      runner
+          .addTarget(tf.train.save(tf.constant(prefix.toString()), names, whole, fed))
+          .run()
+          .close();
     } catch (TensorFlowException | TFInvalidArgumentException e) {
       // The system's reason follows a temporary file's name, and further lines are about the graph
       String line = Reason.of(e).lines().findFirst().orElse("");
       throw new IOException(line.substring(line.lastIndexOf("; ") + 1).strip(), e);
-    } finally {
-      tensors.forEach(TFloat32::close);
     }
   }
 

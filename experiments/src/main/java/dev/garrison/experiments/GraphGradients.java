@@ -36,7 +36,7 @@ final class GraphGradients implements OffsetGradients {
   private final SessionCall[] calls = new SessionCall[8];
 
   /** Null unless the graph takes offsets. */
-  private TFloat32 offsets;
+  private final TFloat32 offsets;
 
   /**
    * @param graph the session's; its nodes have the names of the model's
@@ -56,15 +56,13 @@ final class GraphGradients implements OffsetGradients {
     this.tensors = tensors;
     this.shared = shared;
     this.feeds = model.feeds();
+    this.offsets =
+        model.offsets == null ? null : TFloat32.vectorOf(new float[(int) model.offsets.size()]);
   }
 
   @Override
   public synchronized void setOffsets(float[] values) {
-    if (offsets == null) {
-      offsets = TFloat32.vectorOf(values);
-    } else {
-      offsets.asRawTensor().data().asFloats().write(values);
-    }
+    offsets.asRawTensor().data().asFloats().write(values);
   }
 
   @Override
@@ -97,7 +95,7 @@ final class GraphGradients implements OffsetGradients {
     try {
       call.run(Arrays.copyOf(fed, feeds.size()));
       call.read(0, loss, 0);
-      int parts = out.length > 0 ? model.gradient().size() : 0;
+      int parts = out.length > 0 ? model.gradient.size() : 0;
       int at = 0;
       for (int k = 1; k <= parts; k++) {
         at += call.read(k, out, at);

@@ -11,12 +11,12 @@ public final class Initializers {
 
   /** All zeros: biases. */
   public static Initializer zeros() {
-    return (random, parameters, from, to) -> Arrays.fill(parameters, from, to, 0f);
+    return constant(0);
   }
 
   /** All ones: scales of a normalization. */
   public static Initializer ones() {
-    return (random, parameters, from, to) -> Arrays.fill(parameters, from, to, 1f);
+    return constant(1);
   }
 
   /** The same value everywhere: biases that keep rectifiers open at first. */

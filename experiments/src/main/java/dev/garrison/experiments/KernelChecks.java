@@ -20,7 +20,7 @@ record KernelChecks(ConfigProto config, IntFunction<Probe> probes, Fallbacks fal
   }
 
   private static boolean isBundled(Model model) {
-    Class<?> origin = model instanceof WrappedModel wrapped ? wrapped.origin() : model.getClass();
+    Class<?> origin = WrappedModel.originOf(model);
     return origin.getPackageName().equals(Model.class.getPackageName() + ".models");
   }
 }

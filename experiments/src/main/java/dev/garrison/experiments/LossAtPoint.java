@@ -2,6 +2,7 @@ package dev.garrison.experiments;
 
 import com.google.common.collect.Streams;
 import dev.garrison.experiments.gradients.Edges;
+import dev.garrison.experiments.graphs.FloatTensors;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -34,7 +35,7 @@ final class LossAtPoint implements AutoCloseable {
     this.model = model;
     this.session = session;
     this.batch = batch;
-    ModelWithGradient.Slope slope = model.unregularized();
+    ModelWithGradient.Slope slope = model.unregularized;
     held =
         Edges.ancestors(List.of(slope.loss())).stream()
             .filter(op -> HELD.matcher(op.type()).matches() && !op.equals(slope.loss().op()))
@@ -53,13 +54,11 @@ final class LossAtPoint implements AutoCloseable {
   }
 
   float[] gradient() {
-    float[] gradient = new float[model.dimension()];
-    atPoint.get(held.size() + 1).asRawTensor().data().asFloats().read(gradient);
-    return gradient;
+    return FloatTensors.values(atPoint.get(held.size() + 1));
   }
 
   double loss(float[] parameters) {
-    Session.Runner runner = session.runner().fetch(model.unregularized().loss().asOutput().name());
+    Session.Runner runner = session.runner().fetch(model.unregularized.loss().asOutput().name());
     for (int k = 0; k < held.size(); k++) {
       runner.feed(held.get(k), atPoint.get(k));
     }

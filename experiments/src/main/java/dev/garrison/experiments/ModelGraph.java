@@ -1,12 +1,12 @@
 package dev.garrison.experiments;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.primitives.Longs;
 import dev.garrison.core.ArrayLength;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.objectives.Objective;
 import dev.garrison.experiments.traits.WrappedModel;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -29,23 +29,26 @@ import org.tensorflow.types.TInt64;
  * then read by any thread.
  */
 final class ModelGraph implements AutoCloseable {
-  private final Graph graph = Graphs.empty();
-  private final Model model;
-  private final double l1;
-  private final double l2;
-  private final int dimension;
-  private final Placeholder<TFloat32> parameters;
-  private final Placeholder<TFloat32> inputs;
-  private final Placeholder<TFloat32> targets;
+  final Graph graph = Graphs.empty();
+  final Model model;
+  final double l1;
+  final double l2;
+  final int dimension;
+  final Placeholder<TFloat32> parameters;
+  final Placeholder<TFloat32> inputs;
+  final Placeholder<TFloat32> targets;
 
   /** Added to the logits in training, shape [classes]; null if the graph has no such input. */
-  private final Placeholder<TFloat32> offsets;
+  final Placeholder<TFloat32> offsets;
 
   /** Scalar that decides what is drawn for {@link #gradient}; null if nothing is. */
   private final Placeholder<TInt64> seed;
 
-  private final Placeholder<TFloat32> state;
-  private final int stateSize;
+  /** Running averages that evaluations use, shape [s]; null if there are none. */
+  final Placeholder<TFloat32> state;
+
+  /** Their number s. */
+  final int stateSize;
 
   /** The same statistics of the training batch at hand, shape [s]; null if there are none. */
   private final Output<?> statistics;
@@ -53,15 +56,33 @@ final class ModelGraph implements AutoCloseable {
   /** Mean loss of the batch with regularization, a scalar. */
   private final Output<?> loss;
 
-  private final ImmutableList<Output<?>> gradient;
-  private final Output<?> lossSum;
-  private final Output<?> correct;
-  private final Output<?> outputs;
-  private final Output<?> predictions;
-  private final long forwardValues;
-  private final long values;
-  private final ModelWithGradient.Slope unregularized;
-  private final List<Operand<TFloat32>> weightTensors;
+  /** Gradient of {@link #loss}, as vectors of d values in all. */
+  final ImmutableList<Output<?>> gradient;
+
+  /** Sum of the losses of the batch without regularization, a scalar. */
+  final Output<?> lossSum;
+
+  /** Number of targets whose largest output is the right class; null for a regression. */
+  final Output<?> correct;
+
+  /** The model's outputs for the batch as they are; null if it has none. */
+  final Output<?> outputs;
+
+  /**
+   * What {@link #predictions(Ops, DataShape, Operand)} gives for the batch; null without outputs.
+   */
+  final Output<?> predictions;
+
+  /** Values that an evaluation computes for each example. */
+  final long forwardValues;
+
+  /** Values that a gradient computes for each example, those of an evaluation included. */
+  final long values;
+
+  /** The training loss and its gradient, without the run's regularization. */
+  final ModelWithGradient.Slope unregularized;
+
+  final List<Operand<TFloat32>> weightTensors;
   private boolean ignoresLossTerms;
 
   ModelGraph(Model model, DataShape data, double l1, double l2) {
@@ -155,7 +176,7 @@ final class ModelGraph implements AutoCloseable {
     }
     unregularized = new ModelWithGradient.Slope(mean, slope);
     weightTensors = pieces;
-    Penalty penalty = penalty(tf, parameters, (float) l1, (float) l2, mean, slope);
+    ModelWithGradient.Slope penalty = regularized(tf);
     loss = penalty.loss().asOutput();
     values = valuesPerExample();
     gradient = GradientParts.of(tf, penalty.gradient());
@@ -188,8 +209,7 @@ final class ModelGraph implements AutoCloseable {
   /** Sizes of all outputs that there is one of for each example, where they are known. */
   private long valuesPerExample() {
     long sum = 0;
-    for (Iterator<GraphOperation> all = graph.operations(); all.hasNext(); ) {
-      GraphOperation operation = all.next();
+    for (GraphOperation operation : ImmutableList.copyOf(graph.operations())) {
       for (int i = 0; i < operation.numOutputs(); i++) {
         Shape shape = operation.output(i).shape();
         if (shape.numDimensions() > 0 && shape.get(0) == Shape.UNKNOWN_SIZE) {
@@ -201,27 +221,9 @@ final class ModelGraph implements AutoCloseable {
     return sum;
   }
 
-  /** Values that an evaluation computes for each example. */
-  long forwardValues() {
-    return forwardValues;
-  }
-
-  /** Values that a gradient computes for each example, those of an evaluation included. */
-  long values() {
-    return values;
-  }
-
-  /** A loss and its gradient. */
-  private record Penalty(Operand<TFloat32> loss, Operand<TFloat32> gradient) {}
-
   /** Shape of a batch of inputs, of any size. */
   static Shape inputShape(DataShape data) {
-    long[] sizes = new long[data.input().size() + 1];
-    sizes[0] = Shape.UNKNOWN_SIZE;
-    for (int i = 1; i < sizes.length; i++) {
-      sizes[i] = data.input().get(i - 1);
-    }
-    return Shape.of(sizes);
+    return Shape.of(Longs.toArray(data.input())).prepend(Shape.UNKNOWN_SIZE);
   }
 
   /** What a gradient is computed from: parameters, inputs, targets, any offsets, and any seed. */
@@ -245,23 +247,9 @@ final class ModelGraph implements AutoCloseable {
     return all.build();
   }
 
-  /** Returns the class that defines the model's layers. */
-  Class<?> origin() {
-    return model instanceof WrappedModel wrapped ? wrapped.origin() : model.getClass();
-  }
-
   /** Returns what messages call the model. */
   String name() {
-    return "model " + origin().getName();
-  }
-
-  /** Returns the training loss and its gradient, without the run's regularization. */
-  ModelWithGradient.Slope unregularized() {
-    return unregularized;
-  }
-
-  List<Operand<TFloat32>> weightTensors() {
-    return weightTensors;
+    return "model " + WrappedModel.originOf(model).getName();
   }
 
   /** Returns whether a model that computes its own loss has also added terms to its pass. */
@@ -269,86 +257,13 @@ final class ModelGraph implements AutoCloseable {
     return ignoresLossTerms;
   }
 
-  Model model() {
-    return model;
-  }
-
-  double l1() {
-    return l1;
-  }
-
-  double l2() {
-    return l2;
-  }
-
   /** Whether a gradient depends on a seed. */
   boolean draws() {
     return seed != null;
   }
 
-  boolean hasOffsets() {
-    return offsets != null;
-  }
-
   boolean isRegularized() {
     return l1 != 0 || l2 != 0;
-  }
-
-  Graph graph() {
-    return graph;
-  }
-
-  int dimension() {
-    return dimension;
-  }
-
-  Operand<TFloat32> parameters() {
-    return parameters;
-  }
-
-  Operand<TFloat32> inputs() {
-    return inputs;
-  }
-
-  Operand<TFloat32> targets() {
-    return targets;
-  }
-
-  /** Running averages that evaluations use, shape [s]; null if there are none. */
-  Operand<TFloat32> state() {
-    return state;
-  }
-
-  /** Their number s. */
-  int stateSize() {
-    return stateSize;
-  }
-
-  /** Gradient of {@link #loss}, as vectors of d values in all. */
-  ImmutableList<Output<?>> gradient() {
-    return gradient;
-  }
-
-  /** Sum of the losses of the batch without regularization, a scalar. */
-  Output<?> lossSum() {
-    return lossSum;
-  }
-
-  /** Number of targets whose largest output is the right class; null for a regression. */
-  Output<?> correct() {
-    return correct;
-  }
-
-  /** The model's outputs for the batch as they are; null if it has none. */
-  Output<?> outputs() {
-    return outputs;
-  }
-
-  /**
-   * What {@link #predictions(Ops, DataShape, Operand)} gives for the batch; null without outputs.
-   */
-  Output<?> predictions() {
-    return predictions;
   }
 
   /** Probabilities of the classes, or the outputs themselves for a regression. */
@@ -389,10 +304,6 @@ final class ModelGraph implements AutoCloseable {
     return data.targets() == 1 ? outputs : tf.reshape(outputs, tf.array(-1, data.classes()));
   }
 
-  private static Operand<TInt32> classes(Ops tf, Operand<TFloat32> targets) {
-    return tf.dtypes.cast(targets, TInt32.class);
-  }
-
   private static Operand<TInt32> correct(
       Ops tf,
       DataShape data,
@@ -402,32 +313,29 @@ final class ModelGraph implements AutoCloseable {
     Operand<TInt32> largest = tf.math.argMax(rows(tf, data, outputs), tf.constant(1), TInt32.class);
     // The position of the largest is 0 when outputs are NaN: that is no right answer for class 0.
     Operand<TBool> hits =
-        tf.math.logicalAnd(tf.math.equal(largest, classes(tf, targets)), tf.math.isFinite(losses));
+        tf.math.logicalAnd(
+            tf.math.equal(largest, tf.dtypes.cast(targets, TInt32.class)),
+            tf.math.isFinite(losses));
     return tf.reduceSum(tf.dtypes.cast(hits, TInt32.class), tf.constant(0));
   }
 
-  private static Penalty penalty(
-      Ops tf,
-      Operand<TFloat32> w,
-      float l1,
-      float l2,
-      Operand<TFloat32> loss,
-      Operand<TFloat32> gradient) {
-    Operand<TFloat32> total = loss;
-    Operand<TFloat32> slope = gradient;
-    if (l1 != 0) {
-      Operand<TFloat32> scale = tf.constant(l1);
+  private ModelWithGradient.Slope regularized(Ops tf) {
+    Operand<TFloat32> w = parameters;
+    Operand<TFloat32> total = unregularized.loss();
+    Operand<TFloat32> slope = unregularized.gradient();
+    if ((float) l1 != 0) {
+      Operand<TFloat32> scale = tf.constant((float) l1);
       total = tf.math.add(total, tf.math.mul(scale, sum(tf, tf.math.abs(w))));
       slope = tf.math.add(slope, tf.math.mul(scale, tf.math.sign(w)));
     }
-    if (l2 != 0) {
+    if ((float) l2 != 0) {
       // Written out, since the derivative of a square root at 0 would be 0 · ∞ = NaN.
       Operand<TFloat32> norm = tf.math.sqrt(sum(tf, tf.math.square(w)));
-      Operand<TFloat32> scale = tf.constant(l2);
+      Operand<TFloat32> scale = tf.constant((float) l2);
       total = tf.math.add(total, tf.math.mul(scale, norm));
       slope = tf.math.add(slope, tf.math.mul(w, tf.math.divNoNan(scale, norm)));
     }
-    return new Penalty(total, slope);
+    return new ModelWithGradient.Slope(total, slope);
   }
 
   private static ReduceSum<TFloat32> sum(Ops tf, Operand<TFloat32> vector) {

@@ -2,7 +2,6 @@ package dev.garrison.experiments;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
-import dev.garrison.core.Seed;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.tensorflow.exceptions.TensorFlowException;
@@ -34,8 +33,8 @@ final class PerExampleClipping implements ClippedSum {
   }
 
   @Override
-  public double add(
-      Parameters parameters, Batch batch, int from, int to, Seed seed, double clip, double[] sum) {
+  public double add(Request request, int from, int to) {
+    Batch batch = request.batch();
     int features = example.inputs().length;
     int targets = example.targets().length;
     double losses = 0;
@@ -44,9 +43,10 @@ final class PerExampleClipping implements ClippedSum {
       System.arraycopy(batch.targets(), i * targets, example.targets(), 0, targets);
       try {
         float loss =
-            gradients.gradient(parameters, example, seed.derive("example", i), gradient, NONE);
+            gradients.gradient(
+                request.parameters(), example, request.seed().derive("example", i), gradient, NONE);
         losses += Float.isFinite(loss) ? loss : 0;
-        addGradient(clip, sum);
+        addGradient(request.clip(), request.weight(i), request.sum());
       } catch (RuntimeException e) {
         // A server's model could fail on purpose for one row, and a missing answer would reveal it
         if (!local || !isTensorFlows(e)) {
@@ -68,7 +68,7 @@ final class PerExampleClipping implements ClippedSum {
     return e.getClass().getPackageName().equals(TensorFlowException.class.getPackageName());
   }
 
-  private void addGradient(double clip, double[] sum) {
+  private void addGradient(double clip, double weight, double[] sum) {
     double squares = 0;
     for (float value : gradient) {
       squares += (double) value * value;
@@ -76,7 +76,7 @@ final class PerExampleClipping implements ClippedSum {
     if (Double.isFinite(squares)) {
       double scale = clip / Math.max(clip, Math.sqrt(squares));
       for (int k = 0; k < gradient.length; k++) {
-        sum[k] += scale * gradient[k];
+        sum[k] += weight * (scale * gradient[k]);
       }
     }
   }

@@ -1,5 +1,6 @@
 package dev.garrison.experiments;
 
+import dev.garrison.experiments.graphs.GraphDefs;
 import dev.garrison.experiments.imported.safety.StableBytes;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -11,8 +12,6 @@ import org.tensorflow.Operand;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
-import org.tensorflow.proto.AttrValue;
-import org.tensorflow.proto.DataType;
 import org.tensorflow.proto.GraphDef;
 import org.tensorflow.proto.MetaGraphDef;
 import org.tensorflow.proto.NodeDef;
@@ -82,7 +81,7 @@ public record RawGraft(GraphDef model, Set<String> variables, TensorInfo input, 
         .setName(name)
         .setOp("Identity")
         .addInput(input)
-        .putAttr("T", AttrValue.newBuilder().setType(DataType.DT_FLOAT).build())
+        .putAttr("T", GraphDefs.FLOAT)
         .build();
   }
 

@@ -21,7 +21,6 @@ import org.tensorflow.proto.ConfigProto;
  * after its lanes and before the replica. One thread at a time.
  */
 public final class RemoteSession implements AutoCloseable {
-  private final ModelGraph graph;
   private final GradientSessions sessions;
 
   RemoteSession(
@@ -31,7 +30,6 @@ public final class RemoteSession implements AutoCloseable {
       Optional<KernelChecks> checks,
       HostAndPort server,
       ConfigProto config) {
-    this.graph = graph;
     this.sessions =
         new GradientSessions(
             graph,
@@ -40,25 +38,17 @@ public final class RemoteSession implements AutoCloseable {
             config.getDeviceCountOrDefault("GPU", 1) > 0,
             checks,
             Optional.of(server),
-            own -> {
-              try {
-                return open(own, "grpc://" + server, config.toByteArray());
-              } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(
-                    "this version of TensorFlow Java has other internals", e);
-              }
-            });
+            own -> open(own, "grpc://" + server, config.toByteArray()));
   }
 
   /** TensorFlow Java has no public way to give a session a target. */
-  private static Session open(Graph graph, String target, byte[] config)
-      throws ReflectiveOperationException {
-    Field handle = Graph.class.getDeclaredField("nativeHandle");
-    handle.setAccessible(true);
-    Constructor<Session> constructor =
-        Session.class.getDeclaredConstructor(Graph.class, TF_Session.class);
-    constructor.setAccessible(true);
+  private static Session open(Graph graph, String target, byte[] config) {
     try (PointerScope scope = new PointerScope()) {
+      Field handle = Graph.class.getDeclaredField("nativeHandle");
+      handle.setAccessible(true);
+      Constructor<Session> constructor =
+          Session.class.getDeclaredConstructor(Graph.class, TF_Session.class);
+      constructor.setAccessible(true);
       TF_Status status = TF_Status.newStatus();
       TF_SessionOptions options = TF_SessionOptions.newSessionOptions();
       tensorflow.TF_SetTarget(options, target);
@@ -68,17 +58,14 @@ public final class RemoteSession implements AutoCloseable {
       status.throwExceptionIfNotOK();
       opened.retainReference();
       return constructor.newInstance(graph, opened);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this version of TensorFlow Java has other internals", e);
     }
   }
 
   /** As {@link Replica#lane}. It and its gradients throw if the server fails. */
   public GradientComputer lane(int batchSize) {
-    return new GradientComputer(
-        graph,
-        sessions.gradients(batchSize),
-        () -> sessions.offsetGradients(batchSize),
-        sessions,
-        batchSize);
+    return sessions.lane(batchSize);
   }
 
   @Override

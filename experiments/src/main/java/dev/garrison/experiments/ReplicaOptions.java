@@ -1,5 +1,7 @@
 package dev.garrison.experiments;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import org.tensorflow.proto.ConfigProto;
 import org.tensorflow.proto.GPUOptions;
 import org.tensorflow.proto.GraphOptions;
@@ -17,10 +19,7 @@ import org.tensorflow.proto.RewriterConfig;
 public record ReplicaOptions(int workerThreads, boolean gpu, double l1, double l2) {
   /** Checks the ranges. */
   public ReplicaOptions {
-    if (workerThreads < 1) {
-      throw new IllegalArgumentException(
-          "workerThreads: expected at least 1, got " + workerThreads);
-    }
+    checkArgument(workerThreads >= 1, "workerThreads: expected at least 1, got %s", workerThreads);
     checkScale("l1", l1);
     checkScale("l2", l2);
   }
@@ -31,9 +30,8 @@ public record ReplicaOptions(int workerThreads, boolean gpu, double l1, double l
   }
 
   private static void checkScale(String name, double scale) {
-    if (!(scale >= 0 && scale < Double.POSITIVE_INFINITY)) {
-      throw new IllegalArgumentException(name + ": expected finite and >= 0, got " + scale);
-    }
+    checkArgument(
+        scale >= 0 && Double.isFinite(scale), "%s: expected finite and >= 0, got %s", name, scale);
   }
 
   /**

@@ -1,9 +1,7 @@
 package dev.garrison.experiments;
 
-import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
-import dev.garrison.core.Seed;
 import dev.garrison.experiments.privacy.SlotDraws;
 import dev.garrison.experiments.tuning.GraphSession;
 import java.util.ArrayDeque;
@@ -52,55 +50,26 @@ final class SlotClipping implements ClippedSum {
   }
 
   @Override
-  public double add(
-      Parameters parameters, Batch batch, int from, int to, Seed seed, double clip, double[] sum) {
-    return add(parameters, batch, from, to, seed, clip, ImmutableDoubleArray.of(), sum);
-  }
-
-  @Override
-  public double addWeighted(
-      Parameters parameters,
-      Batch batch,
-      int count,
-      Seed seed,
-      double clip,
-      ImmutableDoubleArray classWeights,
-      double[] sum) {
-    return add(parameters, batch, 0, count, seed, clip, classWeights, sum);
-  }
-
-  private double add(
-      Parameters parameters,
-      Batch batch,
-      int from,
-      int to,
-      Seed seed,
-      double clip,
-      ImmutableDoubleArray classWeights,
-      double[] sum) {
+  public double add(Request request, int from, int to) {
     double losses = 0;
-    Deque<int[]> calls = new ArrayDeque<>(calls(batch, from, to));
+    Deque<int[]> calls = new ArrayDeque<>(calls(request.batch(), from, to));
     while (!calls.isEmpty()) {
       int[] call = calls.pop();
-      boolean ran = run(parameters, batch, call);
+      boolean ran = run(request.parameters(), request.batch(), call);
       boolean shared = !ran && Arrays.stream(call).filter(one -> one != BLANK).count() > 1;
       for (int slot = 0; slot < call.length; slot++) {
         int example = call[slot];
         if (example == BLANK) {
           continue;
         }
-        double weight =
-            classWeights.isEmpty() ? 1 : classWeights.get((int) batch.targets()[example]);
         if (ran) {
           losses += gradients.loss(slot);
-          gradients.add(slot, clip, weight, sum);
+          gradients.add(slot, request.clip(), request.weight(example), request.sum());
         } else if (shared) {
           // In the same slot of another call, only its own failure counts
           calls.push(Arrays.stream(call).map(one -> one == example ? one : BLANK).toArray());
         } else {
-          double[] own = new double[sum.length];
-          losses += alone().add(parameters, batch, example, example + 1, seed, clip, own);
-          Arrays.setAll(sum, k -> sum[k] + weight * own[k]);
+          losses += alone().add(request, example, example + 1);
         }
       }
     }

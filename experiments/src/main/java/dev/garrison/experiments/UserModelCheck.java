@@ -13,6 +13,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.experiments.gradients.Edges;
 import dev.garrison.experiments.gradients.FiniteDifferences;
+import dev.garrison.experiments.traits.WrappedModel;
 import dev.garrison.experiments.tuning.GraphSession;
 import dev.garrison.experiments.tuning.PlainKernels;
 import java.math.RoundingMode;
@@ -63,10 +64,10 @@ final class UserModelCheck {
   UserModelCheck(ModelGraph model, DataShape data) {
     this.model = model;
     this.data = data;
-    weights = model.model().weights(data);
+    weights = model.model.weights(data);
     starts = IntStream.concat(IntStream.of(0), weights.stream().mapToInt(Weight::size)).toArray();
     Arrays.parallelPrefix(starts, Integer::sum);
-    operations = Edges.ancestors(List.of(model.unregularized().loss()));
+    operations = Edges.ancestors(List.of(model.unregularized.loss()));
   }
 
   /**
@@ -75,9 +76,9 @@ final class UserModelCheck {
    */
   static boolean isNeeded(ModelGraph model, DataShape data) {
     String bundled = Model.class.getPackageName() + ".";
-    return !ExampleIndependence.hasBundledParts(model.model(), data)
-        && !(model.origin().getPackageName().startsWith(bundled)
-            && model.model().objective(data).getClass().getPackageName().startsWith(bundled));
+    return !ExampleIndependence.hasBundledParts(model.model, data)
+        && !(WrappedModel.originOf(model.model).getPackageName().startsWith(bundled)
+            && model.model.objective(data).getClass().getPackageName().startsWith(bundled));
   }
 
   /**
@@ -99,7 +100,7 @@ final class UserModelCheck {
       // A fault of oneDNN's is not the model's, and GradientCheck looks for those
       try (GraphSession plain =
           GraphSession.of(
-              PlainKernels.everywhere(model.graph().toGraphDef()),
+              PlainKernels.everywhere(model.graph.toGraphDef()),
               graph -> new Session(graph, config))) {
         compare(plain.session(), probes.apply(size));
         return warnings;
@@ -154,7 +155,7 @@ final class UserModelCheck {
    * Returns the weights to compare singly. A large model is first compared in groups, to save time.
    */
   private List<Integer> candidates(FiniteDifferences differences) {
-    long work = 1 + model.dimension() + MAX_EXAMPLES * model.forwardValues();
+    long work = 1 + model.dimension + MAX_EXAMPLES * model.forwardValues;
     int groups = (int) Longs.constrainToRange(MAX_WORK / work, 2, MAX_GROUPS);
     return Lists.partition(
             indices().toList(),
@@ -194,7 +195,7 @@ final class UserModelCheck {
     }
     String finding =
         "the gradient of %s disagrees with differences of the loss; ".formatted(names(wrong));
-    if (model.model() instanceof ModelWithGradient) {
+    if (model.model instanceof ModelWithGradient) {
       warn(finding + "correct slope(), unless that is intended");
     } else if (wrong.stream().allMatch(k -> stepAfter(k).isPresent())) {
       warn(
@@ -210,7 +211,7 @@ final class UserModelCheck {
 
   /** Returns the type of an operation with steps between a weight and the loss, if there is one. */
   private Optional<String> stepAfter(int weight) {
-    GraphOperation start = (GraphOperation) model.weightTensors().get(weight).op();
+    GraphOperation start = (GraphOperation) model.weightTensors.get(weight).op();
     Set<GraphOperation> unstopped =
         ImmutableSet.copyOf(
             Traverser.<GraphOperation>forGraph(

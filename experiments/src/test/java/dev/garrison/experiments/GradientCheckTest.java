@@ -64,9 +64,9 @@ class GradientCheckTest {
         graph -> new Session(graph, ReplicaOptions.defaults().sessionConfig());
     List<GraphSession> opened = new ArrayList<>();
     try (ModelGraph model = new ModelGraph(new Net(), DATA, 0, 0);
-        GraphSession written = GraphSession.of(model.graph(), open);
+        GraphSession written = GraphSession.of(model.graph, open);
         Gradients reference = gradients(model, written)) {
-      GraphDef.Builder changed = model.graph().toGraphDef().toBuilder();
+      GraphDef.Builder changed = model.graph.toGraphDef().toBuilder();
       changed.getNodeBuilderList().stream()
           .filter(node -> node.getOp().equals(right))
           .forEach(node -> node.setOp(wrong));

@@ -65,8 +65,8 @@ class GradientPartsTest {
     DataShape data = new DataShape(ImmutableList.of(28, 28, 1), 10);
     try (ModelGraph plain = new ModelGraph(new Mlp("100", Cnn.Init.HE), data, 0, 0);
         ModelGraph penalized = new ModelGraph(new Mlp("100", Cnn.Init.HE), data, 0, 0.1)) {
-      assertEquals(List.of(78_400L, 1110L), sizes(plain.gradient()));
-      assertEquals(List.of(79_510L), sizes(penalized.gradient()));
+      assertEquals(List.of(78_400L, 1110L), sizes(plain.gradient));
+      assertEquals(List.of(79_510L), sizes(penalized.gradient));
     }
   }
 }

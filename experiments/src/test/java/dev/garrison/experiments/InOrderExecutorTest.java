@@ -42,7 +42,7 @@ class InOrderExecutorTest {
     try (ModelGraph net =
         new ModelGraph(new Mlp("3", Cnn.Init.HE), new DataShape(ImmutableList.of(4), 2), 0, 0)) {
       for (boolean gpu : new boolean[] {false, true}) {
-        ConfigProto config = InOrderExecutor.config(net.graph(), new ReplicaOptions(1, gpu, 0, 0));
+        ConfigProto config = InOrderExecutor.config(net.graph, new ReplicaOptions(1, gpu, 0, 0));
         assertEquals(gpu, config.getExperimental().getExecutorType().isEmpty());
       }
     }

@@ -19,7 +19,7 @@ class MaxPoolTest {
     try (ModelGraph model = new ModelGraph(new Cnn(2, 3, 4, Cnn.Init.HE), data, 0, 0)) {
       assertEquals(
           Set.of("MaxPool", "MaxPoolGrad"),
-          Streams.stream(model.graph().operations())
+          Streams.stream(model.graph.operations())
               .map(GraphOperation::type)
               .filter(type -> type.contains("Pool"))
               .collect(Collectors.toSet()));
@@ -33,7 +33,7 @@ class MaxPoolTest {
     try (ModelGraph model = new ModelGraph(new Cnn(2, 3, 4, Cnn.Init.HE), data, 0, 0)) {
       assertEquals(
           Set.of("MaxPool"),
-          Streams.stream(model.graph().operations())
+          Streams.stream(model.graph.operations())
               .filter(operation -> operation.type().equals("Relu"))
               .map(relu -> relu.input(0))
               .filter(input -> input.shape().numDimensions() == 4)

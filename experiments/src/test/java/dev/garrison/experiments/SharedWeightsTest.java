@@ -44,10 +44,10 @@ class SharedWeightsTest {
     assumeTrue(TunedGraph.isAvailable(), "needs Linux on x86-64");
     try (ModelGraph model = new ModelGraph(NET, DATA, 0, 0, withOffsets);
         GraphSession session = tuned(model);
-        SharedWeights shared = SharedWeights.of(session, model.parameters()).orElseThrow();
+        SharedWeights shared = SharedWeights.of(session, model.parameters).orElseThrow();
         Gradients sharing = gradients(model, session, Optional.of(shared));
         Gradients alone = gradients(model, session, Optional.empty());
-        ParameterBuffers buffers = new ParameterBuffers(model.dimension());
+        ParameterBuffers buffers = new ParameterBuffers(model.dimension);
         Parameters other = buffers.copyOf(weights(9))) {
       assertEquals(
           List.of("_MklMatMul", "_MklMatMul", "Slice"),
@@ -99,7 +99,7 @@ class SharedWeightsTest {
     Map<String, Long> lengths = Map.of("inputs", (long) BATCH, "targets", (long) BATCH);
     try (Graph scratch = Graphs.empty()) {
       return GraphSession.of(
-          TunedGraph.of(model.graph().toGraphDef(), kept, lengths, scratch, false),
+          TunedGraph.of(model.graph.toGraphDef(), kept, lengths, scratch, false),
           graph -> new Session(graph, ReplicaOptions.defaults().sessionConfig()));
     }
   }
@@ -114,7 +114,7 @@ class SharedWeightsTest {
             new ReentrantLock(),
             new BatchTensors(DATA, BATCH),
             shared);
-    if (model.hasOffsets()) {
+    if (model.offsets != null) {
       gradients.setOffsets(new float[] {0, 1, 2, 3, 4, 5, 6, 7, 8, 9});
     }
     return gradients;

@@ -104,7 +104,7 @@ class UserModelCheckTest {
                 registry.create(Model.KIND, PluginSpec.of(name), Bindings.none()), shape, 0, 0)) {
       for (int seed = 0; seed < 5; seed++) {
         SplittableRandom random = new SplittableRandom(seed);
-        Probe probe = new Probe(graph.model(), shape, Optional.empty(), 4);
+        Probe probe = new Probe(graph.model, shape, Optional.empty(), 4);
         for (int k = 0; k < probe.batch().inputs().length; k++) {
           probe.batch().inputs()[k] = text ? (float) random.nextInt(10) : random.nextFloat();
         }

@@ -2,13 +2,12 @@ package dev.garrison.experiments;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 
-import dev.garrison.core.Seed;
 import org.junit.jupiter.api.Test;
 
 class WholeBatchesTest {
   private static int[] batch(long number, int size) {
     int[] indices = new int[size];
-    new WholeBatches(new int[] {9, 3, 7, 1, 5}, new Seed(1)).examples(number, indices);
+    BatchSampler.wholeBatches(new int[] {9, 3, 7, 1, 5}).examples(number, indices);
     return indices;
   }
 

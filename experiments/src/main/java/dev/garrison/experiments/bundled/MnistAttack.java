@@ -34,12 +34,7 @@ public final class MnistAttack extends DatasetExperiment {
    */
   public MnistAttack(
       @ArgGroup Options options,
-      @Arg(
-              name = "data-dir",
-              help =
-                  "folder of the four IDX files; unset: $GARRISON_DATA_DIR/mnist, else the user's"
-                      + " cache folder, filled by download")
-          Optional<Path> dataDir,
+      @Arg(name = "data-dir", help = Mnist.DATA_DIR) Optional<Path> dataDir,
       @Arg(
               name = "severity",
               value = "1",

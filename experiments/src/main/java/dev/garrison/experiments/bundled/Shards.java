@@ -109,14 +109,7 @@ public final class Shards implements Experiment, ServerValidation, SendsFiles {
                 .orElseGet(() -> CacheFolder.ofThisMachine().resolve("shards")),
             capCounts,
             () -> notesFile.map(ShardNotes::read).orElse(ShardNotes.NONE));
-    test =
-        Suppliers.memoize(
-            () ->
-                train.test(
-                    testFile.orElseThrow(
-                        () ->
-                            new UserException(
-                                "shards: argument test-file is missing; name a file of examples that are in no shard"))));
+    test = Suppliers.memoize(() -> readTest(testFile));
     validation = Suppliers.memoize(() -> validationFile.map(this::readValidation));
     String usual =
         !(manifest.schema().inputs() instanceof TableInputs)
@@ -132,8 +125,16 @@ public final class Shards implements Experiment, ServerValidation, SendsFiles {
             ::model;
   }
 
+  private Dataset readTest(Optional<Path> path) {
+    if (path.isEmpty()) {
+      throw new UserException(
+          "shards: argument test-file is missing; name a file of examples that are in no shard");
+    }
+    return train.outsideShards("test", path.get());
+  }
+
   private Dataset readValidation(Path path) {
-    Dataset examples = train.validation(path);
+    Dataset examples = train.outsideShards("validation", path);
     TestOverlap.refuse("shards: validation-file", schema(), examples, test());
     return examples;
   }

@@ -80,7 +80,7 @@ public final class Slim implements Experiment {
 
   static void sayIgnored(String argument, OptionalInt threads) {
     if (threads.isPresent()) {
-      LOG.warn("{} is ignored: workers read their examples themselves", argument);
+      LOG.info("{} is ignored: workers read their examples themselves", argument);
     }
   }
 

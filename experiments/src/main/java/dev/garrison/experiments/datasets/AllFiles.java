@@ -1,16 +1,17 @@
 package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dev.garrison.core.UserException;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Goes through several files and says at once what is wrong with any of them. */
 final class AllFiles {
   private AllFiles() {}
-
-  /** What became of one. */
-  private record Outcome<T>(T value, UserException failure) {}
 
   /**
    * Does the same with each, on the common pool's threads.
@@ -19,24 +20,25 @@ final class AllFiles {
    * @throws UserException with the messages of all that failed
    */
   static <F, T> ImmutableList<T> map(List<F> files, Function<F, T> action) {
-    List<Outcome<T>> outcomes =
-        files.parallelStream()
-            .map(
-                file -> {
+    UserException[] failures = new UserException[files.size()];
+    List<T> results =
+        IntStream.range(0, files.size())
+            .parallel()
+            .mapToObj(
+                k -> {
                   try {
-                    return new Outcome<>(action.apply(file), null);
+                    return action.apply(files.get(k));
                   } catch (UserException e) {
-                    return new Outcome<T>(null, e);
+                    failures[k] = e;
+                    return null;
                   }
                 })
             .toList();
-    List<UserException> failures =
-        outcomes.stream().map(Outcome::failure).filter(failure -> failure != null).toList();
-    if (!failures.isEmpty()) {
+    List<UserException> failed = Stream.of(failures).filter(Objects::nonNull).toList();
+    if (!failed.isEmpty()) {
       throw new UserException(
-          String.join("; ", failures.stream().map(Throwable::getMessage).toList()),
-          failures.get(0));
+          String.join("; ", Lists.transform(failed, Throwable::getMessage)), failed.get(0));
     }
-    return outcomes.stream().map(Outcome::value).collect(ImmutableList.toImmutableList());
+    return ImmutableList.copyOf(results);
   }
 }

@@ -4,6 +4,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
+import dev.garrison.experiments.SeededPlan;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -29,7 +30,7 @@ final class CachedImageStream implements BatchStream {
     this.images = images;
     this.plan = plan;
     this.framing = framing;
-    decoder = new ImageStream(images, new SingleBatch(missing::get), framing);
+    decoder = new ImageStream(images, SeededPlan.single(missing::get), framing);
   }
 
   @Override

@@ -2,18 +2,14 @@ package dev.garrison.experiments.datasets;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import com.google.common.hash.Funnels;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.DigestInputStream;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.util.HexFormat;
 import java.util.zip.GZIPInputStream;
 
 /**
@@ -78,17 +74,11 @@ record Checksum(String sha256, Content content) {
 
   /** SHA-256 of a file, or of what is in a gzip file; in hexadecimal. */
   static String sha256(Path file, boolean unpacked) throws IOException {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every Java platform has SHA-256", e);
-    }
+    Hasher hasher = Hashing.sha256().newHasher();
     try (InputStream raw = Files.newInputStream(file);
-        InputStream plain = unpacked ? new GZIPInputStream(raw, BUFFER) : raw;
-        DigestInputStream in = new DigestInputStream(plain, digest)) {
-      in.transferTo(OutputStream.nullOutputStream());
+        InputStream plain = unpacked ? new GZIPInputStream(raw, BUFFER) : raw) {
+      plain.transferTo(Funnels.asOutputStream(hasher));
     }
-    return HexFormat.of().formatHex(digest.digest());
+    return hasher.hash().toString();
   }
 }

@@ -38,15 +38,8 @@ public final class CifarFiles {
     String names =
         "%s, its files %s, or TFRecord files %s"
             .formatted(kind.archive(), String.join(", ", kind.files()), CifarTfRecords.names(kind));
-    WantedFiles files =
-        new WantedFiles(
-            kind.experiment(),
-            names,
-            ImmutableList.of(kind.experiment(), ""),
-            ImmutableList.of(),
-            this::found);
     this.kind = kind;
-    this.search = new DataSearch(files, user);
+    this.search = new DataSearch(new WantedFiles(kind.experiment(), names, this::found), user);
     this.publishers = publishers;
   }
 
@@ -88,9 +81,8 @@ public final class CifarFiles {
         throw incomplete(dataDir, place, missing);
       }
       archive = folder.resolve(kind.archive());
-      new CacheFiller(search)
-          .fill(
-              List.of(new RemoteFile(kind.archive(), publishers, Checksum.ofFile(kind.sha256()))));
+      search.download(
+          List.of(new RemoteFile(kind.archive(), publishers, Checksum.ofFile(kind.sha256()))));
     }
     return CifarBinary.readArchive(archive, kind);
   }

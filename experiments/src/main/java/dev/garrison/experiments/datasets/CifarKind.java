@@ -4,93 +4,78 @@ import com.google.common.collect.ImmutableList;
 import java.net.URI;
 import java.util.stream.Stream;
 
-/** The CIFAR data sets (Krizhevsky 2009), and what their binary versions are like. */
-enum CifarKind {
+/**
+ * A CIFAR data set (Krizhevsky 2009), and what its binary version is like.
+ *
+ * @param experiment name of the experiment that reads it
+ * @param folder the folder in the archive
+ * @param sha256 of the archive, in hexadecimal
+ * @param train names of the files of training images, in their order
+ * @param labelBytes labels before each image, a byte each
+ * @param labelAt which of them is the class
+ */
+record CifarKind(
+    String experiment,
+    String title,
+    String folder,
+    String sha256,
+    ImmutableList<String> train,
+    String test,
+    int labelBytes,
+    int labelAt,
+    int classes) {
   // The first address and the hashes agree with cifar10.txt and cifar100.txt in
   // tensorflow_datasets/url_checksums of github.com/tensorflow/datasets.
 
   /** Ten classes. */
-  CIFAR10(
-      "cifar10",
-      "cifar-10",
-      "cifar-10-batches-bin",
-      "c4a38c50a1bc5f3a1c5537f2155ab9d68f9f25eb1ed8d9ddda3db29a59bca1dd",
-      ImmutableList.of(
-          "data_batch_1.bin",
-          "data_batch_2.bin",
-          "data_batch_3.bin",
-          "data_batch_4.bin",
-          "data_batch_5.bin"),
-      "test_batch.bin",
-      1,
-      0,
-      10),
+  static final CifarKind CIFAR10 =
+      new CifarKind(
+          "cifar10",
+          "cifar-10",
+          "cifar-10-batches-bin",
+          "c4a38c50a1bc5f3a1c5537f2155ab9d68f9f25eb1ed8d9ddda3db29a59bca1dd",
+          ImmutableList.of(
+              "data_batch_1.bin",
+              "data_batch_2.bin",
+              "data_batch_3.bin",
+              "data_batch_4.bin",
+              "data_batch_5.bin"),
+          "test_batch.bin",
+          1,
+          0,
+          10);
 
   /** A hundred classes. */
-  CIFAR100(
-      "cifar100",
-      "cifar-100",
-      "cifar-100-binary",
-      "58a81ae192c23a4be8b1804d68e518ed807d710a4eb253b1f2a199162a40d8ec",
-      ImmutableList.of("train.bin"),
-      "test.bin",
-      2,
-      1,
-      100),
+  static final CifarKind CIFAR100 =
+      new CifarKind(
+          "cifar100",
+          "cifar-100",
+          "cifar-100-binary",
+          "58a81ae192c23a4be8b1804d68e518ed807d710a4eb253b1f2a199162a40d8ec",
+          ImmutableList.of("train.bin"),
+          "test.bin",
+          2,
+          1,
+          100);
 
   /** The same images in twenty groups of five classes. */
-  CIFAR100_COARSE(
-      CIFAR100.experiment,
-      CIFAR100.title,
-      CIFAR100.folder,
-      CIFAR100.sha256,
-      CIFAR100.train,
-      CIFAR100.test,
-      2,
-      0,
-      20);
+  static final CifarKind CIFAR100_COARSE =
+      new CifarKind(
+          CIFAR100.experiment,
+          CIFAR100.title,
+          CIFAR100.folder,
+          CIFAR100.sha256,
+          CIFAR100.train,
+          CIFAR100.test,
+          2,
+          0,
+          20);
 
   /** The publisher's two addresses, in the order in which a download tries them. */
   static final ImmutableList<URI> PUBLISHERS =
       ImmutableList.of(
           URI.create("https://www.cs.toronto.edu/~kriz/"),
           URI.create("https://cave.cs.toronto.edu/kriz/"));
-
-  private final String experiment;
-  private final String title;
-  private final String folder;
-  private final String sha256;
-  private final ImmutableList<String> train;
-  private final String test;
-  private final int labelBytes;
-  private final int labelAt;
-  private final int classes;
-
-  CifarKind(
-      String experiment,
-      String title,
-      String folder,
-      String sha256,
-      ImmutableList<String> train,
-      String test,
-      int labelBytes,
-      int labelAt,
-      int classes) {
-    this.experiment = experiment;
-    this.title = title;
-    this.folder = folder;
-    this.sha256 = sha256;
-    this.train = train;
-    this.test = test;
-    this.labelBytes = labelBytes;
-    this.labelAt = labelAt;
-    this.classes = classes;
-  }
-
-  /** Name of the experiment that reads it. */
-  String experiment() {
-    return experiment;
-  }
 
   /** The archive of the binary version. */
   String archive() {
@@ -113,38 +98,8 @@ enum CifarKind {
     return PUBLISHERS.get(0).resolve(archive());
   }
 
-  /** SHA-256 of the archive, in hexadecimal. */
-  String sha256() {
-    return sha256;
-  }
-
-  /** The folder in the archive. */
-  String folder() {
-    return folder;
-  }
-
-  /** Names of the files of training images, in their order. */
-  ImmutableList<String> train() {
-    return train;
-  }
-
   /** All files of images. */
   ImmutableList<String> files() {
     return Stream.concat(train.stream(), Stream.of(test)).collect(ImmutableList.toImmutableList());
-  }
-
-  /** Labels before each image, a byte each. */
-  int labelBytes() {
-    return labelBytes;
-  }
-
-  /** Which of them is the class. */
-  int labelAt() {
-    return labelAt;
-  }
-
-  /** Number of classes. */
-  int classes() {
-    return classes;
   }
 }

@@ -1,13 +1,11 @@
 package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 /** CIFAR's images in TFRecord files, as TF-Slim's scripts name them. */
 final class CifarTfRecords {
@@ -29,7 +27,7 @@ final class CifarTfRecords {
    * @throws UserException if one is not sound, or has no such labels
    */
   static ImageBlocks read(Path folder, CifarKind kind) {
-    if (kind == CifarKind.CIFAR100_COARSE) {
+    if (kind.equals(CifarKind.CIFAR100_COARSE)) {
       throw new UserException(
               "%s: %s: TFRecord files have fine labels only".formatted(kind.experiment(), folder))
           .withRemedy("take labels:fine, or " + kind.archive());
@@ -44,27 +42,7 @@ final class CifarTfRecords {
   }
 
   private static List<Path> files(Path folder, CifarKind kind, String split) {
-    if (!Files.isDirectory(folder)) {
-      return List.of();
-    }
-    try (Stream<Path> files = Files.list(folder)) {
-      return files
-          .filter(
-              file ->
-                  file.getFileName()
-                      .toString()
-                      .matches(
-                          kind.experiment()
-                              + "_"
-                              + split
-                              + ".*\\.tfrecords?"
-                              + CompressedRecords.SUFFIX))
-          .filter(file -> !CompressedRecords.hasPlainTwin(file))
-          .sorted()
-          .toList();
-    } catch (IOException e) {
-      throw new UserException(
-          "%s: %s: cannot be read: %s".formatted(kind.experiment(), folder, Reason.of(e)), e);
-    }
+    String name = kind.experiment() + "_" + split + ".*\\.tfrecords?" + CompressedRecords.SUFFIX;
+    return Files.isDirectory(folder) ? RecordFiles.in(folder, Pattern.compile(name)) : List.of();
   }
 }

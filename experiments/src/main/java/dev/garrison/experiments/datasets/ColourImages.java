@@ -35,9 +35,7 @@ final class ColourImages implements Dataset {
       ImmutableList<ImageBlock> blocks,
       ImagePreparation preparation,
       boolean augmented) {
-    this.shape =
-        new DataShape(
-            ImmutableList.of(ImageBlock.SIDE, ImageBlock.SIDE, ImageBlock.CHANNELS), classes);
+    this.shape = new DataShape(preparation.inputs().shape(), classes);
     this.blocks = blocks;
     this.ends = new int[blocks.size()];
     int size = 0;
@@ -87,9 +85,8 @@ final class ColourImages implements Dataset {
       SplittableRandom draws = plan.seed(number).random();
       for (int slot = 0; slot < indices.length; slot++) {
         int index = indices[slot];
-        ImageBlock block = block(index);
         preparation.augmented(
-            block.pixels(), offset(index), batch.inputs(), slot * ImageBlock.BYTES, draws);
+            block(index).pixels(), offset(index), batch.inputs(), slot * ImageBlock.BYTES, draws);
         batch.targets()[slot] = target(index);
       }
     }

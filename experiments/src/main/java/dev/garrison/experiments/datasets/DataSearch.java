@@ -1,8 +1,14 @@
 package dev.garrison.experiments.datasets;
 
+import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.net.Downloads;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
@@ -41,12 +47,7 @@ final class DataSearch {
     return new DataSearch(files, user, false);
   }
 
-  /** The data set's own folder in the cache; need not exist. */
-  Path cache() {
-    return cache;
-  }
-
-  /** Whether a folder is {@link #cache}: what it lacks may be downloaded. */
+  /** Whether a folder is the data set's own in the cache: what it lacks may be downloaded. */
   boolean isCache(Path folder) {
     return folder.toAbsolutePath().equals(cache.toAbsolutePath());
   }
@@ -112,7 +113,7 @@ final class DataSearch {
       throw refusal(Optional.empty(), wrong, FolderListing.of(wrong))
           .withRemedy("put them there, or unset the variable to have them downloaded");
     }
-    LOG.warn(
+    LOG.info(
         "{}: ${}: {}: {}, but no folder {} and none of the files; they are taken from {}",
         files.experiment(),
         UserFolders.VARIABLE,
@@ -123,11 +124,39 @@ final class DataSearch {
   }
 
   /**
-   * What to say if a file can neither be found nor downloaded.
+   * Downloads the files that the cache lacks.
    *
-   * @param name of the file
+   * @throws UserException if one is nowhere to be had
    */
-  UserException unobtainable(String name, String reasons, Throwable cause) {
+  void download(List<RemoteFile> published) {
+    published.stream()
+        .filter(file -> !Files.exists(cache.resolve(file.name())))
+        .forEach(this::fetch);
+  }
+
+  private void fetch(RemoteFile file) {
+    Downloads.announce();
+    try {
+      Files.createDirectories(cache);
+    } catch (IOException e) {
+      throw unobtainable(file.name(), "cannot create " + cache + ": " + Reason.of(e), e);
+    }
+    Download download = new Download(Download.PATIENCE);
+    List<String> reasons = new ArrayList<>();
+    IOException last = null;
+    for (URI folder : file.folders()) {
+      try {
+        download.fetch(folder.resolve(file.name()), cache.resolve(file.name()), file.checksum());
+        return;
+      } catch (IOException e) {
+        reasons.add(folder + ": " + Reason.of(e));
+        last = e;
+      }
+    }
+    throw unobtainable(file.name(), String.join("; ", reasons), last);
+  }
+
+  private UserException unobtainable(String name, String reasons, Throwable cause) {
     String orDataDir = hasDataDir ? ", or name their folder with data-dir:PATH" : "";
     return new UserException(
             "%s: cannot download %s (%s)".formatted(files.experiment(), name, reasons), cause)

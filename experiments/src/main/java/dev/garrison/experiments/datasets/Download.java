@@ -31,6 +31,8 @@ import org.apache.logging.log4j.Logger;
  * breaks, another one brings the rest, if the server can. Any thread.
  */
 final class Download {
+  static final Duration PATIENCE = Duration.ofSeconds(20);
+
   private static final Logger logger = LogManager.getLogger(Download.class);
 
   private final HttpClient client;

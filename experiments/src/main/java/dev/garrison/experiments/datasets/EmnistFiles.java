@@ -4,7 +4,6 @@ import com.google.common.annotations.VisibleForTesting;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.Dataset;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.FileSystem;
@@ -55,8 +54,6 @@ public final class EmnistFiles {
             new WantedFiles(
                 "emnist",
                 ARCHIVE + ", or " + String.join(", ", split.files()) + " (plain or .gz)",
-                ImmutableList.of("emnist", ""),
-                ImmutableList.of(),
                 this::found),
             user);
     this.publishers = publishers;
@@ -82,7 +79,7 @@ public final class EmnistFiles {
         throw search.refusal(dataDir, place, "has no " + String.join(", ", missing));
       }
       archive = folder.resolve(ARCHIVE);
-      new CacheFiller(search).fill(List.of(new RemoteFile(ARCHIVE, publishers, CHECKSUM)));
+      search.download(List.of(new RemoteFile(ARCHIVE, publishers, CHECKSUM)));
     }
     return readArchive(archive);
   }
@@ -131,10 +128,6 @@ public final class EmnistFiles {
   private Split read(Path folder) {
     List<Path> files =
         split.files().stream().map(name -> file(folder, name).orElseThrow()).toList();
-    ImmutableList<Dataset> both =
-        AllFiles.map(
-            List.of(files.subList(0, 2), files.subList(2, 4)),
-            pair -> MnistReader.read(pair.get(0), pair.get(1), split.images()));
-    return new Split(both.get(0), both.get(1), Optional.of(folder));
+    return MnistReader.read(folder, files, split.images());
   }
 }

@@ -7,6 +7,7 @@ import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
+import dev.garrison.experiments.SeededPlan;
 import dev.garrison.experiments.images.FolderOptions;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
@@ -18,27 +19,15 @@ import java.util.OptionalLong;
 
 /**
  * Images that are decoded and prepared when they are wanted, batch by batch. Immutable, any thread.
+ *
+ * @param shape of examples: square, of three colours
+ * @param augmented whether streams crop and mirror at random
+ * @param resize how images get their size without augmentation
  */
-final class EncodedImageDataset implements Dataset {
+record EncodedImageDataset(
+    DataShape shape, EncodedImages images, boolean augmented, ImageInputs.Resize resize)
+    implements Dataset {
   private static final int CHANNELS = 3;
-
-  private final DataShape shape;
-  private final EncodedImages images;
-  private final boolean augmented;
-  private final ImageInputs.Resize resize;
-
-  /**
-   * @param shape of examples: square, of three colours
-   * @param augmented whether streams crop and mirror at random
-   * @param resize how images get their size without augmentation
-   */
-  EncodedImageDataset(
-      DataShape shape, EncodedImages images, boolean augmented, ImageInputs.Resize resize) {
-    this.resize = resize;
-    this.shape = shape;
-    this.images = images;
-    this.augmented = augmented;
-  }
 
   /**
    * Training images, augmented, and test images, which are not.
@@ -64,11 +53,6 @@ final class EncodedImageDataset implements Dataset {
 
   static DataShape shapeOf(int side, int classes) {
     return new DataShape(ImmutableList.of(side, side, CHANNELS), classes);
-  }
-
-  @Override
-  public DataShape shape() {
-    return shape;
   }
 
   @Override
@@ -104,7 +88,7 @@ final class EncodedImageDataset implements Dataset {
   @Override
   public void read(int index, Batch batch, int slot) {
     Batch alone = new Batch(shape, 1);
-    try (BatchStream stream = open(new SingleBatch(position -> index), false)) {
+    try (BatchStream stream = open(SeededPlan.single(position -> index), false)) {
       stream.read(0, alone);
     }
     System.arraycopy(alone.inputs(), 0, batch.inputs(), slot * shape.features(), shape.features());

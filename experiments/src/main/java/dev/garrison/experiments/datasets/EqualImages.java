@@ -7,6 +7,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
+import dev.garrison.experiments.SeededPlan;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -40,7 +41,7 @@ final class EqualImages {
   int[] groups(ImagePlaces images) {
     int[] groups = IntStream.range(seen, seen + images.size()).toArray();
     seen += groups.length;
-    BatchPlan plan = new SingleBatch(slot -> batchStart + slot);
+    BatchPlan plan = SeededPlan.single(slot -> batchStart + slot);
     try (BatchStream stream =
         ImageCache.SHARED.stream(images, plan, framing, shape.input().get(0))) {
       for (int from = 0; from < groups.length; from += BATCH_SIZE) {

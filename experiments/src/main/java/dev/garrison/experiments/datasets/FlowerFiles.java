@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Reason;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
-import dev.garrison.core.UserPath;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.net.Downloads;
 import dev.garrison.data.statistics.Draws;
@@ -14,7 +13,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +26,6 @@ import java.util.stream.Stream;
  * if there is one, else in the user's cache folder, which is filled by download. Any thread.
  */
 public final class FlowerFiles {
-  private static final String DATA_DIR_VARIABLE = "GARRISON_DATA_DIR";
 
   // The address and the hash agree with tensorflow_datasets/url_checksums/tf_flowers.txt of
   // github.com/tensorflow/datasets.
@@ -37,7 +34,6 @@ public final class FlowerFiles {
   private static final String SHA256 =
       "4c54ace7911aaffe13a365c34f650e71dd5bf1be0a58b464e5a7183e3e595d9c";
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final String PHOTOS = "flower_photos";
   private static final String ARCHIVE = PHOTOS + ".tgz";
   private static final String NEEDS =
@@ -57,11 +53,10 @@ public final class FlowerFiles {
 
   @VisibleForTesting
   FlowerFiles(Map<String, String> environment, Path cacheRoot, URI source, String sha256) {
-    String variable = environment.getOrDefault(DATA_DIR_VARIABLE, "");
     this.common =
-        Optional.of(variable)
-            .filter(text -> !text.isEmpty())
-            .map(text -> UserPath.parse(text).resolve("flowers"))
+        UserFolders.of(environment, cacheRoot)
+            .common()
+            .map(all -> all.resolve("flowers"))
             .filter(Files::isDirectory);
     this.cache = cacheRoot.resolve("flowers");
     this.source = source;
@@ -80,20 +75,15 @@ public final class FlowerFiles {
     if (SlimFiles.areIn(folder)) {
       return SlimFiles.load("flowers", folder, side, Optional.of("validation"), true);
     }
-    Path photos =
-        photos(folder)
-            .orElseGet(
-                () -> {
-                  if (!Files.exists(folder.resolve(ARCHIVE))) {
-                    if (!folder.equals(cache)) {
-                      throw new UserException(
-                          "flowers: %s: %s; %s".formatted(folder, NEEDS, FolderListing.of(folder)));
-                    }
-                    download();
-                  }
-                  return unpacked(folder);
-                });
-    return divided(photos, side);
+    Optional<Path> photos = photos(folder);
+    if (photos.isEmpty() && !Files.exists(folder.resolve(ARCHIVE))) {
+      if (!folder.equals(cache)) {
+        throw new UserException(
+            "flowers: %s: %s; %s".formatted(folder, NEEDS, FolderListing.of(folder)));
+      }
+      download();
+    }
+    return divided(photos.orElseGet(() -> unpacked(folder)), side);
   }
 
   /** The folder with a folder for each class. */
@@ -108,7 +98,8 @@ public final class FlowerFiles {
     Downloads.announce();
     try {
       Files.createDirectories(cache);
-      new Download(PATIENCE).fetch(source, cache.resolve(ARCHIVE), Checksum.ofFile(sha256));
+      new Download(Download.PATIENCE)
+          .fetch(source, cache.resolve(ARCHIVE), Checksum.ofFile(sha256));
     } catch (IOException e) {
       throw new UserException("flowers: cannot download %s: %s".formatted(source, Reason.of(e)), e)
           .withRemedy(

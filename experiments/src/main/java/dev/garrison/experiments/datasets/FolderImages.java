@@ -3,7 +3,6 @@ package dev.garrison.experiments.datasets;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.Lists;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
@@ -20,13 +19,12 @@ import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
@@ -40,11 +38,10 @@ final class FolderImages implements EncodedImages {
   private static final int ALWAYS_LOOKED_AT = 1000;
   private static final int SAMPLED_FOR_TAGS = 100;
 
+  private record Image(Path folder, String name, int label) {}
+
   private final ImmutableList<String> classes;
-  private final ImmutableList<Path> folders;
-  private final int[] folder;
-  private final String[] names;
-  private final int[] labels;
+  private final List<Image> images;
   private final boolean displayed;
 
   /** Each image's group of {@link EqualImages}; empty if none are known to be equal. */
@@ -54,21 +51,12 @@ final class FolderImages implements EncodedImages {
   private final ImageTags[] tags;
 
   private FolderImages(
-      ImmutableList<String> classes,
-      ImmutableList<Path> folders,
-      int[] folder,
-      String[] names,
-      int[] labels,
-      boolean displayed,
-      int[] groups) {
-    this.groups = groups;
-    this.displayed = displayed;
-    tags = new ImageTags[displayed ? names.length : 0];
+      ImmutableList<String> classes, List<Image> images, boolean displayed, int[] groups) {
     this.classes = classes;
-    this.folders = folders;
-    this.folder = folder;
-    this.names = names;
-    this.labels = labels;
+    this.images = images;
+    this.displayed = displayed;
+    this.groups = groups;
+    tags = new ImageTags[displayed ? images.size() : 0];
   }
 
   /**
@@ -99,27 +87,18 @@ final class FolderImages implements EncodedImages {
     ImmutableList<Path> folders =
         folders(root).stream().map(root::resolve).collect(ImmutableList.toImmutableList());
     List<ImageListing> listings = AllFiles.map(folders, listing::apply);
-    List<List<String>> perFolder = Lists.transform(listings, ImageListing::images);
     warnOfSkipped(root, folders, listings, displayed);
-    int size = perFolder.stream().mapToInt(List::size).reduce(0, Math::addExact);
-    int[] folder = new int[size];
-    String[] names = new String[size];
-    int[] labels = new int[size];
-    int from = 0;
+    List<Image> all = new ArrayList<>();
     for (int k = 0; k < folders.size(); k++) {
       Integer label = numbers.get(folders.get(k).getFileName().toString());
       if (label == null) {
         throw new UserException(folders.get(k) + ": a class of which there are no training images");
       }
-      int to = from + perFolder.get(k).size();
-      Arrays.fill(folder, from, to, k);
-      Arrays.fill(labels, from, to, label);
-      for (String name : perFolder.get(k)) {
-        names[from++] = name;
+      for (String name : listings.get(k).images()) {
+        all.add(new Image(folders.get(k), name, label));
       }
     }
-    FolderImages images =
-        new FolderImages(classes, folders, folder, names, labels, displayed, new int[0]);
+    FolderImages images = new FolderImages(classes, all, displayed, new int[0]);
     if (!displayed) {
       images.warnOfTags();
     }
@@ -140,12 +119,15 @@ final class FolderImages implements EncodedImages {
     if (all.size() == 0) {
       throw noImages(root);
     }
-    IntStream.range(0, all.size())
-        .filter(i -> all.labels[i] >= classes.size())
-        .forEach(unknown::set);
-    unknown.stream().forEach(i -> all.labels[i] = 0);
-    return new FolderImages(
-        classes, all.folders, all.folder, all.names, all.labels, displayed, all.groups);
+    List<Image> images = new ArrayList<>();
+    for (Image image : all.images) {
+      boolean known = image.label < classes.size();
+      if (!known) {
+        unknown.set(images.size());
+      }
+      images.add(known ? image : new Image(image.folder, image.name, 0));
+    }
+    return new FolderImages(classes, images, displayed, all.groups);
   }
 
   private Stream<String> sample() {
@@ -172,10 +154,7 @@ final class FolderImages implements EncodedImages {
   FolderImages only(int[] indices) {
     return new FolderImages(
         classes,
-        folders,
-        IntStream.of(indices).map(i -> folder[i]).toArray(),
-        IntStream.of(indices).mapToObj(i -> names[i]).toArray(String[]::new),
-        IntStream.of(indices).map(i -> labels[i]).toArray(),
+        IntStream.of(indices).mapToObj(images::get).toList(),
         displayed,
         groups.length == 0 ? groups : IntStream.of(indices).map(i -> groups[i]).toArray());
   }
@@ -184,7 +163,7 @@ final class FolderImages implements EncodedImages {
   FolderImages inGroups(int[] found) {
     return IntStream.of(found).distinct().count() == size()
         ? this
-        : new FolderImages(classes, folders, folder, names, labels, displayed, found);
+        : new FolderImages(classes, images, displayed, found);
   }
 
   @Override
@@ -198,7 +177,11 @@ final class FolderImages implements EncodedImages {
    * @throws UserException if it cannot be read
    */
   static ImmutableList<String> folders(Path root) {
-    return names(root, Files::isDirectory);
+    return UncheckedIo.read(root, () -> MoreFiles.listFiles(root)).stream()
+        .filter(file -> !ImageListing.isHidden(file) && Files.isDirectory(file))
+        .map(file -> file.getFileName().toString())
+        .sorted()
+        .collect(ImmutableList.toImmutableList());
   }
 
   /**
@@ -210,8 +193,8 @@ final class FolderImages implements EncodedImages {
     int[] first = IntStream.range(0, size()).filter(i -> firstEqual(i) == i).toArray();
     HeldOut distinct =
         HeldOut.perClass(
-            IntStream.of(first).map(i -> labels[i]).toArray(),
-            IntStream.of(first).mapToLong(i -> seed.derive(names[i]).value()).toArray(),
+            IntStream.of(first).map(this::label).toArray(),
+            IntStream.of(first).mapToLong(i -> seed.derive(images.get(i).name).value()).toArray(),
             share.value());
     BitSet held = new BitSet();
     IntStream.of(distinct.held()).forEach(k -> held.set(first[k]));
@@ -259,23 +242,14 @@ final class FolderImages implements EncodedImages {
     }
   }
 
-  private static ImmutableList<String> names(Path folder, Predicate<Path> wanted) {
-    return UncheckedIo.read(folder, () -> MoreFiles.listFiles(folder)).stream()
-        .filter(file -> !ImageListing.isHidden(file))
-        .filter(wanted)
-        .map(file -> file.getFileName().toString())
-        .sorted()
-        .collect(ImmutableList.toImmutableList());
-  }
-
   @Override
   public int size() {
-    return names.length;
+    return images.size();
   }
 
   @Override
   public String file(int index) {
-    return folders.get(folder[index]).resolve(names[index]).toString();
+    return images.get(index).folder.resolve(images.get(index).name).toString();
   }
 
   @Override
@@ -300,7 +274,7 @@ final class FolderImages implements EncodedImages {
 
   @Override
   public int label(int index) {
-    return labels[index];
+    return images.get(index).label;
   }
 
   /** Looks at the first bytes of files, of as many as there is time for. */
@@ -328,9 +302,9 @@ final class FolderImages implements EncodedImages {
     Hasher hasher = Hashing.murmur3_128().newHasher();
     for (int i = 0; i < sizes.length; i++) {
       hasher
-          .putUnencodedChars(folders.get(folder[i]).getFileName().toString())
+          .putUnencodedChars(images.get(i).folder.getFileName().toString())
           .putChar('/')
-          .putUnencodedChars(names[i])
+          .putUnencodedChars(images.get(i).name)
           .putChar('/')
           .putLong(sizes[i]);
     }

@@ -18,19 +18,15 @@ import java.util.zip.ZipException;
  * Unsigned bytes in the IDX format of the original MNIST distribution: a magic number, the
  * dimensions (all big-endian 32-bit integers), then the values. Gzip is unpacked while it is read.
  * Not changed once read.
+ *
+ * @param dimensions at least one, all positive
+ * @param values row-major, as many as the product of the dimensions; not copied
  */
-final class IdxFile {
+@SuppressWarnings("ArrayRecordComponent")
+record IdxFile(ImmutableIntArray dimensions, byte[] values) {
   private static final int UNSIGNED_BYTES = 0x0800;
   // The best that deflate can do: a file of b bytes never holds more than 1032 b.
   private static final long DEFLATE_LIMIT = 1032;
-
-  private final ImmutableIntArray dimensions;
-  private final byte[] values;
-
-  private IdxFile(int[] dimensions, byte[] values) {
-    this.dimensions = ImmutableIntArray.copyOf(dimensions);
-    this.values = values;
-  }
 
   /**
    * Reads a whole file.
@@ -43,7 +39,7 @@ final class IdxFile {
   static IdxFile read(Path file, int rank) {
     try (DataInputStream in = new DataInputStream(UserBytes.open(file))) {
       int[] dimensions = header(file, rank, in);
-      return new IdxFile(dimensions, values(file, dimensions, in));
+      return new IdxFile(ImmutableIntArray.copyOf(dimensions), values(file, dimensions, in));
     } catch (EOFException e) {
       throw new UserException(file + ": truncated: it ends within its header", e);
     } catch (ZipException e) {
@@ -53,19 +49,9 @@ final class IdxFile {
     }
   }
 
-  /** At least one, all positive. */
-  ImmutableIntArray dimensions() {
-    return dimensions;
-  }
-
   /** Number of examples: the first dimension. */
   int count() {
     return dimensions.get(0);
-  }
-
-  /** The values themselves, row-major, as many as the product of the dimensions. */
-  byte[] values() {
-    return values;
   }
 
   private static int[] header(Path file, int rank, DataInputStream in) throws IOException {

@@ -9,7 +9,6 @@ import org.tensorflow.ndarray.NdArrays;
 import org.tensorflow.ndarray.Shape;
 import org.tensorflow.op.Ops;
 import org.tensorflow.op.core.Placeholder;
-import org.tensorflow.proto.ConfigProto;
 import org.tensorflow.types.TString;
 import org.tensorflow.types.TUint8;
 
@@ -25,14 +24,7 @@ final class ImageDecoder implements AutoCloseable {
     example = tf.placeholder(TString.class, Placeholder.shape(Shape.scalar()));
     ImageOps ops = new ImageOps(tf);
     decoded = ops.decoded(ops.encodedIn(example));
-    // One thread for each operation, as in ReplicaOptions, if this is the process's first session.
-    session =
-        new Session(
-            graph,
-            ConfigProto.newBuilder()
-                .setIntraOpParallelismThreads(1)
-                .putDeviceCount("GPU", 0)
-                .build());
+    session = new Session(graph, ImagePipeline.CONFIG);
   }
 
   /**

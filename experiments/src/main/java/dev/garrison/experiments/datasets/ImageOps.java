@@ -27,7 +27,7 @@ import org.tensorflow.types.family.TType;
  * Images are scaled with a triangle filter that widens as the image shrinks (bilinear,
  * antialiased), and stay real numbers from there on.
  */
-final class ImageOps {
+record ImageOps(Ops tf) {
   private static final String ENCODED = "image/encoded";
   private static final long RECORD_BUFFER = 1 << 18;
   private static final float WIDEST = 4f / 3;
@@ -39,12 +39,6 @@ final class ImageOps {
   static final ImmutableList<Scaling> SCALING =
       ImmutableList.of(
           new Scaling(0.485, 0.229), new Scaling(0.456, 0.224), new Scaling(0.406, 0.225));
-
-  private final Ops tf;
-
-  ImageOps(Ops tf) {
-    this.tf = tf;
-  }
 
   /** The bytes of an image that is a whole file. */
   Operand<TString> encodedFile(Operand<TString> file) {

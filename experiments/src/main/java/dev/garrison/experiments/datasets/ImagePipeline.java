@@ -42,14 +42,12 @@ import org.tensorflow.types.family.TType;
  * and one batch ahead of the one that was asked for. One thread at a time.
  */
 final class ImagePipeline implements AutoCloseable {
-  /** Which images, and how they are prepared. */
-  enum Kind {
-    /** Images that are files. */
-    FILES,
-
-    /** Images in TFRecords. */
-    RECORDS
-  }
+  /**
+   * One operation thread, as in {@code ReplicaOptions}, if this is the first session of the
+   * process. Whole operations run on the process's pool: the caller is not there to run them.
+   */
+  static final ConfigProto CONFIG =
+      ConfigProto.newBuilder().setIntraOpParallelismThreads(1).putDeviceCount("GPU", 0).build();
 
   /** How much of the images' tags is applied. Each costs more time than the one before. */
   enum Display {
@@ -63,10 +61,10 @@ final class ImagePipeline implements AutoCloseable {
     }
   }
 
-  private final Kind kind;
+  private final boolean wholeFiles;
+  private final boolean augmented;
   private final Display display;
   private final Framing framing;
-  private final boolean augmented;
   private final int side;
   private final Graph graph = Graphs.empty();
   private final ConcreteFunction prepare;
@@ -84,15 +82,15 @@ final class ImagePipeline implements AutoCloseable {
    *
    * @param side height and width of examples
    */
-  ImagePipeline(Kind kind, Display display, Framing framing, int side) {
+  ImagePipeline(ImagePlaces images, Display display, Framing framing, int side) {
     this.display = display;
-    this.kind = kind;
+    wholeFiles = images.offset(0) == ImagePlaces.WHOLE_FILE;
     this.framing = framing;
     augmented = framing == Framing.RANDOM;
     this.side = side;
     prepare = ConcreteFunction.create(this::prepare);
     Ops tf = Ops.create(graph);
-    batchSize = tf.placeholder(TInt64.class, Placeholder.shape(Shape.of()));
+    batchSize = scalar(tf, TInt64.class);
     Operand<? extends TType> prepared = prepared(tf, slices(tf));
     List<Class<? extends TType>> types = List.of(TFloat32.class);
     List<Shape> shapes = List.of(Shape.of(Shape.UNKNOWN_SIZE, side, side, 3));
@@ -104,37 +102,31 @@ final class ImagePipeline implements AutoCloseable {
     start = MakeIterator.create(tf.scope(), ahead, iterator);
     batches = IteratorGetNext.create(tf.scope(), iterator, types, shapes).components().get(0);
 
-    oneFile = tf.placeholder(TString.class, Placeholder.shape(Shape.of()));
-    oneOffset = tf.placeholder(TInt64.class, Placeholder.shape(Shape.of()));
+    oneFile = scalar(tf, TString.class);
+    oneOffset = scalar(tf, TInt64.class);
     oneDecoded = decoded(tf, oneFile, oneOffset);
-    session =
-        new Session(
-            graph,
-            // One operation thread, as in ReplicaOptions, if this is the first session of the
-            // process.
-            // Whole operations run on the process's pool: the caller is not there to run them.
-            ConfigProto.newBuilder()
-                .setIntraOpParallelismThreads(1)
-                .putDeviceCount("GPU", 0)
-                .build());
+    session = new Session(graph, CONFIG);
+  }
+
+  private static <T extends TType> Placeholder<T> scalar(Ops tf, Class<T> type) {
+    return tf.placeholder(type, Placeholder.shape(Shape.scalar()));
   }
 
   private Operand<TUint8> decoded(Ops tf, Operand<TString> file, Operand<TInt64> offset) {
     ImageOps ops = new ImageOps(tf);
-    return ops.decoded(
-        kind == Kind.FILES ? ops.encodedFile(file) : ops.encodedRecord(file, offset));
+    return ops.decoded(wholeFiles ? ops.encodedFile(file) : ops.encodedRecord(file, offset));
   }
 
   /** From one image's file to the example. */
   private Signature prepare(Ops tf) {
-    Placeholder<TString> file = tf.placeholder(TString.class, Placeholder.shape(Shape.of()));
-    Placeholder<TInt64> offset = tf.placeholder(TInt64.class, Placeholder.shape(Shape.of()));
+    Placeholder<TString> file = scalar(tf, TString.class);
+    Placeholder<TInt64> offset = scalar(tf, TInt64.class);
     Operand<TUint8> image = decoded(tf, file, offset);
     ImageOps ops = new ImageOps(tf);
     Signature.Builder signature = Signature.builder().input("file", file).input("offset", offset);
     if (display != Display.STORED) {
-      Placeholder<TInt32> orientation = tf.placeholder(TInt32.class, Placeholder.shape(Shape.of()));
-      Placeholder<TBool> transparent = tf.placeholder(TBool.class, Placeholder.shape(Shape.of()));
+      Placeholder<TInt32> orientation = scalar(tf, TInt32.class);
+      Placeholder<TBool> transparent = scalar(tf, TBool.class);
       signature.input("orientation", orientation).input("transparent", transparent);
       DisplayOps shown = new DisplayOps(tf);
       image =
@@ -152,7 +144,7 @@ final class ImagePipeline implements AutoCloseable {
     Placeholder<TFloat32> tries =
         tf.placeholder(
             TFloat32.class, Placeholder.shape(Shape.of(CropDraws.TRIES, CropDraws.NUMBERS)));
-    Placeholder<TBool> mirrored = tf.placeholder(TBool.class, Placeholder.shape(Shape.of()));
+    Placeholder<TBool> mirrored = scalar(tf, TBool.class);
     return signature
         .input("tries", tries)
         .input("mirrored", mirrored)

@@ -68,12 +68,6 @@ final class ImageStream implements BatchStream {
     next = number + 1;
   }
 
-  private static ImagePipeline.Kind kind(ImagePlaces images) {
-    return images.offset(0) == ImagePlaces.WHOLE_FILE
-        ? ImagePipeline.Kind.FILES
-        : ImagePipeline.Kind.RECORDS;
-  }
-
   private void start(long number, int size, int side) {
     int batches = Ints.saturatedCast(Math.min(AHEAD, plan.count() - number));
     indices = new int[size];
@@ -98,7 +92,7 @@ final class ImageStream implements BatchStream {
     if (pipeline == null || needed != display) {
       close();
       display = needed;
-      pipeline = new ImagePipeline(kind(images), display, framing, side);
+      pipeline = new ImagePipeline(images, display, framing, side);
     }
     pipeline.start(files, offsets, tags, draws, size);
     end = number + batches;
@@ -138,7 +132,7 @@ final class ImageStream implements BatchStream {
     AtomicInteger done = new AtomicInteger();
     AtomicLong said = new AtomicLong(System.nanoTime());
     try (ImagePipeline pipeline =
-        new ImagePipeline(kind(images), ImagePipeline.Display.STORED, Framing.CENTER, side)) {
+        new ImagePipeline(images, ImagePipeline.Display.STORED, Framing.CENTER, side)) {
       return IntStream.range(0, images.size())
           .parallel()
           .peek(

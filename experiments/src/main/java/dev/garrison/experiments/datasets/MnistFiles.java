@@ -4,11 +4,11 @@ import com.google.common.annotations.VisibleForTesting;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.UncheckedIo;
-import dev.garrison.experiments.Dataset;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The MNIST handwritten digits, or Fashion-MNIST, from their original IDX files, plain or .gz. They
@@ -53,14 +53,11 @@ public final class MnistFiles {
    */
   public Split load(Optional<Path> dataDir) {
     Path folder = folder(dataDir);
-    ImmutableList<Dataset> both =
-        AllFiles.map(
-            List.of(
-                List.of(MnistFile.TRAIN_IMAGES, MnistFile.TRAIN_LABELS),
-                List.of(MnistFile.TEST_IMAGES, MnistFile.TEST_LABELS)),
-            pair -> read(folder, pair.get(0), pair.get(1)));
+    List<Path> files =
+        Stream.of(MnistFile.values()).map(file -> file.in(folder).orElseThrow()).toList();
+    Split split = MnistReader.read(folder, files, IdxImages.MNIST);
     refuseOthers(folder);
-    return new Split(both.get(0), both.get(1), Optional.of(folder));
+    return split;
   }
 
   /**
@@ -76,7 +73,7 @@ public final class MnistFiles {
     Path folder = search.folder(dataDir);
     List<MnistFile> missing = MnistFile.missingIn(folder);
     if (search.isCache(folder)) {
-      new CacheFiller(search).fill(missing.stream().map(this::published).toList());
+      search.download(missing.stream().map(this::published).toList());
     } else if (!missing.isEmpty()) {
       throw search.refusal(dataDir, folder, "has no " + MnistFile.names(missing));
     }
@@ -87,17 +84,12 @@ public final class MnistFiles {
     return new RemoteFile(file.fileName() + ".gz", mirrors, kind.checksum(file));
   }
 
-  private static Dataset read(Path folder, MnistFile images, MnistFile labels) {
-    return MnistReader.read(
-        images.in(folder).orElseThrow(), labels.in(folder).orElseThrow(), IdxImages.MNIST);
-  }
-
   /** Tells by their labels that files are those of another data set with the same names. */
   private void refuseOthers(Path folder) {
     for (MnistFile labels : List.of(MnistFile.TRAIN_LABELS, MnistFile.TEST_LABELS)) {
       Path file = labels.in(folder).orElseThrow();
       Optional<MnistKind> other = MnistKind.of(labels, sha256(file));
-      if (other.isPresent() && other.get() != kind) {
+      if (other.isPresent() && !other.get().equals(kind)) {
         throw new UserException(
                 "%s: %s: is a file of %s"
                     .formatted(kind.experiment(), file, other.get().experiment()))

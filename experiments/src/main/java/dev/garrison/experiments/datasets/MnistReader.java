@@ -1,11 +1,13 @@
 package dev.garrison.experiments.datasets;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /** Puts a file of 28×28 images and a file of their labels together. */
 final class MnistReader {
@@ -14,14 +16,17 @@ final class MnistReader {
   private MnistReader() {}
 
   /**
-   * Reads both.
+   * Reads training images, their labels, test images and their labels, several at a time.
    *
    * @param kind how they are kept
    * @throws UserException if one is not sound or they do not belong together
    */
-  static Dataset read(Path imagesPath, Path labelsPath, IdxImages kind) {
-    return RECENT.get(
-        List.of(imagesPath, labelsPath), kind, () -> decode(imagesPath, labelsPath, kind));
+  static Split read(Path folder, List<Path> files, IdxImages kind) {
+    ImmutableList<Dataset> both =
+        AllFiles.map(
+            Lists.partition(files, 2),
+            pair -> RECENT.get(pair, kind, () -> decode(pair.get(0), pair.get(1), kind)));
+    return new Split(both.get(0), both.get(1), Optional.of(folder));
   }
 
   private static Dataset decode(Path imagesPath, Path labelsPath, IdxImages kind) {

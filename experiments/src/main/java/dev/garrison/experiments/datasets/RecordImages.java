@@ -4,14 +4,12 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
-import com.google.common.primitives.Ints;
-import com.google.common.primitives.Longs;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.datasets.StreamedRecords.Place;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
 
@@ -19,30 +17,9 @@ import java.util.OptionalLong;
  * Images in TFRecord files, as examples with the features {@code image/encoded} and {@code
  * image/class/label}. Where records are and their labels are kept. Immutable.
  */
-final class RecordImages implements EncodedImages {
+record RecordImages(ImmutableList<Path> files, List<Place> places, ImmutableList<String> classNames)
+    implements EncodedImages {
   private static final String LABEL = "image/class/label";
-
-  private final ImmutableList<Path> files;
-  private final int[] file;
-  private final long[] offsets;
-  private final int[] labels;
-  private final ImmutableList<String> classNames;
-
-  private RecordImages(
-      ImmutableList<Path> files,
-      int[] file,
-      long[] offsets,
-      int[] labels,
-      ImmutableList<String> classNames) {
-    this.files = files;
-    this.file = file;
-    this.offsets = offsets;
-    this.labels = labels;
-    this.classNames = classNames;
-  }
-
-  /** The records of one file. */
-  private record Shard(List<Long> offsets, List<Integer> labels) {}
 
   /**
    * Goes through all records, several files at a time.
@@ -57,34 +34,21 @@ final class RecordImages implements EncodedImages {
     Path cache = UserFolders.ofThisMachine().cache();
     ImmutableList<Path> files =
         AllFiles.map(given, path -> CompressedRecords.seekable(path, cache));
-    List<Shard> shards = AllFiles.map(files, path -> shard(path, firstLabel));
-    int size = shards.stream().mapToInt(shard -> shard.labels().size()).reduce(0, Math::addExact);
-    if (size == 0) {
+    List<Place> places =
+        AllFiles.map(files, path -> places(path, firstLabel)).stream()
+            .flatMap(List::stream)
+            .toList();
+    if (places.isEmpty()) {
       throw new UserException(given.get(0) + ": no images in this file and those like it");
     }
-    int[] file = new int[size];
-    long[] offsets = new long[size];
-    int[] labels = new int[size];
-    int at = 0;
-    for (int s = 0; s < shards.size(); s++) {
-      int[] here = Ints.toArray(shards.get(s).labels());
-      System.arraycopy(here, 0, labels, at, here.length);
-      System.arraycopy(Longs.toArray(shards.get(s).offsets()), 0, offsets, at, here.length);
-      Arrays.fill(file, at, at + here.length, s);
-      at += here.length;
-    }
-    return new RecordImages(files, file, offsets, labels, classNames);
+    return new RecordImages(files, places, classNames);
   }
 
-  private static Shard shard(Path file, int firstLabel) {
-    Shard shard = new Shard(new ArrayList<>(), new ArrayList<>());
-    TfRecords.visit(
-        file,
-        (offset, length, data) -> {
-          shard.offsets().add(offset);
-          shard.labels().add(label(file, offset, length, data, firstLabel));
-        });
-    return shard;
+  private static List<Place> places(Path file, int firstLabel) {
+    List<Place> places = new ArrayList<>();
+    StreamedRecords.scan(
+        file, firstLabel, (offset, label) -> places.add(new Place(file, offset, label)));
+    return places;
   }
 
   static int label(Path file, long offset, long length, InputStream data, int firstLabel) {
@@ -113,22 +77,22 @@ final class RecordImages implements EncodedImages {
 
   @Override
   public int size() {
-    return labels.length;
+    return places.size();
   }
 
   @Override
   public String file(int index) {
-    return files.get(file[index]).toString();
+    return places.get(index).file().toString();
   }
 
   @Override
   public long offset(int index) {
-    return offsets[index];
+    return places.get(index).offset();
   }
 
   @Override
   public int label(int index) {
-    return labels[index];
+    return places.get(index).label();
   }
 
   /** None: all records were gone through when they were listed. */
@@ -137,21 +101,12 @@ final class RecordImages implements EncodedImages {
     return ImmutableList.of();
   }
 
-  @Override
-  public ImmutableList<String> classNames() {
-    return classNames;
-  }
-
   /** Of places of records and sizes of files: the same images may lie in files of other names. */
   @Override
   public HashCode contents() {
     Hasher hasher = Hashing.murmur3_128().newHasher();
-    for (long offset : offsets) {
-      hasher.putLong(offset);
-    }
-    for (Path path : files) {
-      hasher.putLong(path.toFile().length());
-    }
+    places.forEach(place -> hasher.putLong(place.offset()));
+    files.forEach(file -> hasher.putLong(file.toFile().length()));
     return hasher.hash();
   }
 }

@@ -15,19 +15,9 @@ import org.apache.logging.log4j.Logger;
  * Reads small images from a TFRecord file into memory: examples with the features {@code
  * image/encoded}, a JPEG or PNG image, and {@code image/class/label}, from 0 on.
  */
-final class RecordedBlock {
+record RecordedBlock(String experiment, Path file, int classes) {
   private static final Logger LOG = LogManager.getLogger();
   private static final String LABEL = "image/class/label";
-
-  private final String experiment;
-  private final Path file;
-  private final int classes;
-
-  private RecordedBlock(String experiment, Path file, int classes) {
-    this.experiment = experiment;
-    this.file = file;
-    this.classes = classes;
-  }
 
   /** An example on its way, and where it is in its file. */
   private record Found(long offset, byte[] record, byte label) {}

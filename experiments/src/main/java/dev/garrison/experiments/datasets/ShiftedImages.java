@@ -12,19 +12,11 @@ import java.util.stream.IntStream;
  * index arithmetic, nothing is copied but the result. Each channel has a table from bytes to
  * values.
  */
-final class ShiftedImages implements ImagePreparation {
+@SuppressWarnings("ArrayRecordComponent")
+record ShiftedImages(Border border, float[][] values, ImmutableList<Scaling> channels)
+    implements ImagePreparation {
   private static final int LEVELS = 256;
   private static final int BORDER = 4;
-
-  private final Border border;
-  private final float[][] values;
-  private final ImmutableList<Scaling> channels;
-
-  private ShiftedImages(Border border, float[][] values, ImmutableList<Scaling> channels) {
-    this.channels = channels;
-    this.border = border;
-    this.values = values;
-  }
 
   /**
    * With values of mean 0 and standard deviation 1 over a data set.

@@ -43,13 +43,11 @@ public final class SpambaseFile {
         new WantedFiles(
             "spambase",
             NAME,
-            ImmutableList.of("spambase", ""),
-            ImmutableList.of(),
             folder -> Optional.of(folder).filter(place -> Files.exists(place.resolve(NAME))));
     DataSearch search = DataSearch.withoutDataDir(wanted, user);
     Path file = search.folder(Optional.empty()).resolve(NAME).toAbsolutePath();
     if (!Files.exists(file)) {
-      new CacheFiller(search).fill(List.of(published));
+      search.download(List.of(published));
     }
     try {
       published.checksum().check(file);

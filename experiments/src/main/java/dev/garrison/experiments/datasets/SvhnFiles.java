@@ -2,11 +2,13 @@ package dev.garrison.experiments.datasets;
 
 import com.google.common.annotations.VisibleForTesting;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableMap;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * House numbers cut into digits (SVHN), from the MATLAB files in which they are published. They are
@@ -14,8 +16,16 @@ import java.util.Optional;
  * $GARRISON_DATA_DIR}; else in the user's cache folder, which is filled by download. Any thread.
  */
 public final class SvhnFiles {
-  /** The folder of the files, as in the source that {@link SvhnPart} names. */
+  /** The folder of the files, as in the source of their hashes. */
   static final URI PUBLISHER = URI.create("http://ufldl.stanford.edu/housenumbers/");
+
+  // The hashes agree with tensorflow_datasets/url_checksums/svhn_cropped.txt of
+  // github.com/tensorflow/datasets.
+  private static final ImmutableMap<String, String> SHA256 =
+      ImmutableMap.of(
+          "train", "435e94d69a87fde4fd4d7f3dd208dfc32cb6ae8af2240d066de1df7508d083b8",
+          "test", "cdce80dfb2a2c4c6160906d0bd7c68ec5a99d7ca4831afa54f09182025b6a75b",
+          "extra", "a133a4beb38a00fcdda90c9489e0c04f900b660ce8a316a5e854838379a71eb3");
 
   private static final int DIGITS = 10;
 
@@ -26,9 +36,8 @@ public final class SvhnFiles {
           new double[] {0.4914, 0.4822, 0.4465},
           new double[] {0.2023, 0.1994, 0.2010});
 
-  private final ImmutableList<SvhnPart> parts;
+  private final ImmutableList<RemoteFile> parts;
   private final DataSearch search;
-  private final ImmutableList<URI> publishers;
 
   /**
    * @param extra whether the 531,131 easier images are for training too; they take 1.6 GB
@@ -40,20 +49,21 @@ public final class SvhnFiles {
   @VisibleForTesting
   SvhnFiles(boolean extra, UserFolders user, ImmutableList<URI> publishers) {
     this.parts =
-        extra
-            ? ImmutableList.of(SvhnPart.TRAIN, SvhnPart.TEST, SvhnPart.EXTRA)
-            : ImmutableList.of(SvhnPart.TRAIN, SvhnPart.TEST);
+        Stream.of("train", "test", "extra")
+            .limit(extra ? 3 : 2)
+            .map(
+                part ->
+                    new RemoteFile(
+                        part + "_32x32.mat", publishers, Checksum.ofFile(SHA256.get(part))))
+            .collect(ImmutableList.toImmutableList());
     this.search =
         new DataSearch(
             new WantedFiles(
                 "svhn",
                 names(parts),
-                ImmutableList.of("svhn", ""),
-                ImmutableList.of(),
                 folder ->
                     Optional.of(folder).filter(place -> missingIn(place).size() < parts.size())),
             user);
-    this.publishers = publishers;
   }
 
   /**
@@ -65,15 +75,15 @@ public final class SvhnFiles {
    */
   public Split load(Optional<Path> dataDir, ImageChoices choices) {
     Path folder = search.folder(dataDir);
-    List<SvhnPart> missing = missingIn(folder);
+    List<RemoteFile> missing = missingIn(folder);
     if (search.isCache(folder)) {
-      new CacheFiller(search).fill(missing.stream().map(this::published).toList());
+      search.download(missing);
     } else if (!missing.isEmpty()) {
       throw search.refusal(dataDir, folder, "has no " + names(missing));
     }
     ImmutableList<ImageBlock> blocks =
-        AllFiles.map(parts, part -> SvhnFile.read(folder.resolve(part.fileName())));
-    ImageBlock test = blocks.get(parts.indexOf(SvhnPart.TEST));
+        AllFiles.map(parts, part -> SvhnFile.read(folder.resolve(part.name())));
+    ImageBlock test = blocks.get(1);
     ImmutableList<ImageBlock> train =
         blocks.stream()
             .filter(block -> !block.equals(test))
@@ -83,53 +93,11 @@ public final class SvhnFiles {
         .from(folder);
   }
 
-  private List<SvhnPart> missingIn(Path folder) {
-    return parts.stream().filter(part -> !part.isIn(folder)).toList();
+  private List<RemoteFile> missingIn(Path folder) {
+    return parts.stream().filter(part -> !Files.exists(folder.resolve(part.name()))).toList();
   }
 
-  private RemoteFile published(SvhnPart part) {
-    return new RemoteFile(part.fileName(), publishers, part.checksum());
-  }
-
-  private static String names(List<SvhnPart> parts) {
-    return String.join(", ", parts.stream().map(SvhnPart::fileName).toList());
-  }
-
-  /** The files of SVHN's 32×32 images. */
-  private enum SvhnPart {
-    // The hashes agree with tensorflow_datasets/url_checksums/svhn_cropped.txt of
-    // github.com/tensorflow/datasets.
-
-    /** 73,257 images. */
-    TRAIN("train", "435e94d69a87fde4fd4d7f3dd208dfc32cb6ae8af2240d066de1df7508d083b8"),
-
-    /** 26,032 images. */
-    TEST("test", "cdce80dfb2a2c4c6160906d0bd7c68ec5a99d7ca4831afa54f09182025b6a75b"),
-
-    /** 531,131 easier images for training. */
-    EXTRA("extra", "a133a4beb38a00fcdda90c9489e0c04f900b660ce8a316a5e854838379a71eb3");
-
-    private final String fileName;
-    private final String sha256;
-
-    SvhnPart(String name, String sha256) {
-      this.fileName = name + "_32x32.mat";
-      this.sha256 = sha256;
-    }
-
-    /** Its name, as published. */
-    String fileName() {
-      return fileName;
-    }
-
-    /** Of the published file. */
-    Checksum checksum() {
-      return Checksum.ofFile(sha256);
-    }
-
-    /** Whether a folder has it. */
-    boolean isIn(Path folder) {
-      return Files.exists(folder.resolve(fileName));
-    }
+  private static String names(List<RemoteFile> parts) {
+    return String.join(", ", parts.stream().map(RemoteFile::name).toList());
   }
 }

@@ -6,6 +6,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.data.statistics.Draws;
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * Two regressions on made-up data: 10,000 samples of 20 features x ~ N(0, Σ), Σ_ij = 0.3^|i−j|, and
@@ -31,27 +32,14 @@ public final class SyntheticRegression {
 
   /** The linear regression: one real value per example. */
   public static Split linear(Seed seed) {
-    double[][] x = features(seed);
-    double[] truth = truth(seed);
     SplittableRandom random = seed.derive("noise").random();
-    float[] y = new float[SAMPLES];
-    for (int i = 0; i < SAMPLES; i++) {
-      y[i] = (float) (dot(x[i], truth) + NOISE * Draws.normal(random));
-    }
-    return split(x, y, 0);
+    return draw(seed, 0, score -> score + NOISE * Draws.normal(random));
   }
 
   /** The logistic regression: classes 0 and 1. */
   public static Split logistic(Seed seed) {
-    double[][] x = features(seed);
-    double[] truth = truth(seed);
     SplittableRandom random = seed.derive("coin").random();
-    float[] y = new float[SAMPLES];
-    for (int i = 0; i < SAMPLES; i++) {
-      double probability = 1 / (1 + StrictMath.exp(-dot(x[i], truth)));
-      y[i] = Draws.uniform(random) < probability ? 1 : 0;
-    }
-    return split(x, y, 2);
+    return draw(seed, 2, score -> Draws.uniform(random) < 1 / (1 + StrictMath.exp(-score)) ? 1 : 0);
   }
 
   private static double[] truth(Seed seed) {
@@ -85,7 +73,14 @@ public final class SyntheticRegression {
     return sum;
   }
 
-  private static Split split(double[][] x, float[] y, int classes) {
+  /** Makes each sample's target of its product with the truth. */
+  private static Split draw(Seed seed, int classes, DoubleUnaryOperator target) {
+    double[][] x = features(seed);
+    double[] truth = truth(seed);
+    float[] y = new float[SAMPLES];
+    for (int i = 0; i < SAMPLES; i++) {
+      y[i] = (float) target.applyAsDouble(dot(x[i], truth));
+    }
     float[] inputs = standardized(x);
     DataShape shape = new DataShape(ImmutableList.of(FEATURES), classes);
     int cut = TRAIN * FEATURES;

@@ -2,25 +2,19 @@ package dev.garrison.experiments.datasets;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
+import java.util.List;
 
 /** Examples kept as the values they are read as. Immutable, any thread. */
 public final class TableDataset implements Dataset {
   private final DataShape shape;
   private final float[] inputs;
   private final float[] targets;
-  private final ImmutableList<String> classNames;
-
-  /** As the other constructor, without names of classes. */
-  public TableDataset(DataShape shape, float[] inputs, float[] targets) {
-    this(shape, inputs, targets, ImmutableList.of());
-  }
 
   /**
    * Takes the arrays over; the caller no longer writes to them.
@@ -28,10 +22,8 @@ public final class TableDataset implements Dataset {
    * @param shape of each example
    * @param inputs example after example
    * @param targets one per example
-   * @param classNames by number; empty if classes have no names
    */
-  public TableDataset(
-      DataShape shape, float[] inputs, float[] targets, ImmutableList<String> classNames) {
+  public TableDataset(DataShape shape, float[] inputs, float[] targets) {
     checkArgument(
         targets.length > 0 && inputs.length == (long) targets.length * shape.features(),
         "inputs: expected %s for each of at least 1 target, got %s inputs and %s targets",
@@ -41,7 +33,6 @@ public final class TableDataset implements Dataset {
     this.shape = shape;
     this.inputs = inputs;
     this.targets = targets;
-    this.classNames = classNames;
   }
 
   @Override
@@ -72,6 +63,6 @@ public final class TableDataset implements Dataset {
     for (float value : inputs) {
       contents.putFloat(value);
     }
-    return DatasetFingerprint.of(this, classNames, contents.hash());
+    return DatasetFingerprint.of(this, List.of(), contents.hash());
   }
 }

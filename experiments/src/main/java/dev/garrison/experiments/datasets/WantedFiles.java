@@ -19,4 +19,9 @@ record WantedFiles(
     String names,
     ImmutableList<String> inCommon,
     ImmutableList<Path> installed,
-    Function<Path, Optional<Path>> finder) {}
+    Function<Path, Optional<Path>> finder) {
+  /** Files that lie in the common data folder, or in the experiment's folder there. */
+  WantedFiles(String experiment, String names, Function<Path, Optional<Path>> finder) {
+    this(experiment, names, ImmutableList.of(experiment, ""), ImmutableList.of(), finder);
+  }
+}

@@ -1,6 +1,7 @@
 package dev.garrison.experiments.imported;
 
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.graphs.GraphDefs;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -18,15 +19,7 @@ import org.tensorflow.proto.TensorInfo;
  */
 record DeclaredTensor(String where, DataType type, Shape shape) {
   static DeclaredTensor of(String where, TensorInfo tensor) {
-    return new DeclaredTensor(
-        where,
-        tensor.getDtype(),
-        tensor.getTensorShape().getUnknownRank()
-            ? Shape.unknown()
-            : Shape.of(
-                tensor.getTensorShape().getDimList().stream()
-                    .mapToLong(size -> size.getSize())
-                    .toArray()));
+    return new DeclaredTensor(where, tensor.getDtype(), GraphDefs.shape(tensor.getTensorShape()));
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.garrison.experiments.imported;
 
 import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Sets;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.imported.safety.ReachedGraph;
@@ -27,16 +26,7 @@ import org.tensorflow.proto.TensorInfo;
  *
  * <p>Nothing else of the file is ever run: neither what sets variables up nor what restores them.
  */
-final class ImportedFunction {
-  private final String name;
-  private final SignatureDef signature;
-  private final GraphDef graph;
-
-  private ImportedFunction(String name, SignatureDef signature, GraphDef graph) {
-    this.name = name;
-    this.signature = signature;
-    this.graph = graph;
-  }
+record ImportedFunction(String name, SignatureDef signature, GraphDef graph) {
 
   /**
    * Takes one signature out of a file.
@@ -113,14 +103,13 @@ final class ImportedFunction {
    * @throws UserException naming one
    */
   void checkInputs(Set<String> supplied) {
-    Sets.difference(signature.getInputsMap().keySet(), supplied).stream()
-        .findFirst()
-        .ifPresent(
-            other -> {
-              throw new UserException(
-                  "signature %s: input %s is none of %s"
-                      .formatted(name, other, String.join(", ", supplied)));
-            });
+    for (String input : signature.getInputsMap().keySet()) {
+      if (!supplied.contains(input)) {
+        throw new UserException(
+            "signature %s: input %s is none of %s"
+                .formatted(name, input, String.join(", ", supplied)));
+      }
+    }
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.garrison.data.tables.DatePart;
 import dev.garrison.data.tables.TableReader;
 import dev.garrison.data.tables.VectorEncoder;
 import dev.garrison.experiments.formats.DataFormat;
+import dev.garrison.experiments.images.ImageListing;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.MissingMarks;
@@ -54,7 +55,7 @@ public final class ExampleEncoder implements AutoCloseable {
       throw new UserException(input + ": no such file or folder; " + wanted());
     }
     boolean table = DataFormat.of(input).hasColumns();
-    boolean pictures = Files.isDirectory(input) ? !table : ImageExamples.isImage(input);
+    boolean pictures = Files.isDirectory(input) ? !table : ImageListing.isImage(input.toString());
     boolean arrays = !pictures && !table;
     if (schema.inputs() instanceof TableInputs && !pictures && !arrays) {
       return new Rows(TableReader.open(input, schema, annotations, tableFormat, mapping));

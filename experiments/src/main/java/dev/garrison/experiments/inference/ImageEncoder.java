@@ -4,6 +4,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.graphs.FloatTensors;
 import dev.garrison.experiments.graphs.PixelOps;
 import dev.garrison.experiments.images.DisplayOps;
 import dev.garrison.experiments.images.ImageTags;
@@ -149,7 +150,7 @@ final class ImageEncoder implements AutoCloseable {
           height);
     }
     try (Result result = runner.fetch(fixed && fits ? plain : resized).run()) {
-      return Tensors.values(result.get(0));
+      return FloatTensors.values(result.get(0));
     }
   }
 

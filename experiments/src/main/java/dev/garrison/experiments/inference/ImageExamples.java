@@ -39,10 +39,6 @@ final class ImageExamples implements Examples {
     return Files.isDirectory(input) ? list(input) : List.of(input.getFileName());
   }
 
-  static boolean isImage(Path file) {
-    return ImageListing.isImage(file.toString());
-  }
-
   private static List<Path> list(Path folder) {
     try (Stream<Path> all = Files.walk(folder, FileVisitOption.FOLLOW_LINKS)) {
       Map<Boolean, List<Path>> files =
@@ -50,7 +46,7 @@ final class ImageExamples implements Examples {
               .map(folder::relativize)
               .filter(file -> Streams.stream(file).noneMatch(ImageListing::isHidden))
               .sorted()
-              .collect(Collectors.partitioningBy(ImageExamples::isImage));
+              .collect(Collectors.partitioningBy(file -> ImageListing.isImage(file.toString())));
       if (files.get(true).isEmpty()) {
         throw new UserException(
             folder + ": has no images; name a folder with .jpg, .jpeg or .png files");

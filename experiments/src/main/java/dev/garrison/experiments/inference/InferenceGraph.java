@@ -12,6 +12,8 @@ import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.RawGraft;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.graphs.FloatTensors;
+import dev.garrison.experiments.graphs.GraphDefs;
 import dev.garrison.experiments.imported.safety.ReachedGraph;
 import dev.garrison.experiments.imported.safety.SafeOperations;
 import dev.garrison.experiments.schema.Schema;
@@ -36,7 +38,6 @@ import org.tensorflow.exceptions.TensorFlowException;
 import org.tensorflow.op.Ops;
 import org.tensorflow.proto.AttrValue;
 import org.tensorflow.proto.CollectionDef;
-import org.tensorflow.proto.DataType;
 import org.tensorflow.proto.GraphDef;
 import org.tensorflow.proto.MetaGraphDef;
 import org.tensorflow.proto.NodeDef;
@@ -155,10 +156,7 @@ public record InferenceGraph(
     GraphDef.Builder changed = graph.toBuilder();
     for (NodeDef.Builder node : changed.getNodeBuilderList()) {
       if (names.contains(node.getName())) {
-        node.setOp("Placeholder")
-            .clearInput()
-            .clearAttr()
-            .putAttr("dtype", AttrValue.newBuilder().setType(DataType.DT_FLOAT).build());
+        node.setOp("Placeholder").clearInput().clearAttr().putAttr("dtype", GraphDefs.FLOAT);
       }
     }
     return changed.build();
@@ -174,9 +172,7 @@ public record InferenceGraph(
     Set<String> names = variables.stream().map(Variable::name).collect(Collectors.toSet());
     RawGraft graft = new RawGraft(graph, names, input, output);
     return exportedAs(
-        () -> {
-          return UncheckedIo.get(() -> graft.addTo(savedModel.get(), schema, annotations));
-        });
+        () -> UncheckedIo.get(() -> graft.addTo(savedModel.get(), schema, annotations)));
   }
 
   /** Number of values of all variables. */
@@ -218,7 +214,7 @@ public record InferenceGraph(
       try (Result result = runner.run()) {
         float[][] values = new float[variables.size()][];
         for (int i = 0; i < values.length; i++) {
-          values[i] = Tensors.values(result.get(i));
+          values[i] = FloatTensors.values(result.get(i));
         }
         return Floats.concat(values);
       }

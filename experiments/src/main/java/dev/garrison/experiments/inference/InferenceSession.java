@@ -7,26 +7,23 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Graphs;
+import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.graphs.FloatTensors;
 import dev.garrison.experiments.tuning.Fallbacks;
 import dev.garrison.experiments.tuning.ForwardSession;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.tensorflow.Graph;
-import org.tensorflow.Operand;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.exceptions.TFInvalidArgumentException;
 import org.tensorflow.exceptions.TensorFlowException;
 import org.tensorflow.ndarray.Shape;
-import org.tensorflow.op.Ops;
 import org.tensorflow.types.TFloat32;
 
 /** A graph with its weights, ready to compute. Any thread. */
@@ -40,7 +37,7 @@ public final class InferenceSession implements AutoCloseable {
   private final DataShape data;
   private final Graph graph;
   private final ForwardSession session;
-  private final Map<String, TFloat32> weights = new HashMap<>();
+  private final Map<String, TFloat32> weights = new LinkedHashMap<>();
 
   /**
    * @param values of all variables, one after the other; copied
@@ -67,7 +64,8 @@ public final class InferenceSession implements AutoCloseable {
     int from = 0;
     for (InferenceGraph.Variable variable : function.variables()) {
       weights.put(
-          variable.name(), Tensors.of(Shape.of(Longs.toArray(variable.shape())), values, from));
+          variable.name(),
+          FloatTensors.of(Shape.of(Longs.toArray(variable.shape())), values, from));
       from += variable.size();
     }
   }
@@ -94,7 +92,7 @@ public final class InferenceSession implements AutoCloseable {
   /** For each of the first {@code rows} encoded examples, its probabilities or its scaled value. */
   public float[] run(float[] inputs, int rows) {
     try (TFloat32 batch =
-        Tensors.of(Shape.of(Longs.toArray(data.input())).prepend(rows), inputs, 0)) {
+        FloatTensors.of(Shape.of(Longs.toArray(data.input())).prepend(rows), inputs, 0)) {
       UnaryOperator<Session.Runner> request =
           runner -> {
             weights.forEach(runner::feed);
@@ -103,7 +101,7 @@ public final class InferenceSession implements AutoCloseable {
                 .fetch(function.output().getName());
           };
       try (Result result = session.run(rows, request)) {
-        return Tensors.values(result.get(0));
+        return FloatTensors.values(result.get(0));
       }
     } catch (TFInvalidArgumentException e) {
       throw new UserException(
@@ -114,30 +112,7 @@ public final class InferenceSession implements AutoCloseable {
   /** Writes the graph and the weights into an empty folder, as a SavedModel. */
   public synchronized void writeTo(Path dir) throws IOException {
     Preconditions.checkState(!weights.isEmpty(), "the model is closed");
-    Files.write(dir.resolve("saved_model.pb"), function.savedModel().get());
-    Path prefix = Files.createDirectory(dir.resolve("variables")).resolve("variables");
-    String[] names =
-        function.variables().stream().map(InferenceGraph.Variable::name).toArray(String[]::new);
-    try (Graph writing = Graphs.empty();
-        Session writer = new Session(writing, ReplicaOptions.defaults().sessionConfig())) {
-      Ops tf = Ops.create(writing);
-      Session.Runner runner = writer.runner();
-      List<Operand<?>> values = new ArrayList<>();
-      for (String name : names) {
-        Operand<TFloat32> value = tf.placeholder(TFloat32.class);
-        runner.feed(value, weights.get(name));
-        values.add(value);
-      }
-      String[] whole = Collections.nCopies(names.length, "").toArray(String[]::new);
-      runner
-          .addTarget(
-              tf.train.save(
-                  tf.constant(prefix.toString()), tf.array(names), tf.array(whole), values))
-          .run()
-          .close();
-    } catch (TensorFlowException | TFInvalidArgumentException e) {
-      throw new IOException(Reason.of(e).lines().findFirst().orElse(""), e);
-    }
+    ModelExport.writeFiles(dir, function.savedModel().get(), weights);
   }
 
   @Override

@@ -8,6 +8,7 @@ import dev.garrison.data.tables.ClassNames;
 import dev.garrison.data.tables.LabelVisitor;
 import dev.garrison.data.tables.TableReader;
 import dev.garrison.experiments.formats.DataFormat;
+import dev.garrison.experiments.images.ImageListing;
 import dev.garrison.experiments.npz.NpzFile;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
@@ -39,7 +40,7 @@ public final class InputLabels {
       LabelVisitor each) {
     ToDoubleFunction<String> parser = parser(schema.label());
     boolean table = DataFormat.of(input).hasColumns();
-    boolean pictures = Files.isDirectory(input) ? !table : ImageExamples.isImage(input);
+    boolean pictures = Files.isDirectory(input) ? !table : ImageListing.isImage(input.toString());
     if (table && !pictures) {
       return TableReader.labels(input, schema, annotations, tableFormat, keep, each);
     } else if (!keep.isEmpty()) {

@@ -27,7 +27,4 @@ final class RowExamples implements Examples {
     }
     return count;
   }
-
-  @Override
-  public void close() {}
 }

@@ -60,10 +60,9 @@ public final class ClassGroups implements Partition {
       }
       Draws.shuffle(all, random);
       for (int k = 0; k < holders; k++) {
-        int from = Shards.cut(all.length, holders, k);
-        int size = Shards.cut(all.length, holders, k + 1) - from;
+        int[] part = Shards.part(all, holders, k);
         shards[first + k] =
-            Arrays.copyOfRange(all, from, from + Math.min(size, examples.orElse(size)));
+            Arrays.copyOf(part, Math.min(part.length, examples.orElse(part.length)));
       }
     }
     return shards;

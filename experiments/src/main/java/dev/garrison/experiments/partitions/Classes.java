@@ -1,12 +1,12 @@
 package dev.garrison.experiments.partitions;
 
+import com.google.common.primitives.Ints;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
 import dev.garrison.data.statistics.Draws;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
-import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -68,23 +68,12 @@ public final class Classes implements Partition {
       int k, int[] members, int[] holders, int[][] shards, SplittableRandom random) {
     if (members.length < holders.length) {
       throw new IllegalArgumentException(
-          "classes: needs an example of class %d for each worker that has it, got %d examples for"
-                  .formatted(k, members.length)
-              + " "
-              + holders.length
-              + " workers");
+          "classes: needs an example of class %d for each worker that has it, got %d examples for %d workers"
+              .formatted(k, members.length, holders.length));
     }
     Draws.shuffle(members, random);
     for (int h = 0; h < holders.length; h++) {
-      int[] part =
-          Arrays.copyOfRange(
-              members,
-              Shards.cut(members.length, holders.length, h),
-              Shards.cut(members.length, holders.length, h + 1));
-      int[] old = shards[holders[h]];
-      int[] grown = Arrays.copyOf(old, old.length + part.length);
-      System.arraycopy(part, 0, grown, old.length, part.length);
-      shards[holders[h]] = grown;
+      shards[holders[h]] = Ints.concat(shards[holders[h]], Shards.part(members, holders.length, h));
     }
   }
 }

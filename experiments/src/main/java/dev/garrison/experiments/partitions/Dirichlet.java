@@ -1,6 +1,7 @@
 package dev.garrison.experiments.partitions;
 
-import com.google.common.primitives.ImmutableIntArray;
+import com.google.common.primitives.Doubles;
+import com.google.common.primitives.Ints;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
@@ -8,8 +9,12 @@ import dev.garrison.data.statistics.Draws;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Partition;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * The examples of each class are shared out in proportions drawn from a symmetric Dirichlet
@@ -44,28 +49,21 @@ public final class Dirichlet implements Partition {
   public int[][] assign(Dataset data, int workers, Seed seed) {
     Shards.check("dirichlet", data, workers);
     Shards.checkClasses("dirichlet", data);
-    List<List<Integer>> shards = new ArrayList<>();
-    for (int w = 0; w < workers; w++) {
-      shards.add(new ArrayList<>());
-    }
+    List<List<Integer>> shards =
+        Stream.<List<Integer>>generate(ArrayList::new).limit(workers).toList();
     SplittableRandom random = seed.random();
     for (int[] members : Shards.byClass(data)) {
       Draws.shuffle(members, random);
       deal(members, proportions(workers, random), shards);
     }
     feedTheEmpty(shards);
-    return shards.stream()
-        .map(shard -> ImmutableIntArray.copyOf(shard).toArray())
-        .toArray(int[][]::new);
+    return shards.stream().map(Ints::toArray).toArray(int[][]::new);
   }
 
   private double[] proportions(int workers, SplittableRandom random) {
     double[] weights = new double[workers];
-    double greatest = Double.NEGATIVE_INFINITY;
-    for (int w = 0; w < workers; w++) {
-      weights[w] = Draws.logGamma(random, alpha);
-      greatest = Math.max(greatest, weights[w]);
-    }
+    Arrays.setAll(weights, w -> Draws.logGamma(random, alpha));
+    double greatest = Doubles.max(weights);
     double sum = 0;
     for (int w = 0; w < workers; w++) {
       weights[w] = StrictMath.exp(weights[w] - greatest);
@@ -93,10 +91,7 @@ public final class Dirichlet implements Partition {
   private static void feedTheEmpty(List<List<Integer>> shards) {
     for (List<Integer> shard : shards) {
       if (shard.isEmpty()) {
-        List<Integer> most = shards.get(0);
-        for (List<Integer> other : shards) {
-          most = other.size() > most.size() ? other : most;
-        }
+        List<Integer> most = Collections.max(shards, Comparator.comparingInt(List::size));
         shard.add(most.remove(most.size() - 1));
       }
     }

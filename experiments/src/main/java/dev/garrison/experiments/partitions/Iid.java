@@ -43,11 +43,7 @@ public final class Iid implements Partition {
     }
     int[] order = Shards.shuffled(data, seed.random());
     int[][] shards = new int[workers][];
-    Arrays.setAll(
-        shards,
-        w ->
-            Arrays.copyOfRange(
-                order, Shards.cut(order.length, count, w), Shards.cut(order.length, count, w + 1)));
+    Arrays.setAll(shards, w -> Shards.part(order, count, w));
     return shards;
   }
 }

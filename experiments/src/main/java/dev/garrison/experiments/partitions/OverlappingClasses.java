@@ -1,5 +1,6 @@
 package dev.garrison.experiments.partitions;
 
+import com.google.common.primitives.Ints;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
@@ -81,10 +82,7 @@ public final class OverlappingClasses implements Partition {
           k + 1 == owners.length
               ? members.length
               : (int) Math.round(members.length * before / total);
-      int[] old = shards[owners[k]];
-      int[] grown = Arrays.copyOf(old, old.length + to - from);
-      System.arraycopy(members, from, grown, old.length, to - from);
-      shards[owners[k]] = grown;
+      shards[owners[k]] = Ints.concat(shards[owners[k]], Arrays.copyOfRange(members, from, to));
     }
   }
 }

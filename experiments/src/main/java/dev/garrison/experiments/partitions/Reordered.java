@@ -16,7 +16,7 @@ abstract class Reordered implements Partition {
   }
 
   @Override
-  public final int[][] assign(Dataset data, int workers, Seed seed) {
+  public int[][] assign(Dataset data, int workers, Seed seed) {
     return inner.assign(data, workers, seed);
   }
 

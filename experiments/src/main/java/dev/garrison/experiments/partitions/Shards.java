@@ -36,6 +36,12 @@ final class Shards {
     return (int) ((long) count * worker / workers);
   }
 
+  /** One of some equal parts of the examples. */
+  static int[] part(int[] examples, int parts, int part) {
+    return Arrays.copyOfRange(
+        examples, cut(examples.length, parts, part), cut(examples.length, parts, part + 1));
+  }
+
   /** All indices of the data in random order. */
   static int[] shuffled(Dataset data, SplittableRandom random) {
     int[] all = IntStream.range(0, data.size()).toArray();

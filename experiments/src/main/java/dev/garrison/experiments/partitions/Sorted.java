@@ -22,13 +22,7 @@ public final class Sorted implements Partition {
     Shards.check("sorted", data, workers);
     int[] order = Shards.byTarget(data, IntStream.range(0, data.size()).toArray());
     int[][] shards = new int[workers][];
-    Arrays.setAll(
-        shards,
-        w ->
-            Arrays.copyOfRange(
-                order,
-                Shards.cut(order.length, workers, w),
-                Shards.cut(order.length, workers, w + 1)));
+    Arrays.setAll(shards, w -> Shards.part(order, workers, w));
     return shards;
   }
 }

@@ -3,8 +3,8 @@ package dev.garrison.experiments.shards;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchOrder;
-import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
+import dev.garrison.experiments.SeededPlan;
 import dev.garrison.experiments.SoftBalance;
 import java.util.Arrays;
 import java.util.Optional;
@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
  * class goes through its own rows in shuffled epochs. Stored runs depend on this order. One thread.
  */
 record BalancedRows(ClassIndex index, Optional<SoftBalance> soft, Seed origin)
-    implements BatchPlan {
+    implements SeededPlan.Selection {
   static BatchStream batches(
       ShardFormat format, WorkerRows rows, Seed seed, BatchOrder order, int classes) {
     ClassIndex index = new ClassIndex(rows);
@@ -25,7 +25,8 @@ record BalancedRows(ClassIndex index, Optional<SoftBalance> soft, Seed origin)
           order == BatchOrder.SOFTLY_BALANCED
               ? Optional.of(new SoftBalance(sizes, classes, seed))
               : Optional.empty();
-      BatchStream stream = format.batches(rows, new BalancedRows(index, soft, seed));
+      BatchStream stream =
+          format.batches(rows, SeededPlan.endless(seed, new BalancedRows(index, soft, seed)));
       return new BatchStream() {
         @Override
         public void read(long number, Batch batch) {
@@ -66,15 +67,5 @@ record BalancedRows(ClassIndex index, Optional<SoftBalance> soft, Seed origin)
     int size = index.size(k);
     return index.row(
         k, new Permutation(size, origin.derive("class", k, draw / size)).at((int) (draw % size)));
-  }
-
-  @Override
-  public long count() {
-    return Long.MAX_VALUE;
-  }
-
-  @Override
-  public Seed seed(long number) {
-    return origin.derive("batch", number);
   }
 }

@@ -125,7 +125,7 @@ public final class ManifestMaker {
     return logging(data, OptionalInt.empty(), vote -> table(data, vote, origin)).schemaJson();
   }
 
-  private static Manifest logging(PluginSpec data, OptionalInt f, Function<Vote, Manifest> maker) {
+  private static <T> T logging(PluginSpec data, OptionalInt f, Function<Vote, T> maker) {
     Vote vote = new Vote(f);
     try {
       return maker.apply(vote);
@@ -159,13 +159,12 @@ public final class ManifestMaker {
     checkArguments(option, data);
     refuse(option, data, "has no part in a summary; leave it out", "schema", "scale");
     TableArguments given = data.bind(TableArguments.class);
-    Vote vote = new Vote(f);
-    try {
-      return SampledSchema.summary(
-          given.request(), given.further(), given.folder(), given.files(), vote);
-    } finally {
-      vote.log(ADVICE);
-    }
+    return logging(
+        data,
+        f,
+        vote ->
+            SampledSchema.summary(
+                given.request(), given.further(), given.folder(), given.files(), vote));
   }
 
   private static void checkArguments(String option, PluginSpec data) {

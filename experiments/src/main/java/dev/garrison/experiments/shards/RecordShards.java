@@ -7,6 +7,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.SeededPlan;
 import dev.garrison.experiments.datasets.StreamedRecords;
 import dev.garrison.experiments.images.ImageArguments;
 import dev.garrison.experiments.schema.ImageInputs;
@@ -73,7 +74,17 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
 
   @Override
   public BatchStream batches(WorkerRows rows, Seed seed) {
-    return batches(rows, new Shuffled(rows.size(), seed));
+    int size = rows.size();
+    SeededPlan.Selection shuffled =
+        (number, indices) -> {
+          long first = Math.multiplyExact(number, indices.length);
+          Arrays.setAll(
+              indices,
+              slot ->
+                  new Permutation(size, seed.derive("epoch", (first + slot) / size))
+                      .at((int) ((first + slot) % size)));
+        };
+    return batches(rows, SeededPlan.endless(seed, shuffled));
   }
 
   @Override
@@ -95,28 +106,6 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
         plan,
         !reading.contains(NOT_AUGMENTED),
         (ImageInputs) schema.inputs());
-  }
-
-  private record Shuffled(int size, Seed origin) implements BatchPlan {
-    @Override
-    public long count() {
-      return Long.MAX_VALUE;
-    }
-
-    @Override
-    public void examples(long number, int[] indices) {
-      long first = Math.multiplyExact(number, indices.length);
-      Arrays.setAll(
-          indices,
-          slot ->
-              new Permutation(size, origin.derive("epoch", (first + slot) / size))
-                  .at((int) ((first + slot) % size)));
-    }
-
-    @Override
-    public Seed seed(long number) {
-      return origin.derive("batch", number);
-    }
   }
 
   @Override

@@ -15,32 +15,29 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Translates a manifest's entries to another schema, without reading a shard. */
-final class Reencoding {
-  private final Schema from;
-  private final Schema to;
-  private final Path file;
+record Reencoding(Schema from, Schema to, Path file) {
 
   /** Refuses a schema, from a file, under which the shards might have other rows. */
-  Reencoding(Schema from, Schema to, Path file) {
-    this.from = from;
-    this.to = to;
-    this.file = file;
+  Reencoding {
     check(
+        file,
         from.label().getClass() == to.label().getClass()
             && from.label().name().equals(to.label().name()),
         "has another label");
     if (from.inputs() instanceof TableInputs own && to.inputs() instanceof TableInputs other) {
       check(
+          file,
           own.missing() == other.missing()
               && own.notation().missingValues().equals(other.notation().missingValues()),
           "treats missing cells otherwise");
       check(
+          file,
           own.missing() == TableInputs.Missing.DROP
               ? kinds(own).equals(kinds(other))
               : kinds(own).containsAll(kinds(other)),
           "has other columns");
     } else {
-      check(from.inputs().equals(to.inputs()), "has other inputs");
+      check(file, from.inputs().equals(to.inputs()), "has other inputs");
     }
   }
 
@@ -98,7 +95,7 @@ final class Reencoding {
         .toList();
   }
 
-  private void check(boolean fits, String problem) {
+  private static void check(Path file, boolean fits, String problem) {
     if (!fits) {
       throw new UserException(
           "shards: %s %s than the manifest; write the manifest again with schema:%1$s"

@@ -1,9 +1,9 @@
 package dev.garrison.experiments.shards;
 
+import dev.garrison.core.files.UncheckedIo;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.FileChannel;
@@ -36,12 +36,7 @@ record RowFile(Path path, int size, int width) {
     return row -> {
       bytes.asDoubleBuffer().put(row);
       bytes.putInt(width * Double.BYTES, checksum(bytes, 0));
-      try {
-        int start = bytes.arrayOffset();
-        out.write(bytes.array(), start, bytes.capacity());
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      UncheckedIo.run(() -> out.write(bytes.array(), bytes.arrayOffset(), bytes.capacity()));
     };
   }
 

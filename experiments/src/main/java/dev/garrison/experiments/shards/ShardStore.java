@@ -6,6 +6,7 @@ import com.google.common.hash.Hashing;
 import dev.garrison.core.Reason;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.ProcessLock;
+import dev.garrison.data.tables.StreamedTable;
 import dev.garrison.experiments.datasets.StreamedRecords;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -149,19 +150,18 @@ final class ShardStore {
   /** Logs nothing, since the shard's notes were logged when the manifest was made. */
   private void read(Path folder, LocalShard shard, Consumer<double[]> rows) throws IOException {
     if (format instanceof TableShards shards && shards.hasSparseCells()) {
-      SparseFile.beside(shard.rows())
-          .write(
-              sparse ->
-                  shards
-                      .table()
-                      .read(
-                          folder,
-                          shard.source(),
-                          unlogged -> {},
-                          (raw, cells) -> {
-                            rows.accept(raw);
-                            sparse.accept(cells);
-                          }));
+      SparseFile file = SparseFile.beside(shard.rows());
+      StreamedTable table = shards.table();
+      file.write(
+          sparse ->
+              table.read(
+                  folder,
+                  shard.source(),
+                  unlogged -> {},
+                  (raw, cells) -> {
+                    rows.accept(raw);
+                    sparse.accept(cells);
+                  }));
     } else {
       format.read(folder, shard.source(), unlogged -> {}, rows);
     }

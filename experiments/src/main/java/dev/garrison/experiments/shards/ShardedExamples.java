@@ -10,6 +10,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.sources.PackedSources;
 import dev.garrison.data.votes.ClaimedCounts;
@@ -22,8 +23,6 @@ import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -63,30 +62,21 @@ public final class ShardedExamples implements ShardedDataset, PackedSources.Hold
     store = new ShardStore(manifest, dataDir, cache);
   }
 
-  /** Reads test examples by the same schema, and refuses those that are a shard. */
-  public Dataset test(Path path) {
-    return outsideShards("test", path);
-  }
-
-  /** The same for validation examples. */
-  public Dataset validation(Path path) {
-    return outsideShards("validation", path);
-  }
-
-  private Dataset outsideShards(String role, Path path) {
+  /**
+   * Reads examples by the same schema, and refuses those that are a shard.
+   *
+   * @param role {@code test} or {@code validation}, for the message
+   */
+  public Dataset outsideShards(String role, Path path) {
     ShardFormat format = manifest.format();
     Dataset test = format.test(path, packedSources().map(PackedSources::column));
     Set<String> shards = manifest.shards().stream().map(Shard::sha256).collect(Collectors.toSet());
-    try {
-      for (Path file : format.testFiles(path)) {
-        if (Files.isRegularFile(file) && shards.contains(LocalShard.sha256(file))) {
-          throw new UserException(
-              "shards: the %s file %s is also a shard; move it out of their folder, and write a new manifest"
-                  .formatted(role, file));
-        }
+    for (Path file : UncheckedIo.get(() -> format.testFiles(path))) {
+      if (Files.isRegularFile(file) && shards.contains(LocalShard.sha256(file))) {
+        throw new UserException(
+            "shards: the %s file %s is also a shard; move it out of their folder, and write a new manifest"
+                .formatted(role, file));
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     return test;
   }
@@ -194,12 +184,9 @@ public final class ShardedExamples implements ShardedDataset, PackedSources.Hold
     long[] sizes = new long[shape().classes()];
     for (int voter = 0; voter < claims.length; voter++) {
       double share = Math.min(1, (double) cap / claims[voter]);
-      voters
-          .get(voter)
-          .forEach(
-              shard ->
-                  Arrays.setAll(
-                      sizes, k -> sizes[k] + (long) Math.ceil(share * shard.classes().get(k))));
+      for (Shard shard : voters.get(voter)) {
+        Arrays.setAll(sizes, k -> sizes[k] + (long) Math.ceil(share * shard.classes().get(k)));
+      }
     }
     return sizes;
   }

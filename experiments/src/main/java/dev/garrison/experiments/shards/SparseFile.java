@@ -2,6 +2,7 @@ package dev.garrison.experiments.shards;
 
 import com.google.common.io.CountingOutputStream;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.experiments.schema.TableLimits;
 import java.io.BufferedOutputStream;
@@ -9,7 +10,6 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -51,14 +51,12 @@ record SparseFile(Path path, int size) {
           CountingOutputStream rows = new CountingOutputStream(openAt(part, start))) {
         offsets.writeLong(start);
         producer.accept(
-            cells -> {
-              try {
-                rows.write(encode(cells));
-                offsets.writeLong(start + rows.getCount());
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+            cells ->
+                UncheckedIo.run(
+                    () -> {
+                      rows.write(encode(cells));
+                      offsets.writeLong(start + rows.getCount());
+                    }));
       }
       Durable.publish(part, path);
     } finally {

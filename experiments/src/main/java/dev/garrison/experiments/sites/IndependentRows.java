@@ -16,22 +16,15 @@ public final class IndependentRows {
    * @throws UserException if they cannot be
    */
   public static SiteData of(SiteData data) {
-    return data.format()
-        .orElseThrow(
-            () ->
-                refusal(
-                    data.kind()
-                        + " may scale or split its examples by each other; use csv, npz or imagenet"))
-        .independent(data);
+    require(
+        data.format().isPresent(),
+        data.kind() + " may scale or split its examples by each other; use csv, npz or imagenet");
+    return data.format().orElseThrow().independent(data);
   }
 
   static void require(boolean holds, String otherwise) {
     if (!holds) {
-      throw refusal(otherwise);
+      throw new UserException("a privacy budget does not cover these data: " + otherwise);
     }
-  }
-
-  private static UserException refusal(String why) {
-    return new UserException("a privacy budget does not cover these data: " + why);
   }
 }

@@ -4,4 +4,9 @@ package dev.garrison.experiments.traits;
 public interface WrappedModel {
   /** The class that defines them. */
   Class<?> origin();
+
+  /** Returns the class that defines the layers of any model. */
+  static Class<?> originOf(Object model) {
+    return model instanceof WrappedModel wrapped ? wrapped.origin() : model.getClass();
+  }
 }

@@ -1,5 +1,7 @@
 package dev.garrison.experiments.tuning;
 
+import static dev.garrison.experiments.graphs.FloatTensors.values;
+
 import com.google.common.util.concurrent.AtomicLongMap;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Reason;
@@ -11,7 +13,6 @@ import org.apache.logging.log4j.Logger;
 import org.tensorflow.Graph;
 import org.tensorflow.Result;
 import org.tensorflow.Session;
-import org.tensorflow.Tensor;
 import org.tensorflow.exceptions.TFInvalidArgumentException;
 import org.tensorflow.exceptions.TFUnimplementedException;
 import org.tensorflow.exceptions.TensorFlowException;
@@ -120,12 +121,6 @@ public final class ForwardSession implements AutoCloseable {
       }
     }
     return largest;
-  }
-
-  private static float[] values(Tensor tensor) {
-    float[] values = new float[Math.toIntExact(tensor.size())];
-    tensor.asRawTensor().data().asFloats().read(values);
-    return values;
   }
 
   @Override

@@ -7,16 +7,8 @@ import org.tensorflow.Session;
 import org.tensorflow.proto.GraphDef;
 
 /** A session with its graph. Any thread. */
-public final class GraphSession implements AutoCloseable {
-  private final Graph graph;
-  private final Session session;
-  private final boolean ownsGraph;
-
-  private GraphSession(Graph graph, Session session, boolean ownsGraph) {
-    this.graph = graph;
-    this.session = session;
-    this.ownsGraph = ownsGraph;
-  }
+public record GraphSession(Graph graph, Session session, boolean ownsGraph)
+    implements AutoCloseable {
 
   /** Opens a session of a graph that the caller closes later. */
   public static GraphSession of(Graph graph, Function<Graph, Session> open) {
@@ -33,16 +25,6 @@ public final class GraphSession implements AutoCloseable {
       graph.close();
       throw e;
     }
-  }
-
-  /** The graph. */
-  public Graph graph() {
-    return graph;
-  }
-
-  /** The session. */
-  public Session session() {
-    return session;
   }
 
   @Override

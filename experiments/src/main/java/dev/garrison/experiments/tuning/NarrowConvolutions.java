@@ -1,6 +1,7 @@
 package dev.garrison.experiments.tuning;
 
 import com.google.common.collect.Iterables;
+import dev.garrison.experiments.graphs.GraphDefs;
 import java.util.ArrayList;
 import java.util.List;
 import org.tensorflow.Graph;
@@ -67,7 +68,7 @@ final class NarrowConvolutions {
 
   /** The shape that a SavedModel notes for a function's argument, or for a node's only output. */
   private static Shape declared(FunctionDef.Builder function, String tensor) {
-    String name = TunedGraph.nodeOf(tensor);
+    String name = GraphDefs.nodeOf(tensor);
     int argument =
         Iterables.indexOf(
             function.getSignature().getInputArgList(), input -> input.getName().equals(name));
@@ -83,9 +84,6 @@ final class NarrowConvolutions {
             .getOrDefault("_output_shapes", AttrValue.getDefaultInstance())
             .getList()
             .getShapeList();
-    return shapes.size() != 1 || shapes.get(0).getUnknownRank()
-        ? Shape.unknown()
-        : Shape.of(
-            shapes.get(0).getDimList().stream().mapToLong(TensorShapeProto.Dim::getSize).toArray());
+    return shapes.size() == 1 ? GraphDefs.shape(shapes.get(0)) : Shape.unknown();
   }
 }

@@ -4,6 +4,7 @@ import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.SetMultimap;
 import com.google.common.graph.Traverser;
+import dev.garrison.experiments.graphs.GraphDefs;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -37,28 +38,17 @@ final class Nodes {
       if (function.getAttrOrDefault(COMPILED, AttrValue.getDefaultInstance()).getB()) {
         roots.add(name);
       }
-      function.getNodeDefList().forEach(node -> calls.putAll(name, callees(node)));
+      function.getNodeDefList().forEach(node -> calls.putAll(name, GraphDefs.callees(node)));
       nodes.addAll(function.getNodeDefList());
     }
     nodes.stream()
         .filter(node -> attribute(node, COMPILED).getB())
-        .forEach(node -> roots.addAll(callees(node)));
+        .forEach(node -> roots.addAll(GraphDefs.callees(node)));
     Set<String> compiled =
         ImmutableSet.copyOf(Traverser.<String>forGraph(calls::get).breadthFirst(roots));
     return graph.getLibraryBuilder().getFunctionBuilderList().stream()
         .filter(function -> !compiled.contains(function.getSignature().getName()))
         .toList();
-  }
-
-  private static List<String> callees(NodeDef node) {
-    List<String> names = new ArrayList<>(List.of(node.getOp()));
-    for (AttrValue value : node.getAttrMap().values()) {
-      if (value.hasFunc()) {
-        names.add(value.getFunc().getName());
-      }
-      value.getList().getFuncList().forEach(function -> names.add(function.getName()));
-    }
-    return names;
   }
 
   /** An attribute, or an empty value if the node has none of that name. */

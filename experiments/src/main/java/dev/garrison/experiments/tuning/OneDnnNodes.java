@@ -4,6 +4,7 @@ import static dev.garrison.experiments.tuning.Nodes.attribute;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.protobuf.ByteString;
+import dev.garrison.experiments.graphs.GraphDefs;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,14 +59,14 @@ final class OneDnnNodes {
   /** These gradients read what their forward operation has left, in oneDNN's own form. */
   private static void choosePair(NodeDef.Builder gradient, Map<String, NodeDef.Builder> nodes) {
     if (gradient.getOp().equals("FusedBatchNormGradV3") && isUsual(gradient)) {
-      NodeDef.Builder forward = nodes.get(TunedGraph.nodeOf(gradient.getInput(3)));
+      NodeDef.Builder forward = nodes.get(GraphDefs.nodeOf(gradient.getInput(3)));
       if (forward.getOp().endsWith("FusedBatchNormV3")
           && gradient.getAttrOrThrow("is_training").getB()) {
         rename(forward, NATIVE);
         rename(gradient, NATIVE);
       }
     } else if (gradient.getOp().equals("MaxPoolGrad") && isUsual(gradient)) {
-      NodeDef.Builder forward = nodes.get(TunedGraph.nodeOf(gradient.getInput(1)));
+      NodeDef.Builder forward = nodes.get(GraphDefs.nodeOf(gradient.getInput(1)));
       if (forward.getOp().endsWith("MaxPool")
           && gradient.getInputCount() == 3
           && gradient.getAttrOrThrow("ksize").getList().getI(3) == 1) {

@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import com.google.common.graph.Traverser;
+import dev.garrison.experiments.graphs.GraphDefs;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -115,16 +116,10 @@ public final class TunedGraph {
     Set<String> needed =
         ImmutableSet.copyOf(
             Traverser.<String>forGraph(
-                    name -> Lists.transform(nodes.get(name).getInputList(), TunedGraph::nodeOf))
+                    name -> Lists.transform(nodes.get(name).getInputList(), GraphDefs::nodeOf))
                 .breadthFirst(kept));
     return graph.toBuilder()
         .clearNode()
         .addAllNode(Maps.filterKeys(nodes, needed::contains).values());
-  }
-
-  /** The node of an input like {@code name:1} or {@code ^name}. */
-  static String nodeOf(String input) {
-    int colon = input.indexOf(':');
-    return input.substring(input.startsWith("^") ? 1 : 0, colon < 0 ? input.length() : colon);
   }
 }

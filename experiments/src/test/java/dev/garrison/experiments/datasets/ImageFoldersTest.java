@@ -21,6 +21,7 @@ import dev.garrison.experiments.BatchPlan;
 import dev.garrison.experiments.BatchStream;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.SeededPlan;
 import dev.garrison.experiments.formats.TestShare;
 import dev.garrison.experiments.images.FolderOptions;
 import dev.garrison.experiments.inference.ExampleEncoder;
@@ -74,7 +75,7 @@ class ImageFoldersTest {
   }
 
   private static BatchPlan inOrder() {
-    return new SingleBatch(slot -> slot);
+    return SeededPlan.single(slot -> slot);
   }
 
   private static float[] read(BatchStream stream, int size) {
@@ -206,7 +207,7 @@ class ImageFoldersTest {
               decoded.addAndGet(method.getName().equals("tags") ? 1 : 0);
               return method.invoke(files, arguments);
             });
-    BatchPlan plan = new SingleBatch(slot -> slot % 3);
+    BatchPlan plan = SeededPlan.single(slot -> slot % 3);
     ImageCache cache = new ImageCache(1 << 20);
     for (Framing framing : List.of(Framing.CENTER, Framing.WHOLE)) {
       float[] expected = read(new ImageStream(files, plan, framing), 7);

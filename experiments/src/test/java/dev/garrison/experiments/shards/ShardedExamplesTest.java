@@ -158,7 +158,7 @@ class ShardedExamplesTest {
   void parquetShardsGiveTheExamplesOfTheWholeFolder() {
     Path table = Path.of("src/test/resources/formats/spark").toAbsolutePath();
     ShardedExamples data = open(make(table.toString(), "label:renewed,missing:mean"));
-    Dataset whole = data.test(table.resolveSibling("members.csv"));
+    Dataset whole = data.outsideShards("test", table.resolveSibling("members.csv"));
     Batch all = new Batch(whole.shape(), 60);
     IntStream.range(0, 60).forEach(k -> whole.read(k, all, k));
     int width = whole.shape().features();
@@ -170,7 +170,7 @@ class ShardedExamplesTest {
         data.skew(Map.of(0, new int[] {0}, 1, new int[] {1}, 2, new int[] {2}))
             .orElseThrow()
             .endsWith("in column city"));
-    assertRefused("is also a shard", () -> data.test(table));
+    assertRefused("is also a shard", () -> data.outsideShards("test", table));
   }
 
   @Test
@@ -327,7 +327,7 @@ class ShardedExamplesTest {
 
     assertTrue(json.startsWith("{\n  \"format\": 3"), json);
     assertEquals(List.of(2, 2, 2), data.fingerprint().classSizes());
-    assertEquals(List.of(1, 1, 1), data.test(tests).fingerprint().classSizes());
+    assertEquals(List.of(1, 1, 1), data.outsideShards("test", tests).fingerprint().classSizes());
     assertEquals(
         List.of(2, 2, 2),
         new ImagenetFiles()

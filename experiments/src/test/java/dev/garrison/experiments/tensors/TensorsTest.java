@@ -92,7 +92,8 @@ class TensorsTest {
     try (Parameters trained =
         Parameters.copyOf(new float[] {3, -7, 2})
             .withState(Parameters.copyOf(new float[] {8.6f, 3, 4}))) {
-      ModelExport.savedModel(folder.resolve("out"), read(file(HEADER, 1, 5)), trained);
+      ModelExport.savedModel(
+          folder.resolve("out"), read(file(HEADER, 1, 5)), trained, Optional.empty());
     }
     assertArrayEquals(
         file(HEADER, -7, 9), Files.readAllBytes(folder.resolve("out/model.safetensors")));

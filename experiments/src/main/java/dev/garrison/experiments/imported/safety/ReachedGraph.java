@@ -1,45 +1,27 @@
 package dev.garrison.experiments.imported.safety;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.graph.Traverser;
 import dev.garrison.core.UserException;
-import java.util.ArrayDeque;
+import dev.garrison.experiments.graphs.GraphDefs;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.LinkedHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import org.tensorflow.proto.AttrValue;
+import java.util.Set;
 import org.tensorflow.proto.FunctionDef;
 import org.tensorflow.proto.FunctionDefLibrary;
 import org.tensorflow.proto.GraphDef;
-import org.tensorflow.proto.NameAttrList;
 import org.tensorflow.proto.NodeDef;
 
 /**
  * Finds the part of a graph that some tensors are computed from: nodes, and the functions that
- * these call. A SavedModel has more, such as what saves and restores variables. One thread.
+ * these call. A SavedModel has more, such as what saves and restores variables.
  */
 public final class ReachedGraph {
-  private final Map<String, NodeDef> nodes;
-  private final Map<String, FunctionDef> functions;
-  private final Map<String, NodeDef> reachedNodes = new LinkedHashMap<>();
-  private final Map<String, FunctionDef> reachedFunctions = new LinkedHashMap<>();
-  private final Deque<FunctionDef> unread = new ArrayDeque<>();
-
-  private ReachedGraph(GraphDef graph) {
-    nodes =
-        graph.getNodeList().stream()
-            .collect(Collectors.toMap(NodeDef::getName, Function.identity(), (a, b) -> a));
-    functions =
-        graph.getLibrary().getFunctionList().stream()
-            .collect(
-                Collectors.toMap(
-                    function -> function.getSignature().getName(),
-                    Function.identity(),
-                    (a, b) -> a));
-  }
+  private ReachedGraph() {}
 
   /**
    * The part as a graph of its own, for any device.
@@ -48,70 +30,46 @@ public final class ReachedGraph {
    * @throws UserException if a node is missing
    */
   public static GraphDef of(GraphDef graph, Collection<String> tensors) {
-    ReachedGraph reached = new ReachedGraph(graph);
-    reached.followNodes(tensors);
-    reached.followFunctions();
-    return GraphDef.newBuilder()
-        .setVersions(graph.getVersions())
-        .addAllNode(withoutDevice(reached.reachedNodes.values()))
-        .setLibrary(
-            FunctionDefLibrary.newBuilder()
-                .addAllFunction(
-                    reached.reachedFunctions.values().stream()
-                        .map(
-                            function ->
-                                function.toBuilder()
-                                    .clearNodeDef()
-                                    .addAllNodeDef(withoutDevice(function.getNodeDefList()))
-                                    .build())
-                        .toList()))
-        .build();
-  }
-
-  private void followNodes(Collection<String> tensors) {
-    Deque<String> open = new ArrayDeque<>(tensors);
-    while (!open.isEmpty()) {
-      String name = nodeName(open.remove());
-      NodeDef node = nodes.get(name);
-      if (node == null) {
-        throw new UserException("the graph has no node " + name);
-      }
-      if (reachedNodes.put(name, node) == null) {
-        open.addAll(node.getInputList());
-        noteFunctions(node);
-      }
+    Map<String, NodeDef> nodes = new HashMap<>();
+    graph.getNodeList().forEach(node -> nodes.putIfAbsent(node.getName(), node));
+    Map<String, FunctionDef> functions = new HashMap<>();
+    for (FunctionDef function : graph.getLibrary().getFunctionList()) {
+      functions.putIfAbsent(function.getSignature().getName(), function);
     }
-  }
-
-  /** Of a tensor, {@code name:0}, or of a node that only has to run before, {@code ^name}. */
-  private static String nodeName(String input) {
-    int colon = input.indexOf(':');
-    return input.substring(input.startsWith("^") ? 1 : 0, colon < 0 ? input.length() : colon);
-  }
-
-  private void followFunctions() {
-    while (!unread.isEmpty()) {
-      unread.remove().getNodeDefList().forEach(this::noteFunctions);
+    List<NodeDef> reached =
+        ImmutableList.copyOf(
+            Iterables.transform(
+                Traverser.<String>forGraph(name -> inputs(nodes, name))
+                    .breadthFirst(tensors.stream().map(GraphDefs::nodeOf).toList()),
+                nodes::get));
+    GraphDef.Builder part =
+        GraphDef.newBuilder().setVersions(graph.getVersions()).addAllNode(withoutDevice(reached));
+    FunctionDefLibrary.Builder library = part.getLibraryBuilder();
+    Traverser<String> calls =
+        Traverser.forGraph(
+            name -> called(functions.get(name).getNodeDefList(), functions.keySet()));
+    for (String name : calls.breadthFirst(called(reached, functions.keySet()))) {
+      FunctionDef function = functions.get(name);
+      library.addFunction(
+          function.toBuilder()
+              .clearNodeDef()
+              .addAllNodeDef(withoutDevice(function.getNodeDefList())));
     }
+    return part.build();
   }
 
-  private void noteFunctions(NodeDef node) {
-    Stream.concat(
-            Stream.of(node.getOp()),
-            node.getAttrMap().values().stream().flatMap(ReachedGraph::functionNames))
-        .filter(name -> functions.containsKey(name) && !reachedFunctions.containsKey(name))
-        .forEach(
-            name -> {
-              reachedFunctions.put(name, functions.get(name));
-              unread.add(functions.get(name));
-            });
+  private static List<String> inputs(Map<String, NodeDef> nodes, String name) {
+    if (!nodes.containsKey(name)) {
+      throw new UserException("the graph has no node " + name);
+    }
+    return Lists.transform(nodes.get(name).getInputList(), GraphDefs::nodeOf);
   }
 
-  private static Stream<String> functionNames(AttrValue value) {
-    return Stream.concat(
-            value.hasFunc() ? Stream.of(value.getFunc()) : Stream.empty(),
-            value.getList().getFuncList().stream())
-        .map(NameAttrList::getName);
+  private static List<String> called(List<NodeDef> nodes, Set<String> functions) {
+    return nodes.stream()
+        .flatMap(node -> GraphDefs.callees(node).stream())
+        .filter(functions::contains)
+        .toList();
   }
 
   private static List<NodeDef> withoutDevice(Collection<NodeDef> nodes) {

@@ -86,14 +86,13 @@ public final class SafeOperations {
 
   private void check(List<NodeDef> nodes, String place) {
     for (NodeDef node : nodes) {
-      objection(node)
-          .ifPresent(
-              objection -> {
-                throw new UserException(
-                        "operation %s (node %s%s) %s"
-                            .formatted(node.getOp(), node.getName(), place, objection))
-                    .withRemedy("trusted:true lets it run all the same");
-              });
+      Optional<String> objection = objection(node);
+      if (objection.isPresent()) {
+        throw new UserException(
+                "operation %s (node %s%s) %s"
+                    .formatted(node.getOp(), node.getName(), place, objection.get()))
+            .withRemedy("trusted:true lets it run all the same");
+      }
     }
   }
 
