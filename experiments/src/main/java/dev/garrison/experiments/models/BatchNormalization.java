@@ -21,6 +21,11 @@ import org.tensorflow.types.TFloat32;
  * @param epsilon ε, above 0
  */
 record BatchNormalization(String name, boolean scaled, float epsilon) implements Layer {
+  /** With a scale, and PyTorch's ε. */
+  static Layer of(String name) {
+    return new BatchNormalization(name, true, 1e-5f);
+  }
+
   @Override
   public Optional<List<Integer>> outputShape(List<Integer> input) {
     return input.size() == 3 ? Optional.of(input) : Optional.empty();

@@ -45,18 +45,14 @@ public final class CifarResnet extends AveragedModel {
 
   private static ResidualStages stages(Block block, Integer... blocks) {
     return new ResidualStages(
-        block, ImmutableList.copyOf(blocks), WeightInit.FAN_IN_UNIFORM, CifarResnet::norm);
-  }
-
-  private static Layer norm(String name) {
-    return Normalization.of(name, Norm.RUNNING);
+        block, ImmutableList.copyOf(blocks), WeightInit.FAN_IN_UNIFORM, BatchNormalization::of);
   }
 
   @Override
   protected Layers layers(DataShape data) {
     return Layers.none(WeightInit.FAN_IN_UNIFORM)
         .and(ResidualStages.conv("conv1", 3, 64, 1, WeightInit.FAN_IN_UNIFORM))
-        .and(norm("norm1"))
+        .and(BatchNormalization.of("norm1"))
         .relu()
         .and(stages.layers(Layers.none()))
         .mean()

@@ -46,7 +46,7 @@ public final class CifarVgg extends AveragedModel {
         new Recipe(
             WeightInit.FAN_OUT_NORMAL,
             true,
-            name -> Layers.none().and(Normalization.of(name + ".norm", Norm.RUNNING)).relu());
+            name -> Layers.of(BatchNormalization.of(name + ".norm")).relu());
     return Layers.none(WeightInit.SMALL_NORMAL)
         .and(Vgg.stages(recipe, counts))
         .and(new OnePosition())

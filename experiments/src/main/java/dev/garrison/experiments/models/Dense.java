@@ -17,9 +17,6 @@ import org.tensorflow.types.TFloat32;
  */
 record Dense(String name, int units, boolean rectified, WeightInit start, boolean transposed)
     implements Layer {
-  Dense(String name, int units, boolean rectified, WeightInit start) {
-    this(name, units, rectified, start, false);
-  }
 
   @Override
   public Optional<List<Integer>> outputShape(List<Integer> input) {

@@ -66,17 +66,13 @@ public final class Densenet121 extends AveragedModel {
         channels += GROWTH;
       }
     }
-    return layers.and(norm("norm")).relu().mean().dense("dense1", data.classes());
+    return layers.and(BatchNormalization.of("norm")).relu().mean().dense("dense1", data.classes());
   }
 
   private Layers stem() {
     return stem == Stem.SMALL
-        ? Layers.none().and(ResidualStages.conv("conv1", 3, FIRST, 1, start))
-        : Layers.none()
-            .and(ResidualStages.conv("conv1", 7, FIRST, 2, start))
-            .and(norm("norm1"))
-            .relu()
-            .and(new Pool(Pool.Kind.MAXIMUM, Window.of(3, 2, Border.AROUND)));
+        ? Layers.of(ResidualStages.conv("conv1", 3, FIRST, 1, start))
+        : ResidualStages.stem(start, BatchNormalization::of);
   }
 
   /** The input, and behind it the channels made of it. */
@@ -87,13 +83,8 @@ public final class Densenet121 extends AveragedModel {
   }
 
   private Layers normalizedConv(String name, int side, int filters) {
-    return Layers.none()
-        .and(norm(name + ".norm"))
+    return Layers.of(BatchNormalization.of(name + ".norm"))
         .relu()
         .and(ResidualStages.conv(name, side, filters, 1, start));
-  }
-
-  private static Layer norm(String name) {
-    return Normalization.of(name, Norm.RUNNING);
   }
 }

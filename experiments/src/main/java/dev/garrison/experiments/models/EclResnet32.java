@@ -29,12 +29,9 @@ public final class EclResnet32 extends LayeredModel {
 
   @Override
   protected Layers layers(DataShape data) {
-    Layers dropout = Layers.none().and(new Dropout(0.1f, true));
+    Layers dropout = Layers.of(new Dropout(0.1f, true));
     return Layers.none(WeightInit.FAN_IN_UNIFORM)
-        .and(ResidualStages.conv("conv1", 7, 64, 2, WeightInit.FAN_OUT_NORMAL))
-        .and(norm("norm1"))
-        .relu()
-        .and(new Pool(Pool.Kind.MAXIMUM, Window.of(3, 2, Border.AROUND)))
+        .and(ResidualStages.stem(STAGES.start(), STAGES.norm()))
         .and(dropout)
         .and(STAGES.layers(dropout))
         .mean()

@@ -51,7 +51,7 @@ public final class Gossipnet extends LayeredModel {
     }
     int seed = torchSeed.getAsInt();
     Layers net = layers(data, new TorchDropout(0.25f, seed, 0), new TorchDropout(0.5f, seed, 1));
-    return Layers.none().and(new TorchStart(net, seed));
+    return Layers.of(new TorchStart(net, seed));
   }
 
   private static Layers layers(DataShape data, Layer channelDropout, Layer unitDropout) {

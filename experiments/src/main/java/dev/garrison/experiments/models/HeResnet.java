@@ -42,16 +42,11 @@ public final class HeResnet extends AveragedModel {
     blocks = Choice.of("depth", depth, BLOCKS);
   }
 
-  private static Layer norm(String name) {
-    return Normalization.of(name, Norm.RUNNING);
-  }
-
   @Override
   protected Layers layers(DataShape data) {
     Layers layers =
-        Layers.none()
-            .and(ResidualStages.conv("conv1", 3, 16, 1, WeightInit.ZERO_BIAS))
-            .and(norm("norm1"))
+        Layers.of(ResidualStages.conv("conv1", 3, 16, 1, WeightInit.ZERO_BIAS))
+            .and(BatchNormalization.of("norm1"))
             .relu();
     for (int stage = 0; stage < 3; stage++) {
       for (int i = 0; i < blocks; i++) {
@@ -65,13 +60,12 @@ public final class HeResnet extends AveragedModel {
   private static Layer block(String name, int filters, boolean halves) {
     Layers shortcut =
         halves
-            ? Layers.none()
-                .and(new Pool(Pool.Kind.MAXIMUM, Window.of(1, 2, Border.INSIDE)))
+            ? Layers.of(new Pool(Pool.Kind.MAXIMUM, Window.of(1, 2, Border.INSIDE)))
                 .and(new MoreChannels(filters / 2))
             : Layers.none();
     return new Sum(
         ResidualStages.Block.BASIC.path(
-            name, filters, halves ? 2 : 1, WeightInit.ZERO_BIAS, HeResnet::norm),
+            name, filters, halves ? 2 : 1, WeightInit.ZERO_BIAS, BatchNormalization::of),
         shortcut);
   }
 

@@ -32,8 +32,7 @@ public final class InceptionV2 extends AveragedModel {
     WeightInit start = WeightInit.VARIANCE_SCALED.decayedBy(parts.weightDecay());
     WeightInit first = WeightInit.normal(1);
     Recipe recipe = InceptionParts.recipe(start);
-    return Layers.none()
-        .and(new Depthwise("first", Window.of(7, 2, Border.SAME), MULTIPLIER, first))
+    return Layers.of(new Depthwise("first", Window.of(7, 2, Border.SAME), MULTIPLIER, first))
         .and(Recipe.rectified(first).layers("second", "1x1 64"))
         .and(recipe.layers("stem", "max 3/2, 1x1 64 ~0.1, 3x3 192, max 3/2"))
         .and(recipe.layers("3b", module(64, 64, 64, 64, 96, "avg", 32)))

@@ -9,7 +9,6 @@ import dev.garrison.experiments.JvmModel;
 public final class JvmLogistic extends LayeredModel implements JvmModel {
   @Override
   protected Layers layers(DataShape data) {
-    return Layers.none()
-        .and(new Dense("dense1", data.classes(), false, WeightInit.ZERO_BIAS, true));
+    return Layers.of(new Dense("dense1", data.classes(), false, WeightInit.ZERO_BIAS, true));
   }
 }

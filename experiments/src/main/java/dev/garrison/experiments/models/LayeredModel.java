@@ -17,21 +17,23 @@ public abstract class LayeredModel implements Model, Layered {
   /** Classifications with examples that pass through every layer. */
   @Override
   public boolean fits(DataShape data) {
-    return data.isClassification() && data.targets() == 1 && layers(data).fits(data);
+    return data.isClassification()
+        && data.targets() == 1
+        && layers(data).outputShape(data.input()).isPresent();
   }
 
   @Override
   public final ImmutableList<Weight> weights(DataShape data) {
-    return layers(data).weights(data);
+    return layers(data).weights(data.input());
   }
 
   @Override
   public final ImmutableList<Weight> state(DataShape data) {
-    return layers(data).state(data);
+    return layers(data).state(data.input());
   }
 
   @Override
   public final Operand<TFloat32> outputs(Pass pass, DataShape data, Operand<TFloat32> inputs) {
-    return layers(data).outputs(pass, data, inputs);
+    return layers(data).outputs(pass, inputs, data.input(), 0);
   }
 }

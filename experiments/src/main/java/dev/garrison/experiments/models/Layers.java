@@ -1,13 +1,13 @@
 package dev.garrison.experiments.models;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.DataShape;
 import dev.garrison.experiments.Pass;
 import dev.garrison.experiments.Weight;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.tensorflow.Operand;
 import org.tensorflow.types.TFloat32;
 
@@ -34,14 +34,19 @@ public final class Layers {
     return new Layers(start, ImmutableList.of());
   }
 
+  /** One layer; those to come have biases of zero. */
+  static Layers of(Layer layer) {
+    return none().and(layer);
+  }
+
   /** A full connection with bias, rectified. The input is flattened. */
   public Layers denseRelu(String name, int units) {
-    return and(new Dense(name, units, true, start)).relu();
+    return and(new Dense(name, units, true, start, false)).relu();
   }
 
   /** A full connection with bias that ends the net. The input is flattened. */
   public Layers dense(String name, int units) {
-    return and(new Dense(name, units, false, start));
+    return and(new Dense(name, units, false, start, false));
   }
 
   /** A convolution with bias, stride 1, without padding; some rectifier follows. */
@@ -73,7 +78,7 @@ public final class Layers {
    * evaluation.
    */
   public Layers batchNormalization(String name) {
-    return and(new BatchNormalization(name, true, 1e-5f));
+    return and(BatchNormalization.of(name));
   }
 
   /** In training drops values with this probability, in (0, 1). */
@@ -102,11 +107,6 @@ public final class Layers {
         start, ImmutableList.<Layer>builder().addAll(layers).addAll(more.layers).build());
   }
 
-  /** Whether examples can pass through every layer. */
-  boolean fits(DataShape data) {
-    return outputShape(data.input()).isPresent();
-  }
-
   /** As {@link Layer#outputShape}, of all layers. */
   Optional<List<Integer>> outputShape(List<Integer> input) {
     Optional<List<Integer>> shape = Optional.of(input);
@@ -116,38 +116,25 @@ public final class Layers {
     return shape;
   }
 
-  ImmutableList<Weight> weights(DataShape data) {
-    return weights(data.input());
-  }
-
   /** As {@link Layer#weights}, of all layers. */
   ImmutableList<Weight> weights(List<Integer> input) {
-    ImmutableList.Builder<Weight> weights = ImmutableList.builder();
-    List<Integer> shape = input;
-    for (Layer layer : layers) {
-      weights.addAll(layer.weights(shape));
-      shape = after(layer, shape);
-    }
-    return weights.build();
-  }
-
-  ImmutableList<Weight> state(DataShape data) {
-    return state(data.input());
+    return collect(input, Layer::weights);
   }
 
   /** As {@link Layer#state}, of all layers. */
   ImmutableList<Weight> state(List<Integer> input) {
-    ImmutableList.Builder<Weight> state = ImmutableList.builder();
-    List<Integer> shape = input;
-    for (Layer layer : layers) {
-      state.addAll(layer.state(shape));
-      shape = after(layer, shape);
-    }
-    return state.build();
+    return collect(input, Layer::state);
   }
 
-  Operand<TFloat32> outputs(Pass pass, DataShape data, Operand<TFloat32> inputs) {
-    return outputs(pass, inputs, data.input(), 0);
+  private ImmutableList<Weight> collect(
+      List<Integer> input, BiFunction<Layer, List<Integer>, List<Weight>> part) {
+    ImmutableList.Builder<Weight> all = ImmutableList.builder();
+    List<Integer> shape = input;
+    for (Layer layer : layers) {
+      all.addAll(part.apply(layer, shape));
+      shape = after(layer, shape);
+    }
+    return all.build();
   }
 
   /**

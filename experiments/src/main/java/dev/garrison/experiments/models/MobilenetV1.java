@@ -71,9 +71,7 @@ public final class MobilenetV1 extends AveragedModel {
     WeightInit start = WeightInit.normal(0.09).decayedBy(weightDecay);
     Recipe recipe =
         Recipe.normalized(
-            start,
-            name -> new BatchNormalization(name, true, 0.001f),
-            Layers.none().and(Activation.RELU6));
+            start, name -> new BatchNormalization(name, true, 0.001f), Layers.of(Activation.RELU6));
     Layers layers = Layers.none(start).and(recipe.layers("stem", "3x3/2 " + narrowed(32)));
     for (int i = 0; i < CHANNELS.size(); i++) {
       int stride = i > 0 && CHANNELS.get(i) > CHANNELS.get(i - 1) ? 2 : 1;

@@ -110,11 +110,11 @@ public final class MobilenetV2 extends AveragedModel {
         rectified()
             .layers(name, wider + "dw 3/" + stride)
             .and(recipe(Layers.none()).layers(name + ".out", "1x1 " + next));
-    return stride == 1 && channels == next ? Layers.none().and(new Sum(path, Layers.none())) : path;
+    return stride == 1 && channels == next ? Layers.of(new Sum(path, Layers.none())) : path;
   }
 
   private Recipe rectified() {
-    return recipe(Layers.none().and(Activation.RELU6));
+    return recipe(Layers.of(Activation.RELU6));
   }
 
   private Recipe recipe(Layers rectifier) {

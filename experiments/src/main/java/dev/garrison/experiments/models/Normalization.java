@@ -25,7 +25,7 @@ record Normalization(String name, Norm norm, IntUnaryOperator groups) implements
   /** The layer for a choice of the user's. */
   static Layer of(String name, Norm norm) {
     return norm == Norm.RUNNING
-        ? new BatchNormalization(name, true, EPSILON)
+        ? BatchNormalization.of(name)
         : new Normalization(name, norm, channels -> GROUPS);
   }
 

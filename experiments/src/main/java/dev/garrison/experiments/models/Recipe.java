@@ -58,8 +58,7 @@ record Recipe(WeightInit start, boolean biased, Function<String, Layers> after) 
    * @param rectifier comes behind the normalization, or nothing
    */
   static Recipe normalized(WeightInit start, Function<String, Layer> norm, Layers rectifier) {
-    return new Recipe(
-        start, false, name -> Layers.none().and(norm.apply(name + ".norm")).and(rectifier));
+    return new Recipe(start, false, name -> Layers.of(norm.apply(name + ".norm")).and(rectifier));
   }
 
   /**
@@ -70,7 +69,7 @@ record Recipe(WeightInit start, boolean biased, Function<String, Layers> after) 
    */
   Layers layers(String name, String text) {
     List<String> paths = Splitter.on(" ; ").splitToList(text);
-    return paths.size() == 1 ? chain(name, text) : Layers.none().and(branches(name, paths));
+    return paths.size() == 1 ? chain(name, text) : Layers.of(branches(name, paths));
   }
 
   private Layer branches(String name, List<String> paths) {
@@ -100,28 +99,26 @@ record Recipe(WeightInit start, boolean biased, Function<String, Layers> after) 
     if (pool.matches()) {
       Pool.Kind kind = pool.group(1).equals("max") ? Pool.Kind.MAXIMUM : Pool.Kind.MEAN;
       int side = Integer.parseInt(pool.group(2));
-      return Layers.none()
-          .and(new Pool(kind, Window.of(side, stride(pool.group(3)), border(pool.group(4)))));
+      return Layers.of(
+          new Pool(kind, Window.of(side, stride(pool.group(3)), border(pool.group(4)))));
     }
     Matcher depthwise = DEPTHWISE.matcher(text);
     if (depthwise.matches()) {
       int side = Integer.parseInt(depthwise.group(1));
       Window window = Window.of(side, stride(depthwise.group(2)), Border.SAME);
-      return Layers.none()
-          .and(new Depthwise(name, window, 1, start.decayedBy(0)))
-          .and(after.apply(name));
+      return Layers.of(new Depthwise(name, window, 1, start.decayedBy(0))).and(after.apply(name));
     }
     Matcher dense = DENSE.matcher(text);
     if (dense.matches()) {
       int units = Integer.parseInt(dense.group(1));
-      return Layers.none().and(new Dense(name, units, true, start)).and(after.apply(name));
+      return Layers.of(new Dense(name, units, true, start, false)).and(after.apply(name));
     }
     Matcher joined = JOINED.matcher(text);
     if (joined.matches()) {
-      return Layers.none().and(branches(name, Splitter.on(" + ").splitToList(joined.group(1))));
+      return Layers.of(branches(name, Splitter.on(" + ").splitToList(joined.group(1))));
     }
     if (text.equals("lrn")) {
-      return Layers.none().and(new LocalResponse());
+      return Layers.of(new LocalResponse());
     }
     throw new IllegalArgumentException("no layer: \"" + text + "\"");
   }
@@ -138,9 +135,7 @@ record Recipe(WeightInit start, boolean biased, Function<String, Layers> after) 
             ? start
             : start.withKernelsOf(WeightInit.normal(Double.parseDouble(text.group(6))));
     int filters = Integer.parseInt(text.group(5));
-    return Layers.none()
-        .and(new Convolution(name, window, filters, own, biased))
-        .and(after.apply(name));
+    return Layers.of(new Convolution(name, window, filters, own, biased)).and(after.apply(name));
   }
 
   private static int stride(String text) {

@@ -2,12 +2,7 @@ package dev.garrison.experiments.models;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.DataShape;
-import dev.garrison.experiments.Model;
-import dev.garrison.experiments.Pass;
-import dev.garrison.experiments.Weight;
 import java.util.List;
-import org.tensorflow.Operand;
-import org.tensorflow.types.TFloat32;
 
 /**
  * The nets of He, Zhang, Ren and Sun 2016 for ImageNet, as torchvision has them: a convolution
@@ -19,19 +14,22 @@ import org.tensorflow.types.TFloat32;
  * <p>Convolutions start normal with variance 2 / fanOut, the dense layer uniform on ±1/√fanIn.
  * Immutable, any thread.
  */
-abstract class ResidualNet implements Model {
+abstract class ResidualNet extends LayeredModel {
+  static final String NORM_HELP =
+      "group: each example by itself, in 32 groups of channels; batch: over the batch"
+          + " at hand, in evaluation too; running: over the batch, with running averages"
+          + " in evaluation";
+
   private static final int SMALLEST = 32;
   private static final int CHANNELS = 3;
 
   private final ResidualStages stages;
-  private final Norm norm;
 
   /**
    * @param block the kind of all blocks
    * @param blocks how many each of the four stages has
    */
   ResidualNet(ResidualStages.Block block, List<Integer> blocks, Norm norm) {
-    this.norm = norm;
     stages =
         new ResidualStages(
             block,
@@ -52,26 +50,9 @@ abstract class ResidualNet implements Model {
   }
 
   @Override
-  public final ImmutableList<Weight> weights(DataShape data) {
-    return layers(data).weights(data);
-  }
-
-  @Override
-  public final ImmutableList<Weight> state(DataShape data) {
-    return layers(data).state(data);
-  }
-
-  @Override
-  public final Operand<TFloat32> outputs(Pass pass, DataShape data, Operand<TFloat32> inputs) {
-    return layers(data).outputs(pass, data, inputs);
-  }
-
-  private Layers layers(DataShape data) {
+  protected final Layers layers(DataShape data) {
     return Layers.none(WeightInit.FAN_IN_UNIFORM)
-        .and(ResidualStages.conv("conv1", 7, 64, 2, WeightInit.FAN_OUT_NORMAL))
-        .and(Normalization.of("norm1", norm))
-        .relu()
-        .and(new Pool(Pool.Kind.MAXIMUM, Window.of(3, 2, Border.AROUND)))
+        .and(ResidualStages.stem(stages.start(), stages.norm()))
         .and(stages.layers(Layers.none()))
         .mean()
         .dense("dense1", data.classes());

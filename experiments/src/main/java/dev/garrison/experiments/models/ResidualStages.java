@@ -18,45 +18,41 @@ record ResidualStages(
   /** What a block consists of. */
   enum Block {
     /** Two convolutions 3×3, the first of which has the stride. */
-    BASIC(1) {
-      @Override
-      Layers path(
-          String name, int filters, int stride, WeightInit start, Function<String, Layer> norm) {
-        return Layers.none()
-            .and(conv(name + ".conv1", 3, filters, stride, start))
+    BASIC,
+    /** Convolutions 1×1, 3×3, which has the stride, and 1×1 with four times the filters. */
+    BOTTLENECK;
+
+    int channels(int filters) {
+      return this == BASIC ? filters : 4 * filters;
+    }
+
+    /** What a block adds to its shortcut. */
+    Layers path(
+        String name, int filters, int stride, WeightInit start, Function<String, Layer> norm) {
+      if (this == BASIC) {
+        return Layers.of(conv(name + ".conv1", 3, filters, stride, start))
             .and(norm.apply(name + ".norm1"))
             .relu()
             .and(conv(name + ".conv2", 3, filters, 1, start))
             .and(norm.apply(name + ".norm2"));
       }
-    },
-
-    /** Convolutions 1×1, 3×3, which has the stride, and 1×1 with four times the filters. */
-    BOTTLENECK(4) {
-      @Override
-      Layers path(
-          String name, int filters, int stride, WeightInit start, Function<String, Layer> norm) {
-        return Layers.none()
-            .and(conv(name + ".conv1", 1, filters, 1, start))
-            .and(norm.apply(name + ".norm1"))
-            .relu()
-            .and(conv(name + ".conv2", 3, filters, stride, start))
-            .and(norm.apply(name + ".norm2"))
-            .relu()
-            .and(conv(name + ".conv3", 1, 4 * filters, 1, start))
-            .and(norm.apply(name + ".norm3"));
-      }
-    };
-
-    private final int expansion;
-
-    Block(int expansion) {
-      this.expansion = expansion;
+      return Layers.of(conv(name + ".conv1", 1, filters, 1, start))
+          .and(norm.apply(name + ".norm1"))
+          .relu()
+          .and(conv(name + ".conv2", 3, filters, stride, start))
+          .and(norm.apply(name + ".norm2"))
+          .relu()
+          .and(conv(name + ".conv3", 1, channels(filters), 1, start))
+          .and(norm.apply(name + ".norm3"));
     }
+  }
 
-    /** What a block adds to its shortcut. */
-    abstract Layers path(
-        String name, int filters, int stride, WeightInit start, Function<String, Layer> norm);
+  /** The beginning for ImageNet: a convolution 7×7×64 and a max-pool 3×3, both at stride 2. */
+  static Layers stem(WeightInit start, Function<String, Layer> norm) {
+    return Layers.of(conv("conv1", 7, 64, 2, start))
+        .and(norm.apply("norm1"))
+        .relu()
+        .and(new Pool(Pool.Kind.MAXIMUM, Window.of(3, 2, Border.AROUND)));
   }
 
   /** A convolution without bias, since a normalization follows, padded as PyTorch does. */
@@ -79,7 +75,7 @@ record ResidualStages(
         int stride = stage > 0 && i == 0 ? 2 : 1;
         String name = "layer" + (stage + 1) + "." + i;
         layers = layers.and(block(name, channels, filters, stride)).relu();
-        channels = filters * block.expansion;
+        channels = block.channels(filters);
       }
     }
     return layers;
@@ -87,7 +83,7 @@ record ResidualStages(
 
   private Layer block(String name, int channels, int filters, int stride) {
     Layers shortcut = Layers.none();
-    int width = filters * block.expansion;
+    int width = block.channels(filters);
     if (stride > 1 || channels != width) {
       shortcut =
           shortcut

@@ -22,15 +22,7 @@ public final class Resnet18 extends ResidualNet {
   /**
    * @param norm what takes batch normalization's place
    */
-  public Resnet18(
-      @Arg(
-              name = "norm",
-              value = "group",
-              help =
-                  "group: each example by itself, in 32 groups of channels; batch: over the batch"
-                      + " at hand, in evaluation too; running: over the batch, with running averages"
-                      + " in evaluation")
-          Norm norm) {
+  public Resnet18(@Arg(name = "norm", value = "group", help = NORM_HELP) Norm norm) {
     super(ResidualStages.Block.BASIC, List.of(2, 2, 2, 2), norm);
   }
 }

@@ -23,15 +23,7 @@ public final class Resnet50 extends ResidualNet {
   /**
    * @param norm what takes batch normalization's place
    */
-  public Resnet50(
-      @Arg(
-              name = "norm",
-              value = "group",
-              help =
-                  "group: each example by itself, in 32 groups of channels; batch: over the batch"
-                      + " at hand, in evaluation too; running: over the batch, with running averages"
-                      + " in evaluation")
-          Norm norm) {
+  public Resnet50(@Arg(name = "norm", value = "group", help = NORM_HELP) Norm norm) {
     super(ResidualStages.Block.BOTTLENECK, List.of(3, 4, 6, 3), norm);
   }
 }

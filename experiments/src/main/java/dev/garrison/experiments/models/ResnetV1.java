@@ -47,11 +47,11 @@ public final class ResnetV1 extends AveragedModel {
   }
 
   private Recipe rectified() {
-    return Recipe.normalized(parts.start(), SlimResnetParts::norm, Layers.none().relu());
+    return Recipe.normalized(parts.start(), BatchNormalization::of, Layers.none().relu());
   }
 
   private Layers unit(String name, int filters, int stride, boolean widens) {
-    Recipe plain = Recipe.normalized(parts.start(), SlimResnetParts::norm, Layers.none());
+    Recipe plain = Recipe.normalized(parts.start(), BatchNormalization::of, Layers.none());
     String out = " " + 4 * filters;
     Layers path =
         rectified()
@@ -61,6 +61,6 @@ public final class ResnetV1 extends AveragedModel {
         widens
             ? plain.layers(name + ".shortcut", "1x1/" + stride + out)
             : SlimResnetParts.subsampled(stride);
-    return Layers.none().and(new Sum(path, shortcut)).relu();
+    return Layers.of(new Sum(path, shortcut)).relu();
   }
 }

@@ -34,7 +34,7 @@ public final class ResnetV2 extends AveragedModel {
     return Layers.none(parts.start())
         .and(Recipe.linear(parts.start()).layers("stem", "7x7/2P 64, max 3/2"))
         .and(SlimResnetParts.blocks(counts, this::unit))
-        .and(SlimResnetParts.norm("norm"))
+        .and(BatchNormalization.of("norm"))
         .relu()
         .mean()
         .dense("logits", data.classes());
@@ -42,14 +42,14 @@ public final class ResnetV2 extends AveragedModel {
 
   private Layers unit(String name, int filters, int stride, boolean widens) {
     Recipe plain = Recipe.linear(parts.start());
-    Layers first = Layers.none().and(SlimResnetParts.norm(name + ".norm")).relu();
+    Layers first = Layers.of(BatchNormalization.of(name + ".norm")).relu();
     String out = " " + 4 * filters;
     Layers path =
-        Recipe.normalized(parts.start(), SlimResnetParts::norm, Layers.none().relu())
+        Recipe.normalized(parts.start(), BatchNormalization::of, Layers.none().relu())
             .layers(name, "1x1 " + filters + ", 3x3/" + stride + "P " + filters)
             .and(plain.layers(name + ".out", "1x1" + out));
     return widens
         ? first.and(new Sum(path, plain.layers(name + ".shortcut", "1x1/" + stride + out)))
-        : Layers.none().and(new Sum(first.and(path), SlimResnetParts.subsampled(stride)));
+        : Layers.of(new Sum(first.and(path), SlimResnetParts.subsampled(stride)));
   }
 }

@@ -51,11 +51,6 @@ public record SlimResnetParts(
     return WeightInit.VARIANCE_SCALED.decayedBy(weightDecay);
   }
 
-  /** The normalization of a name. */
-  static Layer norm(String name) {
-    return new BatchNormalization(name, true, 1e-5f);
-  }
-
   /**
    * Four blocks, the last unit of each but the last at stride 2.
    *
@@ -77,6 +72,6 @@ public record SlimResnetParts(
   static Layers subsampled(int stride) {
     return stride == 1
         ? Layers.none()
-        : Layers.none().and(new Pool(Pool.Kind.MAXIMUM, Window.of(1, stride, Border.SAME)));
+        : Layers.of(new Pool(Pool.Kind.MAXIMUM, Window.of(1, stride, Border.SAME)));
   }
 }

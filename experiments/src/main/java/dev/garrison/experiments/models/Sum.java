@@ -1,8 +1,9 @@
 package dev.garrison.experiments.models;
 
+import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
 import dev.garrison.experiments.Pass;
 import dev.garrison.experiments.Weight;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.tensorflow.Operand;
@@ -23,16 +24,12 @@ record Sum(Layers path, Layers shortcut) implements Layer {
 
   @Override
   public List<Weight> weights(List<Integer> input) {
-    List<Weight> weights = new ArrayList<>(path.weights(input));
-    weights.addAll(shortcut.weights(input));
-    return weights;
+    return ImmutableList.copyOf(Iterables.concat(path.weights(input), shortcut.weights(input)));
   }
 
   @Override
   public List<Weight> state(List<Integer> input) {
-    List<Weight> state = new ArrayList<>(path.state(input));
-    state.addAll(shortcut.state(input));
-    return state;
+    return ImmutableList.copyOf(Iterables.concat(path.state(input), shortcut.state(input)));
   }
 
   @Override

@@ -145,12 +145,12 @@ class DropoutTest {
 
     @Override
     public ImmutableList<Weight> weights(DataShape data) {
-      return layers.weights(data);
+      return layers.weights(data.input());
     }
 
     @Override
     public Operand<TFloat32> outputs(Pass pass, DataShape data, Operand<TFloat32> inputs) {
-      return layers.outputs(pass, data, inputs);
+      return layers.outputs(pass, inputs, data.input(), 0);
     }
   }
 }
