@@ -48,8 +48,20 @@ def test_the_files_that_a_model_was_loaded_from_are_not_replaced():
     with pytest.raises(GarrisonError, match="this call reads"):
         save(model, "link/model.safetensors")
     with pytest.raises(GarrisonError, match="this call reads"):
+        export(model, "link")
+    with pytest.raises(GarrisonError, match="this call reads"):
         export(peft.get_peft_model(model, peft.LoraConfig(task_type="SEQ_CLS")), "link")
     assert contents("link") == before
+
+
+def test_a_model_from_an_earlier_export_replaces_that_export():
+    _, model, _ = classifier()
+    export(model, "own")
+    earlier = contents("own")["model.safetensors"]
+    loaded = type(model).from_pretrained("own")
+    next(loaded.parameters()).data += 1
+    export(loaded, "own")
+    assert contents("own")["model.safetensors"] != earlier
 
 
 def test_a_saved_copy_of_the_bases_tokenizer_brings_no_warning_and_no_base_model(caplog):

@@ -9,7 +9,7 @@ from safetensors import SafetensorError
 
 from garrison._errors import GarrisonError
 from garrison._exports.companions import processors_of
-from garrison._exports.existing_files import ExistingFiles
+from garrison._exports.existing_files import ExistingFiles, is_export
 from garrison._exports.export import BASE, Export, check_include_base, has_loader
 from garrison._exports.loaders import LoadFailed, source_folders
 from garrison._paths import refuse_replacing
@@ -27,8 +27,8 @@ def write_export(
     if not has_loader(module):
         raise GarrisonError(f"expected a PeftModel or a plain model of Transformers; {remedy}")
     check_include_base(module, include_base)
-    if hasattr(module, "get_base_model"):
-        # An adapter is compared with its base model's files, and cannot be loaded without them
+    # An adapter cannot be loaded without its base model's files, even if an export wrote them
+    if hasattr(module, "get_base_model") or not is_export(folder):
         refuse_replacing("folder", folder, source_folders(module))
     processors = processors_of(processor)
     with accessing(folder):

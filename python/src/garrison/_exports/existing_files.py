@@ -82,6 +82,11 @@ class ExistingFiles:
             self._records[part] = _hash(files), _hash(of_origin)
 
 
+def is_export(folder: Path) -> bool:
+    """Returns whether the folder's weights have an export's record."""
+    return bool(_read_records(folder))
+
+
 def _select(files: Files, part: str) -> Files:
     return {name: contents for name, contents in files.items() if _part_of(name) == part}
 
