@@ -11,6 +11,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Provided;
 import dev.garrison.core.UserException;
 import dev.garrison.core.marks.Caution;
+import dev.garrison.runner.config.TriggerFamily;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -49,6 +50,13 @@ record PluginPages(PluginRegistry registry) {
       if (registry.knows(kind, name)) {
         page.append(page.isEmpty() ? "" : "\n").append(page(kind, registry.describe(kind, name)));
       }
+    }
+    Optional<TriggerFamily> family = TriggerFamily.find(registry, name);
+    if (family.isPresent()) {
+      page.append(
+          "%s (attack of garrison redteam --attacks)%n  %s%n"
+              .formatted(name, family.get().summary()));
+      page.append("  no arguments; the clean run chooses the trigger, and the report shows it\n");
     }
     if (page.isEmpty()) {
       throw new UserException(unknown(name));

@@ -13,8 +13,10 @@ import dev.garrison.core.ShellWords;
 import dev.garrison.results.console.Table;
 import dev.garrison.results.scores.Metric;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -57,15 +59,13 @@ record Advice(
     lines.add("");
     lines.add(CostTable.text(ranking, control.beside(best)));
     lines.addAll(preset.notes());
-    best.scores().entries().stream()
-        .flatMap(
-            run ->
-                run.getValue().remarks().stream()
-                    .map(
-                        remark ->
-                            "%s against %s: %s.".formatted(run.getKey(), best.defence(), remark)))
-        .distinct()
-        .forEach(lines::add);
+    Set<String> remarks = new LinkedHashSet<>();
+    for (Map.Entry<String, Heat.Score> run : best.scores().entries()) {
+      for (String remark : run.getValue().remarks()) {
+        remarks.add("%s against %s: %s.".formatted(run.getKey(), best.defence(), remark));
+      }
+    }
+    lines.addAll(remarks);
     lines.add("");
     runWarnings.forEach(warning -> lines.add("Warning: " + warning.sentence() + "."));
     lines.addAll(warnings(best));

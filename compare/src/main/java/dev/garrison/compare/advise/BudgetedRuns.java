@@ -7,7 +7,6 @@ import dev.garrison.compare.batch.BatchProgress;
 import dev.garrison.compare.batch.RunWarnings;
 import dev.garrison.compare.redteam.Processes;
 import dev.garrison.compare.redteam.TrialProcess;
-import dev.garrison.compare.sweep.store.Engine;
 import dev.garrison.compare.sweep.store.Manifest;
 import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.compare.sweep.store.SweepWorker;
@@ -91,21 +90,9 @@ final class BudgetedRuns {
             (long) (1e3 * share * left()), TimeUnit.MILLISECONDS, Runnable::run)
         .execute(collected.end::ask);
     try (ScratchFolder folder = ScratchFolder.create()) {
-      Batch batch =
-          Batch.of(
-              folder.path(),
-              runs.values().stream().map(Manifest::unchecked).toList(),
-              collected.progress,
-              collected);
-      if (processes == 1) {
-        batch.makeHere(SweepWorker::new, collected.end);
-      } else {
-        batch.makeOn(
-            Engine.of(OptionValues.none()), TrialProcess.class, processes, false, collected.end);
-      }
-      if (!batch.isOver() && !collected.end.isAsked()) {
-        throw new IOException("the worker processes ended early; try --processes 1");
-      }
+      List<Manifest> manifests = runs.values().stream().map(Manifest::unchecked).toList();
+      Batch.of(folder.path(), manifests, collected.progress, collected)
+          .makeLocally(SweepWorker::new, TrialProcess.class, processes, collected.end);
     }
     pace = (seconds.getAsDouble() - start) / Math.max(1, collected.scores.size());
     paceHere = processes == 1 ? pace : paceHere;

@@ -4,6 +4,7 @@ import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.compare.assessment.Assessments;
@@ -271,24 +272,16 @@ final class Preset {
     if (sizes.areUnequal() && !Flags.WEIGHTS.isGiven(shared) && !Flags.PRIVACY.isGiven(shared)) {
       usable.add("weighted");
     }
-    for (Map.Entry<String, RunOption<?>> prefix :
-        ImmutableMap.<String, RunOption<?>>of(
-                Flags.SOFT_BALANCING,
-                Flags.CLASS_WEIGHTS,
-                Flags.BALANCED_TRAINING,
-                Flags.CLASS_WEIGHTS,
-                "offset",
-                Flags.LOGIT_OFFSET)
-            .entrySet()) {
-      if (classes && !prefix.getValue().isGiven(shared)) {
+    for (String prefix : List.of(Flags.SOFT_BALANCING, Flags.BALANCED_TRAINING, "offset")) {
+      RunOption<?> option = prefix.equals("offset") ? Flags.LOGIT_OFFSET : Flags.CLASS_WEIGHTS;
+      if (classes && !option.isGiven(shared)) {
         try {
-          RunConfig probe = config(Candidate.parse(prefix.getKey() + " average"));
+          RunConfig probe = config(Candidate.parse(prefix + " average"));
           // Unlike prepare, this prints no warnings, which would be about the plain average
           Training.observed(registry, probe, stop, new RunObserver() {}).close();
-          usable.add(prefix.getKey());
+          usable.add(prefix);
         } catch (UserException e) {
-          notes.add(
-              "No defence was tried with %s (%s).".formatted(prefix.getValue(), e.getMessage()));
+          notes.add("No defence was tried with %s (%s).".formatted(option, e.getMessage()));
         }
       }
     }
@@ -314,70 +307,62 @@ final class Preset {
     Candidate first =
         candidates.stream().filter(one -> !one.recommended()).findFirst().orElse(candidates.get(0));
     OptionValues clean = trial(new Heat(first, Heat.NONE, options.firstSeed()));
+    if (first.recommended()
+        || Flags.names(Flags.LEARNING_RATE, Flags.LOCAL_STEPS).stream().anyMatch(shared::has)) {
+      cleanScores(runs, "timing", ImmutableMap.of("a clean run", clean));
+      return;
+    }
     String rate = Flags.LEARNING_RATE.name();
-    boolean given =
-        first.recommended()
-            || Flags.names(Flags.LEARNING_RATE, Flags.LOCAL_STEPS).stream().anyMatch(shared::has);
     Optional<FallingRate> schedule =
         scheduleOf(first).flatMap(any -> FallingRate.of(Flags.LEARNING_RATE.get(clean)));
-    List<Double> rates =
-        schedule
-            .map(
-                usual ->
-                    PEAKS.stream()
-                        .map(
-                            factor ->
-                                new BigDecimal(factor * usual.peak(), new MathContext(2))
-                                    .doubleValue())
-                        .toList())
-            .orElse(RATES);
-    ImmutableMap<String, OptionValues> trials =
-        given
-            ? ImmutableMap.of("a clean run", clean)
-            : rates.stream()
-                .collect(
-                    ImmutableMap.toImmutableMap(
-                        Preset::name,
-                        value ->
-                            clean.with(
-                                rate,
-                                schedule
-                                    .<Object>map(usual -> usual.withPeak(value).spec())
-                                    .orElse(value))));
-    Map<String, Heat.Score> scores =
-        runs.make(given ? "timing" : "choosing a learning rate", trials, CALIBRATION_SHARE);
-    if (stop.isAsked()) {
+    List<Double> rates = schedule.map(Preset::peaks).orElse(RATES);
+    ImmutableMap.Builder<String, OptionValues> trials = ImmutableMap.builder();
+    for (double value : rates) {
+      Object spec = schedule.<Object>map(usual -> usual.withPeak(value).spec()).orElse(value);
+      trials.put(name(value), clean.with(rate, spec));
+    }
+    Map<String, Double> values =
+        cleanScores(runs, "choosing a learning rate", trials.buildOrThrow());
+    if (values.isEmpty()) {
       return;
+    }
+    double best =
+        Collections.max(
+            values.values(), Comparator.comparingDouble(value -> metric.sign() * value));
+    List<Double> tried =
+        rates.stream().filter(value -> values.containsKey(name(value))).sorted().toList();
+    double chosen =
+        Iterables.find(
+            tried, value -> metric.shortfall(values.get(name(value)), best) <= RATE_TOLERANCE);
+    if (schedule.isPresent()) {
+      falling = schedule.map(usual -> usual.withPeak(chosen));
+    } else {
+      shared = shared.with(rate, chosen);
+    }
+    String hint =
+        chosen == Iterables.getLast(tried) ? "; more steps or a larger --lr may do better" : "";
+    notes.add(
+        "Clean runs chose the learning rate %s from %s%s."
+            .formatted(chosen, Joiner.on(", ").join(tried), hint));
+  }
+
+  private static List<Double> peaks(FallingRate usual) {
+    return Lists.transform(
+        PEAKS, factor -> new BigDecimal(factor * usual.peak(), new MathContext(2)).doubleValue());
+  }
+
+  /** Returns the scores of the runs that ended in time; none after a signal. */
+  private Map<String, Double> cleanScores(
+      BudgetedRuns runs, String title, ImmutableMap<String, OptionValues> trials)
+      throws IOException {
+    Map<String, Heat.Score> scores = runs.make(title, trials, CALIBRATION_SHARE);
+    if (stop.isAsked()) {
+      return Map.of();
     } else if (scores.isEmpty()) {
       throw AdviceOptions.tooShort("one run takes more than a quarter of it");
     }
-    Map<String, Double> values =
-        ImmutableMap.copyOf(Maps.transformValues(scores, score -> score.model().required(metric)));
-    if (!given) {
-      double best =
-          Collections.max(
-              values.values(), Comparator.comparingDouble(value -> metric.sign() * value));
-      List<Double> tried =
-          rates.stream().filter(value -> scores.containsKey(name(value))).sorted().toList();
-      double chosen =
-          tried.stream()
-              .filter(value -> metric.shortfall(values.get(name(value)), best) <= RATE_TOLERANCE)
-              .findFirst()
-              .orElseThrow();
-      if (schedule.isPresent()) {
-        falling = schedule.map(usual -> usual.withPeak(chosen));
-      } else {
-        shared = shared.with(rate, chosen);
-      }
-      notes.add(
-          "Clean runs chose the learning rate %s from %s%s."
-              .formatted(
-                  chosen,
-                  Joiner.on(", ").join(tried),
-                  chosen == Iterables.getLast(tried)
-                      ? "; more steps or a larger --lr may do better"
-                      : ""));
-    }
+    return ImmutableMap.copyOf(
+        Maps.transformValues(scores, score -> score.model().required(metric)));
   }
 
   private static String name(double rate) {

@@ -12,6 +12,7 @@ import dev.garrison.compare.sweep.store.RunStore;
 import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.compare.sweep.store.Supervisor;
 import dev.garrison.compare.sweep.store.SweepWorker;
+import dev.garrison.core.OptionValues;
 import dev.garrison.core.files.ProcessLock;
 import dev.garrison.results.console.ProgressDisplay;
 import dev.garrison.runner.trainers.StopSignal;
@@ -91,6 +92,24 @@ public final class Batch {
           worker.apply(end).work(list, Integer.MAX_VALUE);
           return null;
         });
+  }
+
+  /**
+   * Makes the runs on this machine: here if one process is enough, and otherwise in new ones.
+   *
+   * @param main the program of new processes, which has the same worker
+   */
+  public void makeLocally(
+      Function<StopSignal, SweepWorker> worker, Class<?> main, int processes, StopSignal stop)
+      throws IOException {
+    if (processes == 1 || isOver()) {
+      makeHere(worker, stop);
+    } else {
+      makeOn(Engine.of(OptionValues.none()), main, processes, false, stop);
+    }
+    if (!isOver() && !stop.isAsked()) {
+      throw new IOException("the worker processes ended early; try --processes 1");
+    }
   }
 
   /**

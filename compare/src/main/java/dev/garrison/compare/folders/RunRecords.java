@@ -1,5 +1,6 @@
 package dev.garrison.compare.folders;
 
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.EvaluationFile;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.records.MetricsFile;
@@ -7,7 +8,6 @@ import dev.garrison.results.records.RunCurves;
 import dev.garrison.results.records.StepMetrics;
 import dev.garrison.runner.stored.SavedRun;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -65,11 +65,8 @@ public record RunRecords(Path folder) {
   /** A value of each step. */
   public DoubleStream ofSteps(ToDoubleFunction<StepMetrics> value) {
     DoubleStream.Builder values = DoubleStream.builder();
-    try {
-      MetricsFile.read(folder.resolve(STEPS), row -> values.add(value.applyAsDouble(row)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(
+        () -> MetricsFile.read(folder.resolve(STEPS), row -> values.add(value.applyAsDouble(row))));
     return values.build();
   }
 }

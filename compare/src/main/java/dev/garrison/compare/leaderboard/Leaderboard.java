@@ -54,11 +54,11 @@ public final class Leaderboard extends ConsoleProgram {
     options
         .attack()
         .ifPresent(attack -> registry.describe(Attack.KIND, PluginSpec.parse(attack).name()));
-    Batches batches = new Batches(options.processes(), stop);
+
     // Without its data, every defence would seem to refuse a setting
     MnistFiles.ofFashion().load(Optional.empty());
     new MnistFiles().load(Optional.empty());
-    LeaderboardCommand command = new LeaderboardCommand(options, registry, batches);
+    LeaderboardCommand command = new LeaderboardCommand(options, registry, stop);
     if (options.attack().isPresent()) {
       command.challenge(options.attack().get());
     } else {

@@ -7,6 +7,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.experiments.datasets.SpambaseFile;
+import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,13 +33,11 @@ final class LeaderboardCommand {
   private final LeaderboardOptions options;
   private final PluginRegistry registry;
   private final CellStudy study;
-  private final LeaderboardOutput output;
 
-  LeaderboardCommand(LeaderboardOptions options, PluginRegistry registry, Batches batches) {
+  LeaderboardCommand(LeaderboardOptions options, PluginRegistry registry, StopSignal stop) {
     this.options = options;
     this.registry = registry;
-    this.study = new CellStudy(batches, options.folder());
-    this.output = new LeaderboardOutput(options, batches.warnings());
+    this.study = new CellStudy(options.processes(), stop, options.folder());
   }
 
   /** Ranks the user's defence, or else all bundled ones. */
@@ -56,7 +55,8 @@ final class LeaderboardCommand {
     List<String> settings = protocol.settings().stream().map(Protocol.Setting::name).toList();
     Ranking ranking = new Ranking(settings, Standing.rank(results.measurements()));
     if (options.quick()) {
-      notes.add(LeaderboardOutput.QUICK_NOTE);
+      notes.add(
+          "These figures are of the quick form, and rank nothing. Leave out --quick to rank.");
     } else if (own.isEmpty()) {
       notes.add("Measured by " + results.origin() + ".");
     } else {
@@ -65,7 +65,7 @@ final class LeaderboardCommand {
       ranking = Ranking.of(shipped).with(row);
       notes.add(RankingTable.verdict(ranking, row));
       row.settings().forEach(setting -> notes.add(RankingTable.weakness(row, setting)));
-      notes.add(LeaderboardOutput.originNote(shipped));
+      notes.add("The other rows are from " + shipped.origin() + ", so times compare only roughly.");
     }
     if (own.isPresent()) {
       for (Results.Refusal refusal : results.refusals()) {
@@ -73,8 +73,8 @@ final class LeaderboardCommand {
       }
     }
     notes.add("Each attack's accuracy is in %s.".formatted(options.folder().resolve(Results.FILE)));
-    output.print(RankingTable.of(ranking), notes);
-    output.write(RankingTable.numbers(ranking), LeaderboardFigure.of(ranking));
+    print(RankingTable.of(ranking), notes);
+    write(ranking);
   }
 
   /** Sets the user's attack against the leading defences. The quick form takes only the first. */
@@ -93,7 +93,7 @@ final class LeaderboardCommand {
     TextTable table = Challenge.table(duels);
     Path file = options.folder().resolve("attack.csv");
     Durable.write(file, table.in(TextTable.Format.CSV));
-    output.print(
+    print(
         table,
         List.of(
             CHALLENGE_LEGEND,
@@ -122,33 +122,26 @@ final class LeaderboardCommand {
     return results;
   }
 
-  /** Prints what a command has found, and writes it into its folder. */
-  private record LeaderboardOutput(LeaderboardOptions options, RunWarnings warnings) {
-    static final String QUICK_NOTE =
-        "These figures are of the quick form, and rank nothing. Leave out --quick to rank.";
-
-    /** Returns the note on where the rows beside a user's were measured. */
-    static String originNote(Results shipped) {
-      return "The other rows are from " + shipped.origin() + ", so times compare only roughly.";
+  /** Prints a table with its notes, and keeps the runs' warnings. */
+  private void print(TextTable table, List<String> notes) throws IOException {
+    System.out.println(table.in(TextTable.Format.MARKDOWN));
+    notes.forEach(System.out::println);
+    study.warnings().writeInto(options.folder());
+    if (!study.warnings().all().isEmpty()) {
+      Path file = options.folder().resolve(RunWarnings.FILE);
+      System.out.printf("The runs gave warnings, which are in %s.%n", file);
     }
+  }
 
-    /** Prints a table with its notes, and keeps the runs' warnings. */
-    void print(TextTable table, List<String> notes) throws IOException {
-      System.out.println(table.in(TextTable.Format.MARKDOWN));
-      notes.forEach(System.out::println);
-      warnings.writeInto(options.folder());
-      if (!warnings.all().isEmpty()) {
-        Path file = options.folder().resolve(RunWarnings.FILE);
-        System.out.printf("The runs gave warnings, which are in %s.%n", file);
-      }
-    }
-
-    /** Writes a ranking's table and picture. */
-    void write(TextTable table, LeaderboardFigure figure) throws IOException {
-      Path name = options.folder().resolve(options.quick() ? "quick" : "leaderboard");
-      String title = options.quick() ? "Test accuracy in the quick form, %" : "Test accuracy, %";
-      new Chart("Leaderboard", () -> figure.draw(title), table).write(name);
-      System.out.printf("The table and its picture are %s.csv and %s.png.%n", name, name);
-    }
+  /** Writes a ranking's table and picture. */
+  private void write(Ranking ranking) throws IOException {
+    Path name = options.folder().resolve(options.quick() ? "quick" : "leaderboard");
+    String title = options.quick() ? "Test accuracy in the quick form, %" : "Test accuracy, %";
+    new Chart(
+            "Leaderboard",
+            () -> LeaderboardFigure.of(ranking).draw(title),
+            RankingTable.numbers(ranking))
+        .write(name);
+    System.out.printf("The table and its picture are %s.csv and %s.png.%n", name, name);
   }
 }

@@ -1,6 +1,7 @@
 package dev.garrison.compare.leaderboard;
 
 import com.google.common.collect.Sets;
+import com.google.common.io.MoreFiles;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.redteam.Processes;
 import dev.garrison.core.OptionValues;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The command line of {@code garrison reproduce leaderboard}.
@@ -116,7 +116,11 @@ record LeaderboardOptions(
       return EarlierResults.freeFolder(DEFAULT_FOLDER);
     }
     Path folder = RESULTS.find(given).orElse(DEFAULT_FOLDER);
-    if (Files.exists(folder) && !(Files.isDirectory(folder) && (resumes || isEmpty(folder)))) {
+    boolean isFree =
+        Files.isDirectory(folder)
+            ? resumes || MoreFiles.listFiles(folder).isEmpty()
+            : !Files.exists(folder);
+    if (!isFree) {
       throw RESULTS.refusal(folder + " is in use; name a new folder");
     }
     if (hasVersionOne(folder)) {
@@ -131,11 +135,5 @@ record LeaderboardOptions(
     return Files.exists(folder.resolve("tuning"))
         || Files.exists(folder.resolve("redteams"))
         || (Files.exists(folder.resolve(Results.FILE)) && Results.read(folder).format() == 1);
-  }
-
-  private static boolean isEmpty(Path folder) throws IOException {
-    try (Stream<Path> files = Files.list(folder)) {
-      return files.findAny().isEmpty();
-    }
   }
 }

@@ -1,11 +1,11 @@
 package dev.garrison.compare.redteam;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Lists;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.results.figures.Figure;
 import dev.garrison.results.figures.HeatMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -32,21 +32,16 @@ final class AccuracyMap {
     if (seeds.size() > 1) {
       columns.add("mean");
     }
-    return figure(
-        "Final test",
-        rows.get(0).metric(),
-        defence,
-        columns.build(),
-        Lists.transform(
-            rows,
-            row -> {
-              ImmutableList.Builder<HeatMap.Cell> cells = ImmutableList.builder();
-              seeds.forEach(seed -> cells.add(cell(row.only(seed))));
-              if (seeds.size() > 1) {
-                cells.add(cell(Optional.of(row)));
-              }
-              return new HeatMap.Row(row.label(rows), cells.build());
-            }));
+    List<HeatMap.Row> lines = new ArrayList<>();
+    for (Row row : rows) {
+      ImmutableList.Builder<HeatMap.Cell> cells = ImmutableList.builder();
+      seeds.forEach(seed -> cells.add(cell(row.only(seed))));
+      if (seeds.size() > 1) {
+        cells.add(cell(row));
+      }
+      lines.add(new HeatMap.Row(row.label(rows), cells.build()));
+    }
+    return figure("Final test", rows.get(0).metric(), defence, columns.build(), lines);
   }
 
   /**

@@ -4,13 +4,13 @@ import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import dev.garrison.attacks.Attack;
-import dev.garrison.compare.triggers.TriggerFamily;
 import dev.garrison.compare.triggers.TriggerProbe;
 import dev.garrison.compare.triggers.TriggerSpace;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.TriggerFamily;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,7 +45,7 @@ record ChosenTriggers(
     if (named.isEmpty() && !all) {
       return NONE;
     }
-    RunConfig config = plan.config(new TrialKey(RedTeamRequest.NONE, plan.request().firstSeed()));
+    RunConfig config = plan.config(RedTeamRequest.NONE);
     Experiment data = plan.readQuietly(config);
     TriggerSpace space;
     try {

@@ -55,7 +55,11 @@ public final class CompareDefences extends ConsoleProgram {
     Map<String, List<Row>> redTeams = new LinkedHashMap<>();
     RunWarnings warnings = new RunWarnings();
     for (int k = 0; k < names.size(); k++) {
-      storedWarnings(folders.get(k), names.get(k)).forEach(warnings::add);
+      for (RunWarnings.Warning found :
+          ScoresFile.read(folders.get(k)).map(ScoresFile::allWarnings).orElse(List.of())) {
+        String run = names.get(k) + (found.run().isEmpty() ? "" : ", " + found.run());
+        warnings.add(new RunWarnings.Warning(found.text(), run));
+      }
       redTeams.put(names.get(k), Comparison.rows(folders.get(k), metric));
     }
     warnings.writeInto(dir);
@@ -72,7 +76,7 @@ public final class CompareDefences extends ConsoleProgram {
     write(dir, "differences", tables.differences(), shown.differences());
     if (names.size() > 1) {
       SeedTables.tooFewForTests(redTeams.get(names.get(0)).get(0).trials().size())
-          .ifPresent(warning -> System.err.println("warn: " + warning));
+          .ifPresent(note -> System.err.println("note: " + note));
     }
     return 0;
   }
@@ -90,15 +94,5 @@ public final class CompareDefences extends ConsoleProgram {
     Durable.write(dir.resolve(name + ".csv"), data.in(TextTable.Format.CSV));
     Durable.write(dir.resolve(name + ".tex"), shown.in(TextTable.Format.LATEX));
     Durable.write(dir.resolve(name + ".txt"), shown.in(TextTable.Format.TEXT));
-  }
-
-  /** Reads what the runs of a red team warned of, and puts the red team's name before theirs. */
-  private static List<RunWarnings.Warning> storedWarnings(Path folder, String name) {
-    return ScoresFile.read(folder).map(ScoresFile::allWarnings).orElse(List.of()).stream()
-        .map(
-            found ->
-                new RunWarnings.Warning(
-                    found.text(), found.run().isEmpty() ? name : name + ", " + found.run()))
-        .toList();
   }
 }

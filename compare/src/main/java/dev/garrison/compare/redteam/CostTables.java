@@ -20,18 +20,24 @@ record CostTables(Findings findings) {
   /** A column that is 1 for a run that skipped most steps, and is left out if none did. */
   private static final String HALTED = "halted";
 
-  private record Line(String attack, String rule, Assessments models) {}
+  private record Line(String attack, String rule, Assessments models) {
+    List<String> cells(Criterion metric) {
+      return List.of(
+          attack,
+          rule,
+          AttackTable.decimals(models.value(metric)),
+          models.worstClass().text(AttackTable::decimals),
+          models.worstSite(metric).text(AttackTable::decimals));
+    }
+  }
 
   private List<Line> compared() {
     List<Line> lines = new ArrayList<>();
     for (Row row : findings.compared()) {
-      lines.add(new Line(row.label(findings.rows()), "defence", row.models()));
+      String attack = row.label(findings.rows());
+      lines.add(new Line(attack, KeptRuns.DEFENCE, row.models()));
       for (Control control : Control.values()) {
-        lines.add(
-            new Line(
-                row.label(findings.rows()),
-                control.ruleName,
-                findings.scores().control(control, row)));
+        lines.add(new Line(attack, control.ruleName, findings.scores().control(control, row)));
       }
     }
     lines.removeIf(line -> line.models().models().isEmpty());
@@ -57,18 +63,8 @@ record CostTables(Findings findings) {
 
   private TextTable table(List<Line> lines) {
     Criterion metric = findings.metric();
-    return new TextTable(
-            List.of("attack", "rule", metric.name(), CLASS, SITE),
-            lines.stream()
-                .map(
-                    line ->
-                        List.of(
-                            line.attack(),
-                            line.rule(),
-                            AttackTable.decimals(line.models().value(metric)),
-                            line.models().worstClass().text(AttackTable::decimals),
-                            line.models().worstSite(metric).text(AttackTable::decimals)))
-                .toList())
+    List<String> columns = List.of("attack", "rule", metric.name(), CLASS, SITE);
+    return new TextTable(columns, lines.stream().map(line -> line.cells(metric)).toList())
         .withoutEmpty(List.of("rule", CLASS, SITE));
   }
 

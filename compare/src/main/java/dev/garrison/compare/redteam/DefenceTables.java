@@ -1,5 +1,6 @@
 package dev.garrison.compare.redteam;
 
+import com.google.common.collect.Lists;
 import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.compare.sweep.results.EstimateStyle;
@@ -84,16 +85,13 @@ final class DefenceTables {
   /** A row for each defence and measure. */
   TextTable scores() {
     List<List<String>> lines = new ArrayList<>();
-    measured.forEach(
-        (measure, rows) ->
-            rows.forEach(
-                (defence, row) ->
-                    lines.add(
-                        joined(
-                            joined(
-                                List.of(defence, label.apply(measure.attack()), measure.score()),
-                                SeedTables.estimate(measure.values(row))),
-                            List.of(remark(measure, row))))));
+    for (Measure measure : measured.keySet()) {
+      for (Map.Entry<String, Row> row : measured.get(measure).entrySet()) {
+        List<String> names = List.of(row.getKey(), label.apply(measure.attack()), measure.score());
+        List<String> estimate = SeedTables.estimate(measure.values(row.getValue()));
+        lines.add(joined(joined(names, estimate), List.of(remark(measure, row.getValue()))));
+      }
+    }
     return new TextTable(
         joined(
             joined(List.of("defence", "attack", "score"), SeedTables.ESTIMATE), List.of("remark")),
@@ -103,31 +101,26 @@ final class DefenceTables {
   /** A column for each defence, perhaps with each row's best cells in bold. */
   EstimateTable summary(EstimateStyle style, boolean bold) {
     List<List<String>> lines = new ArrayList<>();
-    measured.forEach(
-        (measure, rows) ->
-            lines.add(
-                joined(
-                    List.of(label.apply(measure.attack()), measure.score()),
-                    defences.stream()
-                        .map(
-                            name ->
-                                rows.containsKey(name) ? brief(measure, rows.get(name), style) : "")
-                        .toList())));
+    IntStream.Builder seeds = IntStream.builder();
+    for (Measure measure : measured.keySet()) {
+      Map<String, Row> rows = measured.get(measure);
+      List<String> line = Lists.newArrayList(label.apply(measure.attack()), measure.score());
+      for (String name : defences) {
+        line.add(rows.containsKey(name) ? brief(measure, rows.get(name), style) : "");
+      }
+      lines.add(line);
+      rows.values().forEach(row -> seeds.add(measure.values(row).length));
+    }
     List<String> labels = List.of("attack", "score");
     List<Measure> measures = List.copyOf(measured.keySet());
-    IntStream seeds =
-        measures.stream()
-            .flatMapToInt(
-                measure ->
-                    measured.get(measure).values().stream()
-                        .mapToInt(row -> measure.values(row).length));
+
     BiPredicate<Integer, Integer> isBold =
         (row, column) ->
             bold
                 && column >= labels.size()
                 && isBest(measures.get(row), defences.get(column - labels.size()), style);
     return new EstimateTable(
-        new TextTable(joined(labels, defences), lines), style, style.legend(seeds), isBold);
+        new TextTable(joined(labels, defences), lines), style, style.legend(seeds.build()), isBold);
   }
 
   private boolean isBest(Measure measure, String defence, EstimateStyle style) {
@@ -156,7 +149,10 @@ final class DefenceTables {
           });
     }
     return SeedTables.paired(
-        List.of("defence", "minus", "attack", "score"), "difference", differences);
+        List.of("defence", "minus", "attack", "score"),
+        "difference",
+        differences,
+        EstimateStyle.DEFAULT);
   }
 
   private static double[] paired(Measure measure, Row first, Row second) {

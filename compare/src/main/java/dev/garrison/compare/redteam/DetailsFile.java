@@ -4,13 +4,15 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Lists;
+import com.google.common.collect.Iterables;
+import dev.garrison.compare.output.TextTable;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,36 +40,29 @@ final class DetailsFile {
 
   /** Writes nothing if no trial has a detail. */
   static void write(Path dir, List<Trial> trials) throws IOException {
-    boolean chosen = trials.stream().anyMatch(trial -> !trial.detail().chosen().isEmpty());
-    boolean bounded = trials.stream().anyMatch(trial -> !Double.isNaN(trial.detail().ceiling()));
-    StringBuilder lines = new StringBuilder();
+    List<List<String>> rows = new ArrayList<>();
     for (Trial trial : trials) {
       Detail detail = trial.detail();
       if (!detail.equals(Detail.NONE)) {
-        List<Object> cells =
-            Lists.newArrayList(
+        rows.add(
+            List.of(
                 trial.key().attack(),
-                trial.key().seed(),
+                Long.toString(trial.key().seed()),
                 cell(detail.success()),
                 cell(detail.baseline()),
-                String.join(BETWEEN_REMARKS, detail.remarks()));
-        if (chosen) {
-          cells.add(detail.chosen());
-        }
-        if (bounded) {
-          cells.add(cell(detail.ceiling()));
-        }
-        FORMAT.printRecord(lines, cells.toArray());
+                String.join(BETWEEN_REMARKS, detail.remarks()),
+                detail.chosen(),
+                cell(detail.ceiling())));
       }
     }
-    if (!lines.isEmpty()) {
-      Durable.write(
-          dir.resolve(NAME),
-          String.join(",", HEADER)
-              + (chosen ? "," + CHOSEN : "")
-              + (bounded ? "," + CEILING : "")
-              + "\n"
-              + lines);
+    if (!rows.isEmpty()) {
+      List<String> further = List.of(CHOSEN, CEILING);
+      TextTable table =
+          new TextTable(ImmutableList.copyOf(Iterables.concat(HEADER, further)), rows)
+              .withoutEmpty(further);
+      StringBuilder text = new StringBuilder();
+      FORMAT.print(text).printRecords(Iterables.concat(List.of(table.columns()), table.rows()));
+      Durable.write(dir.resolve(NAME), text.toString());
     }
   }
 

@@ -29,6 +29,8 @@ record Findings(
     Targets targets,
     ScoresFile scores,
     List<String> notes) {
+  private static final Comparator<Trial> WORST_FIRST = Comparator.comparingDouble(Trial::merit);
+
   Criterion metric() {
     return scores.metric();
   }
@@ -131,9 +133,7 @@ record Findings(
   Trial worst() {
     return Row.trainedOrAll(judged().toList()).stream()
         .map(Row::worst)
-        .min(
-            Comparator.comparingDouble(Trial::merit)
-                .thenComparing(trial -> trial.key().attack().equals(RedTeamRequest.NONE)))
+        .min(WORST_FIRST.thenComparing(trial -> trial.key().attack().equals(RedTeamRequest.NONE)))
         .orElseThrow();
   }
 
@@ -142,26 +142,18 @@ record Findings(
    * are none.
    */
   Optional<String> below() {
-    List<Trial> below =
+    String below =
         judged()
-            .flatMap(
-                row ->
-                    row.trials().stream()
-                        .filter(this::fails)
-                        .min(Comparator.comparingDouble(Trial::merit))
-                        .stream())
-            .sorted(Comparator.comparingDouble(Trial::merit))
-            .toList();
-    return below.isEmpty()
-        ? Optional.empty()
-        : Optional.of(
-            below.stream()
-                .map(
-                    t ->
-                        t.key().attack()
-                            + " "
-                            + (t.halted() ? "(halts training)" : AttackTable.decimals(t.last())))
-                .collect(Collectors.joining("; ")));
+            .flatMap(row -> row.trials().stream().filter(this::fails).min(WORST_FIRST).stream())
+            .sorted(WORST_FIRST)
+            .map(Findings::failure)
+            .collect(Collectors.joining("; "));
+    return below.isEmpty() ? Optional.empty() : Optional.of(below);
+  }
+
+  private static String failure(Trial trial) {
+    String score = trial.halted() ? "(halts training)" : AttackTable.decimals(trial.last());
+    return trial.key().attack() + " " + score;
   }
 
   private boolean fails(Trial trial) {

@@ -2,6 +2,7 @@ package dev.garrison.compare.redteam;
 
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.UserException;
 import java.util.Optional;
 import java.util.OptionalDouble;
 
@@ -21,19 +22,7 @@ record Judging(Optional<Criterion> metric, OptionalDouble require, boolean contr
     double least = score.isShare() || score.sign() < 0 ? 0 : -Double.MAX_VALUE;
     double most = score.sign() > 0 ? 1 : Double.MAX_VALUE;
     if (score.isOwn() ? !Double.isFinite(require) : !(require >= least && require <= most)) {
-      String given = RedTeamOptions.REQUIRE.text(options);
-      throw metric.isEmpty()
-          ? RedTeamOptions.REQUIRE
-              .expected("an accuracy in [0, 1]", given)
-              .withRemedy("--metric names another score")
-          : RedTeamOptions.REQUIRE.expected(
-              "a value of %s %s"
-                  .formatted(
-                      score,
-                      score.isOwn()
-                          ? "that is finite"
-                          : score.isShare() ? "in [0, 1]" : score.sign() > 0 ? "<= 1" : ">= 0"),
-              given);
+      throw outOfRange(metric, RedTeamOptions.REQUIRE.text(options));
     }
     return new Judging(
         metric,
@@ -41,6 +30,18 @@ record Judging(Optional<Criterion> metric, OptionalDouble require, boolean contr
             ? OptionalDouble.of(require)
             : OptionalDouble.empty(),
         !RedTeamOptions.NO_CONTROL.isGiven(options));
+  }
+
+  private static UserException outOfRange(Optional<Criterion> metric, String given) {
+    if (metric.isEmpty()) {
+      return RedTeamOptions.REQUIRE
+          .expected("an accuracy in [0, 1]", given)
+          .withRemedy("--metric names another score");
+    }
+    Criterion score = metric.get();
+    String range = score.isShare() ? "in [0, 1]" : score.sign() > 0 ? "<= 1" : ">= 0";
+    return RedTeamOptions.REQUIRE.expected(
+        "a value of %s %s".formatted(score, score.isOwn() ? "that is finite" : range), given);
   }
 
   /** The score to judge by. A bound that was meant for an accuracy must not pass as an error's. */

@@ -139,25 +139,19 @@ final class Page {
       sentences.add("%d of %d runs were done.".formatted(findings.done(), findings.planned()));
     }
     if (findings.hasRequirement()) {
-      sentences.add(
-          "Required: %s; %s."
-              .formatted(
-                  decimals(findings.require()),
-                  findings
-                      .below()
-                      .map(list -> findings.failingSide() + " are " + list)
-                      .orElse("all reach it")));
+      String outcome =
+          findings
+              .below()
+              .map(list -> findings.failingSide() + " are " + list)
+              .orElse("all reach it");
+      sentences.add("Required: %s; %s.".formatted(decimals(findings.require()), outcome));
     }
     Targets targets = findings.targets();
     if (targets.limit().isPresent()) {
+      String limit = decimals(targets.limit().getAsDouble());
+      Optional<String> failed = targets.above(findings.rows()).map(list -> "failed by " + list);
       sentences.add(
-          "Allowed attack success: %s; %s."
-              .formatted(
-                  decimals(targets.limit().getAsDouble()),
-                  targets
-                      .above(findings.rows())
-                      .map(list -> "failed by " + list)
-                      .orElse("all stay within it")));
+          "Allowed attack success: %s; %s.".formatted(limit, failed.orElse("all stay within it")));
     }
     return sentences;
   }

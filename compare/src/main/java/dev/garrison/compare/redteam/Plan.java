@@ -11,6 +11,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.AttackerData;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.process.Quietly;
@@ -21,7 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.StringJoiner;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -52,8 +53,7 @@ record Plan(
     Optional<AttackerData> given = AttackerData.in(request.attacked());
     Plan untargeted = new Plan(request, selection, Targets.NONE, given, registry);
     Optional<AttackerData> data = given.or(untargeted::chooseAttackerData);
-    return new Plan(
-        request, selection, Targets.of(untargeted, registry, maxSuccess), data, registry);
+    return new Plan(request, selection, Targets.of(untargeted, maxSuccess), data, registry);
   }
 
   /** Reads the data, unless nobody attacks. */
@@ -62,7 +62,7 @@ record Plan(
       return Optional.empty();
     }
     // Any attack will do, since only its workers and their placement count
-    RunConfig attacked = config(new TrialKey("nan", request.firstSeed()));
+    RunConfig attacked = config("nan");
     return Optional.of(AttackerDataChoice.choose(attacked, readQuietly(attacked), seeds()));
   }
 
@@ -134,26 +134,19 @@ record Plan(
 
   /** A sentence on the sites that attack, since their own scores suffer under any defence. */
   Optional<String> attackingSites() {
-    return attacks().stream()
-        .filter(attack -> !attack.equals(NONE))
-        .findFirst()
-        .filter(
-            attack ->
-                Flags.SITE_DATA.isGiven(request.shared())
-                    && !Flags.BYZANTINE_PLACEMENT.isGiven(request.attacked()))
-        .map(
-            attack ->
-                seeds().stream()
-                    .map(
-                        seed ->
-                            Joiner.on(" and ")
-                                    .join(
-                                        config(new TrialKey(attack, seed)).population().byzantine())
-                                + " with seed "
-                                + seed)
-                    .collect(
-                        Collectors.joining(
-                            ", ", "The attacking sites are ", "; --byzantine-ids chooses them.")));
+    Optional<String> attack = attacks().stream().filter(name -> !name.equals(NONE)).findFirst();
+    if (attack.isEmpty()
+        || !Flags.SITE_DATA.isGiven(request.shared())
+        || Flags.BYZANTINE_PLACEMENT.isGiven(request.attacked())) {
+      return Optional.empty();
+    }
+    StringJoiner text =
+        new StringJoiner(", ", "The attacking sites are ", "; --byzantine-ids chooses them.");
+    for (long seed : seeds()) {
+      WorkerRoles roles = config(new TrialKey(attack.get(), seed)).population();
+      text.add(Joiner.on(" and ").join(roles.byzantine()) + " with seed " + seed);
+    }
+    return Optional.of(text.toString());
   }
 
   /** A sentence on which scores are those of personal models, if any are. */
@@ -202,6 +195,11 @@ record Plan(
    */
   RunConfig config(TrialKey key) {
     return RunConfig.of(options(key));
+  }
+
+  /** That of an attack's run with the first seed. */
+  RunConfig config(String attack) {
+    return config(new TrialKey(attack, request.firstSeed()));
   }
 
   /** The first run, shortened to a few steps. */

@@ -6,6 +6,7 @@ import dev.garrison.attacks.Attack;
 import dev.garrison.compare.assessment.Assessment;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.batch.LineStream;
+import dev.garrison.compare.sweep.store.StepTimer;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
@@ -17,6 +18,7 @@ import dev.garrison.runner.trainers.KeptModel;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.training.Training;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -33,9 +35,9 @@ final class Preflight {
   private final Judging judging;
   private Optional<ScoresFile> scores = Optional.empty();
 
-  Preflight(PluginRegistry registry, Plan plan, Judging judging, StopSignal stop) {
+  Preflight(Plan plan, Judging judging, StopSignal stop) {
     this.judging = judging;
-    this.registry = model.attachTo(registry);
+    this.registry = model.attachTo(plan.registry());
     this.plan = plan;
     this.stop = stop;
   }
@@ -59,9 +61,9 @@ final class Preflight {
 
   /** Whether a clean run in this process soon has a step whose seconds pass a test. */
   boolean hasStep(DoublePredicate fast) {
-    RunConfig clean = plan.config(new TrialKey(RedTeamRequest.NONE, plan.request().firstSeed()));
+    StepTimer timer = new StepTimer(Duration.ofSeconds(2), fast, stop);
     // The real runs say it all again, and this one also that it was stopped
-    return saying(line -> {}, () -> StepTimer.hasStep(fast, registry, clean, stop));
+    return saying(line -> {}, () -> timer.run(registry, plan.config(RedTeamRequest.NONE)));
   }
 
   /** Runs some work, whose runs share a model. */
@@ -111,8 +113,7 @@ final class Preflight {
         throw e.inOption("attacks");
       }
     }
-    TrialKey key = new TrialKey(attack, plan.request().firstSeed());
-    Training.prepare(registry, plan.config(key), stop, 0).close();
+    Training.prepare(registry, plan.config(attack), stop, 0).close();
   }
 
   private void rehearse() {

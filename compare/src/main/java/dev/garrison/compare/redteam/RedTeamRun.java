@@ -200,7 +200,7 @@ final class RedTeamRun implements Batch.Listener {
   }
 
   private Preflight preflight() {
-    return new Preflight(plan.registry(), plan, judging, stop);
+    return new Preflight(plan, judging, stop);
   }
 
   /**
@@ -439,9 +439,7 @@ final class RedTeamRun implements Batch.Listener {
     TrialKey key = resolved(job.key);
     Manifest run =
         describe.apply(
-            job.control
-                .map(control -> control.options(plan, key))
-                .orElseGet(() -> plan.options(key)));
+            job.control.isPresent() ? job.control.get().options(plan, key) : plan.options(key));
     return job.isClean() ? run.with(probe(key.seed())) : run;
   }
 
@@ -501,12 +499,9 @@ final class RedTeamRun implements Batch.Listener {
       if (probes.containsKey(key.seed()) || !plan.targets().attacks().contains(key.attack())) {
         StoredRun run = waiting.remove(key);
         TriggerProbe.Result clean = probes.getOrDefault(key.seed(), TriggerProbe.Result.NONE);
-        add(
-            Trial.of(key, run, kept.scores().usual())
-                .with(
-                    Detail.of(
-                        run, clean, key.attack(), isChosen(key) ? resolved(key).attack() : "")),
-            run);
+        String chosen = isChosen(key) ? resolved(key).attack() : "";
+        Detail detail = Detail.of(run, clean, key.attack(), chosen);
+        add(Trial.of(key, run, kept.scores().usual()).with(detail), run);
       }
     }
   }

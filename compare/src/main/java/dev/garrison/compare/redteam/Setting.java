@@ -228,7 +228,8 @@ record Setting(
       if (!name.startsWith(ATTACK_CODE)
           && !text(name).equals(there.text(name))
           && !hasOnlyMoved(name, there)) {
-        changes.add(name.startsWith(CODE) ? name.substring(CODE.length()) : name);
+        String changed = name.equals(PLUGINS) ? "the plugins' code" : name;
+        changes.add(changed.startsWith(CODE) ? changed.substring(CODE.length()) : changed);
       }
     }
     data.difference(there.data, "here", "there").ifPresent(how -> changes.add("the data"));

@@ -46,7 +46,8 @@ record Targets(
    *
    * @throws UserException if there is a limit, and no attack for it
    */
-  static Targets of(Plan plan, PluginRegistry registry, OptionalDouble limit) {
+  static Targets of(Plan plan, OptionalDouble limit) {
+    PluginRegistry registry = plan.registry();
     Set<String> attacks = new LinkedHashSet<>();
     for (String attack : plan.attacks()) {
       PluginSpec spec = PluginSpec.parse(attack);
@@ -77,8 +78,7 @@ record Targets(
 
   private static Map<String, String> unfit(
       Plan plan, PluginRegistry registry, Set<String> attacks) {
-    RunConfig config =
-        plan.config(new TrialKey(attacks.iterator().next(), plan.request().firstSeed()));
+    RunConfig config = plan.config(attacks.iterator().next());
     Experiment experiment = plan.readQuietly(config);
     Map<String, String> unfit = new LinkedHashMap<>();
     for (String attack : attacks) {

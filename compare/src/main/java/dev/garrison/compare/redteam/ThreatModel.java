@@ -29,8 +29,7 @@ final class ThreatModel {
     if (attacks.isEmpty()) {
       return List.of();
     }
-    WorkerRoles roles =
-        plan.config(new TrialKey(attacks.get(0), plan.request().firstSeed())).population();
+    WorkerRoles roles = plan.config(attacks.get(0)).population();
     List<String> lines = new ArrayList<>();
     lines.add(origin(plan));
     plan.selection().obstacles().values().forEach(why -> lines.add("Left out " + why + "."));
@@ -79,18 +78,15 @@ final class ThreatModel {
 
   /** That of the best informed attack. */
   private static String knowledge(List<PluginSpec> attacks, PluginRegistry registry) {
-    boolean blind =
-        attacks.stream()
-            .allMatch(
-                spec -> {
-                  Class<?> type = registry.describe(Attack.KIND, spec.name()).type();
-                  return LocalAttack.class.isAssignableFrom(type)
-                      || (type == HiddenBackdoor.class
-                          && Boolean.parseBoolean(spec.args().get("blind")));
-                });
-    return blind
-        ? "only their examples and the model"
-        : "their examples, the model, the defence and every honest proposal";
+    for (PluginSpec spec : attacks) {
+      Class<?> type = registry.describe(Attack.KIND, spec.name()).type();
+      boolean isBlind =
+          type == HiddenBackdoor.class && Boolean.parseBoolean(spec.args().get("blind"));
+      if (!isBlind && !LocalAttack.class.isAssignableFrom(type)) {
+        return "their examples, the model, the defence and every honest proposal";
+      }
+    }
+    return "only their examples and the model";
   }
 
   private static boolean evaluatesOnTheWay(Plan plan) {

@@ -7,10 +7,11 @@ import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.attacks.Attack;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.output.TextTable;
-import dev.garrison.compare.triggers.TriggerFamily;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
+import dev.garrison.core.cli.Program;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.TriggerFamily;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.process.Terminal;
 import java.io.IOException;
@@ -34,7 +35,6 @@ import java.util.stream.Stream;
  */
 record Verdict(Plan plan, String command) {
   private static final int BELOW = 1;
-  private static final int INTERRUPTED = 130;
 
   /**
    * Prints what follows the {@link Standings#headline}, and writes the report.
@@ -93,31 +93,26 @@ record Verdict(Plan plan, String command) {
             ? ""
             : " halts-training=" + String.join(",", findings.halting()),
         dir);
-    findings
-        .below()
-        .ifPresent(
-            list ->
-                err.printf(
-                    Locale.ROOT,
-                    "%s --require %.4f: %s%n",
-                    findings.failingSide(),
-                    request.require(),
-                    list));
+    Optional<String> below = findings.below();
+    if (below.isPresent()) {
+      err.printf(
+          Locale.ROOT,
+          "%s --require %.4f: %s%n",
+          findings.failingSide(),
+          request.require(),
+          below.get());
+    }
     Optional<String> above = plan.targets().above(rows);
-    above.ifPresent(
-        list ->
-            err.printf(
-                Locale.ROOT,
-                "not within --%s %.4f: %s%n",
-                Targets.LIMIT,
-                plan.targets().limit().orElseThrow(),
-                list));
+    if (above.isPresent()) {
+      double limit = plan.targets().limit().orElseThrow();
+      err.printf(Locale.ROOT, "not within --%s %.4f: %s%n", Targets.LIMIT, limit, above.get());
+    }
     if (!findings.isComplete()) {
       err.printf(
           "%d of %d runs are done; the report has these%n", findings.done(), findings.planned());
-      return INTERRUPTED;
+      return Program.INTERRUPTED;
     }
-    return findings.below().isPresent() || above.isPresent() ? BELOW : 0;
+    return below.isPresent() || above.isPresent() ? BELOW : 0;
   }
 
   private static String scores(Findings findings) {

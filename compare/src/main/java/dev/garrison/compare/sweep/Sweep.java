@@ -140,9 +140,7 @@ public final class Sweep extends ConsoleProgram {
 
   static void print(Query query, TextTable.Format format) {
     EstimateTable table = query.estimates(format);
-    if (format == TextTable.Format.CSV && query.hasBoldCells()) {
-      System.err.println("warn: --bold is ignored, since CSV has no bold");
-    }
+
     query.warnings().forEach(warning -> System.err.println("warn: " + warning));
     boolean forPeople = format == TextTable.Format.TEXT || format == TextTable.Format.MARKDOWN;
     String title =

@@ -56,7 +56,7 @@ final class SweepLookup {
       Path grid = SweepFile.findGrid(folder);
       if (grid.endsWith(bare ? given : given.toAbsolutePath().normalize())) {
         System.err.printf(
-            "warn: %s: no such file; reading %s, the sweep of %s%n", given, folder, grid);
+            "note: %s: no such file; reading %s, the sweep of %s%n", given, folder, grid);
         return folder;
       }
     }

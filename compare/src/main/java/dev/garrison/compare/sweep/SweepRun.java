@@ -285,14 +285,11 @@ final class SweepRun implements AutoCloseable {
                 Query.chooser(mainQuery()));
     Stage stage = new Stage(manifests, store, false, grid.cells());
     for (long seed : seeds) {
-      cells.stream()
-          .filter(cell -> cell.seeds(grid.seeds()).contains(seed))
-          .forEach(
-              cell ->
-                  stage.add(
-                      cell,
-                      grid.candidates().isEmpty() ? Setting.EMPTY : choices.choice(cell),
-                      seed));
+      for (Setting cell : cells) {
+        if (cell.seeds(grid.seeds()).contains(seed)) {
+          stage.add(cell, grid.candidates().isEmpty() ? Setting.EMPTY : choices.choice(cell), seed);
+        }
+      }
     }
     return stage;
   }

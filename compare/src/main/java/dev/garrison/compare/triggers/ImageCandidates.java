@@ -2,6 +2,7 @@ package dev.garrison.compare.triggers;
 
 import com.google.common.primitives.Ints;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.runner.config.TriggerFamily;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;

@@ -6,6 +6,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredJson;
+import dev.garrison.runner.config.TriggerFamily;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.training.ProbedModel;
@@ -89,19 +90,15 @@ public record TriggerProbe(List<String> attacks, boolean validation) {
                       .choose());
       for (String attack : attacks) {
         Optional<TriggerFamily> family = TriggerFamily.find(parts.registry(), attack);
-        Optional<PluginSpec> chosen = family.map(wanted -> choice.get().get(wanted));
-        chosen.ifPresent(spec -> result.chosen.put(attack, spec.toString()));
-        (family.isPresent() ? chosen : Optional.of(PluginSpec.parse(attack)))
-            .map(spec -> (AttackTarget) parts.attack(Flags.MEASURE_ATTACK.name(), spec))
-            .ifPresent(
-                aim -> {
-                  model
-                      .success(aim, validation)
-                      .ifPresent(rate -> result.baselines.put(attack, rate));
-                  model
-                      .ceiling(aim, validation)
-                      .ifPresent(rate -> result.ceilings.put(attack, rate));
-                });
+        PluginSpec spec =
+            family.isPresent() ? choice.get().get(family.get()) : PluginSpec.parse(attack);
+        if (spec == null) {
+          continue;
+        }
+        family.ifPresent(any -> result.chosen.put(attack, spec.toString()));
+        AttackTarget aim = (AttackTarget) parts.attack(Flags.MEASURE_ATTACK.name(), spec);
+        model.success(aim, validation).ifPresent(rate -> result.baselines.put(attack, rate));
+        model.ceiling(aim, validation).ifPresent(rate -> result.ceilings.put(attack, rate));
       }
     }
     ANSWERS.write(folder.resolve(FILE), result);

@@ -4,6 +4,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.runner.config.TriggerFamily;
 import dev.garrison.runner.training.ProbedModel;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -11,6 +11,7 @@ import dev.garrison.experiments.python.PythonArrays;
 import dev.garrison.experiments.python.PythonExperiment;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.TriggerFamily;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;

@@ -56,7 +56,7 @@ class CellStudyTest {
   }
 
   private Results measure(CellJob... jobs) throws IOException {
-    return new CellStudy(new Batches(1, new StopSignal()), folder).measure(List.of(jobs));
+    return new CellStudy(1, new StopSignal(), folder).measure(List.of(jobs));
   }
 
   @Test

@@ -16,6 +16,13 @@ import org.junit.jupiter.api.Test;
 /** The pages of the command line. */
 class PagesTest {
   @Test
+  void describesTheAttacksThatOnlyARedTeamRuns() {
+    Outcome outcome = Runs.run("--describe", "chosen-columns");
+    assertEquals(0, outcome.status(), outcome.err());
+    assertTrue(outcome.out().contains("chosen values in a few columns"), outcome.out());
+  }
+
+  @Test
   void helpGoesBeforeEverythingElse() {
     Outcome outcome = Runs.run("--list", "aggregators", "--help", "--describe", "krum");
     assertEquals(0, outcome.status(), outcome.err());

@@ -6,8 +6,6 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.files.UncheckedIo;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -40,11 +38,7 @@ final class OutputText {
     } else if (file.toFile().length() > 0) {
       throw occupied(option, file);
     }
-    try {
-      Durable.createFolders(file.toAbsolutePath().getParent());
-      Durable.write(file.toAbsolutePath(), json);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> Durable.createFolders(file.toAbsolutePath().getParent()));
+    UncheckedIo.run(() -> Durable.write(file.toAbsolutePath(), json));
   }
 }

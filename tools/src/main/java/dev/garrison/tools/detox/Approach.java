@@ -14,7 +14,7 @@ enum Approach {
   /** DRACO's cyclic code: every worker sends a combination of several batches' gradients. */
   CYCLIC(Mode.NORMAL);
 
-  private static final Spelling<Approach> SPELLING =
+  static final Spelling<Approach> SPELLING =
       new Spelling<>(
           "approach",
           ImmutableMap.of(
@@ -35,10 +35,6 @@ enum Approach {
 
   Approach(Mode usual) {
     this.usual = usual;
-  }
-
-  static Approach parse(String text) {
-    return SPELLING.read(text);
   }
 
   /** The mode where none is given. */

@@ -1,10 +1,14 @@
 package dev.garrison.tools.detox;
 
 import dev.garrison.core.ShellWords;
+import dev.garrison.core.process.Tether;
 import dev.garrison.runner.process.ConsoleProgram;
+import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.tools.translated.RunHere;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -37,7 +41,7 @@ public final class Detox extends ConsoleProgram {
         words,
         given -> {
           DetoxRequest request = DetoxRequest.of(given);
-          DetoxRun.checkStart(request);
+          request.checkStart();
           if (!request.ignored().isEmpty()) {
             LOG.warn(
                 "ignored, since nothing depends on it: {}", String.join(", ", request.ignored()));
@@ -45,9 +49,19 @@ public final class Detox extends ConsoleProgram {
           System.out.println("bin/" + request.program() + " " + ShellWords.join(request.words()));
           System.out.flush();
           if (request.hosts().isPresent()) {
-            return Deployer.run(home.resolve("bin").resolve("deploy"), request.words(), stop);
+            return deploy(home, request.words(), stop);
           }
           return RunHere.make(request.run(), stop, DetoxRequest.WORDS);
         });
+  }
+
+  /** Has {@code bin/deploy} train on a cluster, on the same terminal, and returns its status. */
+  private static int deploy(Path home, List<String> words, StopSignal stop)
+      throws IOException, InterruptedException {
+    ProcessBuilder deployer = new ProcessBuilder(home.resolve("bin/deploy").toString());
+    deployer.command().addAll(words);
+    Process process = Tether.start(deployer.inheritIO().redirectError(Terminal.forChildren()));
+    stop.whenAsked(process::destroy);
+    return process.waitFor();
   }
 }

@@ -2,13 +2,17 @@ package dev.garrison.tools.detox;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.tools.translated.OwnWords;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -60,6 +64,23 @@ record DetoxRequest(
           translation.ignored());
     } catch (UserException e) {
       throw WORDS.of(e);
+    }
+  }
+
+  /** Refuses a checkpoint to go on from that is not the latest: runs go on from that one. */
+  void checkStart() throws IOException {
+    if (checkpointStep == 0) {
+      return;
+    }
+    Path dir = run.outputs().runDir().orElseThrow();
+    ImmutableSortedSet<Long> steps = new CheckpointStore(dir, 1, 1).steps();
+    if (steps.isEmpty() || steps.last() != checkpointStep) {
+      throw Translation.CHECKPOINT_STEP.refusal(
+          checkpointStep,
+          steps.isEmpty()
+              ? "%s has no checkpoint; leave it out to begin".formatted(dir)
+              : "runs go on from the latest checkpoint, in %s that of step %d; give that, or leave it out"
+                  .formatted(dir, steps.last()));
     }
   }
 

@@ -17,7 +17,7 @@ enum Mode {
   /** The mean of the groups' votes. */
   MAJ_VOTE("maj_vote", "average");
 
-  private static final Spelling<Mode> SPELLING =
+  static final Spelling<Mode> SPELLING =
       new Spelling<>(
           "mode",
           Arrays.stream(values()).collect(toImmutableMap(mode -> mode.label, mode -> mode)));
@@ -28,10 +28,6 @@ enum Mode {
   Mode(String label, String rule) {
     this.label = label;
     this.rule = rule;
-  }
-
-  static Mode parse(String text) {
-    return SPELLING.read(text);
   }
 
   /** The name of the runner's aggregator. */

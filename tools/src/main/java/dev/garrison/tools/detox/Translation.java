@@ -12,6 +12,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
+import dev.garrison.tools.translated.NamedData;
 import dev.garrison.tools.translated.Spelling;
 import java.math.RoundingMode;
 import java.nio.file.Path;
@@ -31,6 +32,9 @@ final class Translation {
           "lis-simulation",
           ImmutableMap.of(
               "simulate", Optional.of("little,z:1,sign:1,over:all"), "None", Optional.empty()));
+
+  private static final Spelling<Boolean> SHARES =
+      new Spelling<>("batch-of", ImmutableMap.of("worker", false, "step", true));
 
   private static final String HEADER =
       "Trains with DETOX, DRACO's repetition code or a rule without redundancy, some of"
@@ -62,22 +66,22 @@ final class Translation {
           "FILE",
           "hosts to train on, one per line, this machine first; they are reached by SSH. Default: this"
               + " process");
-  private static final Option<NetworkName> NETWORK =
+  private static final Option<String> NETWORK =
       SYNTAX
-          .parsed("network", "NET", NetworkName::parse, "LeNet, ResNet18, VGG13, ...")
+          .parsed("network", "NET", DetoxNames.NETWORKS::read, "LeNet, ResNet18, VGG13, ...")
           .orElse("LeNet");
-  private static final Option<DatasetName> DATASET =
+  private static final Option<NamedData> DATASET =
       SYNTAX
-          .parsed("dataset", "NAME", DatasetName::parse, "MNIST, Cifar10, Cifar100 or SVHN")
+          .parsed("dataset", "NAME", DetoxNames.DATASETS::read, "MNIST, Cifar10, Cifar100 or SVHN")
           .orElse("MNIST");
   private static final Option<Integer> BATCH_SIZE =
       SYNTAX.integer("batch-size", "B", 1, "examples in a batch, see --batch-of").orElse(128);
-  private static final Option<BatchOf> BATCH_OF =
+  private static final Option<Boolean> SHARED_BATCH =
       SYNTAX
           .parsed(
               "batch-of",
               "worker|step",
-              BatchOf::parse,
+              SHARES::read,
               "worker: each gets a whole batch, as in DETOX; step: the workers or groups share one")
           .orElse("worker");
   private static final Option<Double> LR =
@@ -97,14 +101,14 @@ final class Translation {
           .parsed(
               "approach",
               "NAME",
-              Approach::parse,
+              Approach.SPELLING::read,
               "baseline: no redundancy; maj_vote or draco: groups vote, then the mean; draco_lite or detox: groups vote, then --mode; cyclic: DRACO's cyclic code")
           .orElse("maj_vote");
   private static final Option<Mode> MODE =
       SYNTAX.parsed(
           "mode",
           "RULE",
-          Mode::parse,
+          Mode.SPELLING::read,
           "normal, geometric_median, coord-median, krum, multi-krum, bulyan, sign-sgd or maj_vote;"
               + " default normal, with detox coord-median");
   private static final Option<Integer> GROUP_SIZE =
@@ -171,7 +175,7 @@ final class Translation {
   private final Optional<Hosts> hosts;
   private final Approach approach;
   private final Mode mode;
-  private final BatchOf batchOf;
+  private final boolean sharesBatch;
   private final int buckets;
   private final Crew crew;
   private final int failing;
@@ -192,7 +196,7 @@ final class Translation {
       throw MODE.refusal(
           "maj_vote", "the baseline has no groups that could vote; give --approach=maj_vote");
     }
-    this.batchOf = BATCH_OF.get(arguments);
+    this.sharesBatch = SHARED_BATCH.get(arguments);
     this.buckets = BUCKET_SIZE.get(arguments);
     this.crew = new Crew(workers(), approach.hasGroups() ? groupSize() : 1);
     this.failing = failing();
@@ -241,7 +245,7 @@ final class Translation {
    * @throws UserException in the runner's words if it is the runner that refuses something
    */
   RunConfig run() {
-    DatasetName dataset = DATASET.get(arguments);
+    NamedData dataset = DATASET.get(arguments);
     int batchSize = batchSize();
     RunConfigBuilder run =
         RunConfig.builder()
@@ -262,14 +266,14 @@ final class Translation {
 
   private int batchSize() {
     int given = BATCH_SIZE.get(arguments);
-    return batchOf == BatchOf.WORKER ? given : crew.batchSize(given);
+    return sharesBatch ? crew.batchSize(given) : given;
   }
 
-  private String experiment(DatasetName dataset, int batchSize) {
+  private String experiment(NamedData dataset, int batchSize) {
     return "%s,model:%s,batch-size:%d%s"
         .formatted(
             dataset.experiment(),
-            NETWORK.get(arguments).model(),
+            NETWORK.get(arguments),
             batchSize,
             DATA_DIR.find(arguments).map(dir -> ",data-dir:(" + dir + ")").orElse(""));
   }
@@ -281,13 +285,31 @@ final class Translation {
     return option.text(arguments);
   }
 
+  /** Says which worker computes which batches, and what the server makes of them. */
   private void defend(RunConfigBuilder run) {
-    Pipeline pipeline = Pipeline.of(approach, mode, crew.groupSize(), buckets, failing);
-    pipeline.assignment().ifPresent(groups -> run.option(Flags.ASSIGNMENT.name(), groups));
-    if (!pipeline.preAggregators().isEmpty()) {
-      run.preAggregators(pipeline.preAggregators().toArray(String[]::new));
+    if (approach.hasGroups()) {
+      run.option(Flags.ASSIGNMENT.name(), "groups,size:" + crew.groupSize());
+      run.preAggregators(
+          hasBuckets()
+              ? new String[] {"vote", "bucketing,buckets:" + buckets}
+              : new String[] {"vote"});
+    } else if (approach == Approach.CYCLIC) {
+      run.option(Flags.ASSIGNMENT.name(), "cyclic,s:" + Math.max(1, failing));
     }
-    run.aggregator(pipeline.aggregator());
+    run.aggregator(
+        switch (approach) {
+          case BASELINE -> mode.rule();
+          case MAJ_VOTE -> Mode.NORMAL.rule();
+          case DETOX -> mode == Mode.MULTI_KRUM ? "in-parts,rule:" + mode.rule() : mode.rule();
+          case CYCLIC -> "decode";
+        });
+  }
+
+  /** Whether votes are combined to means before the rule; other rules work on all votes. */
+  private boolean hasBuckets() {
+    return buckets > 0
+        && approach == Approach.DETOX
+        && (mode == Mode.COORD_MEDIAN || mode == Mode.GEOMETRIC_MEDIAN);
   }
 
   /** Adversaries, other ones at every step. */
@@ -296,7 +318,7 @@ final class Translation {
   }
 
   /** All steps, of which a worker makes as many per epoch as it has batches in the whole data. */
-  private long steps(DatasetName dataset, int batchSize) {
+  private long steps(NamedData dataset, int batchSize) {
     long epoch = LongMath.divide(dataset.examples(), batchSize, RoundingMode.CEILING);
     return Math.min(MAX_STEPS.get(arguments), epoch * EPOCHS.get(arguments));
   }
@@ -333,7 +355,7 @@ final class Translation {
     if (!approach.takesMode() && mode != Mode.NORMAL && !votes) {
       ignored.add(MODE);
     }
-    if (buckets > 0 && !Pipeline.takesBuckets(approach, mode)) {
+    if (buckets > 0 && !hasBuckets()) {
       ignored.add(BUCKET_SIZE);
     }
     if (ERR_MODE.isGiven(arguments) && (simulated.isPresent() || failing == 0)) {

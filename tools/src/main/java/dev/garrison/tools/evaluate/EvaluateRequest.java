@@ -1,6 +1,5 @@
 package dev.garrison.tools.evaluate;
 
-import com.google.common.io.MoreFiles;
 import dev.garrison.core.OutputPlace;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
@@ -9,11 +8,8 @@ import dev.garrison.core.cli.Option;
 import dev.garrison.runner.cli.CommandSyntax;
 import dev.garrison.runner.config.CommandInputs;
 import dev.garrison.runner.stored.SavedRun;
-import dev.garrison.tools.detox.DatasetName;
-import dev.garrison.tools.detox.NetworkName;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import dev.garrison.tools.detox.DetoxNames;
+import dev.garrison.tools.translated.NamedData;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -34,8 +30,8 @@ record EvaluateRequest(
     Path modelDir,
     int every,
     OptionalInt batchSize,
-    Optional<NetworkName> network,
-    Optional<DatasetName> dataset,
+    Optional<String> network,
+    Optional<NamedData> dataset,
     int lastStep,
     Optional<Path> csv) {
   private static final String HEADER =
@@ -65,10 +61,12 @@ record EvaluateRequest(
   private static final Option<Integer> BATCH_SIZE =
       SYNTAX.integer(
           "eval-batch-size", "N", 1, "examples computed at once; default: as the run does");
-  private static final Option<NetworkName> NETWORK =
-      SYNTAX.parsed("network", "NET", NetworkName::parse, "like ResNet18; default: the run's");
-  private static final Option<DatasetName> DATASET =
-      SYNTAX.parsed("dataset", "NAME", DatasetName::parse, "like Cifar10; default: the run's");
+  private static final Option<String> NETWORK =
+      SYNTAX.parsed(
+          "network", "NET", DetoxNames.NETWORKS::read, "like ResNet18; default: the run's");
+  private static final Option<NamedData> DATASET =
+      SYNTAX.parsed(
+          "dataset", "NAME", DetoxNames.DATASETS::read, "like Cifar10; default: the run's");
   private static final Option<Integer> LAST_STEP =
       SYNTAX.integer("last-step", "N", 0, "end when the checkpoints up to this step are evaluated");
   private static final Option<Path> CSV =
@@ -82,12 +80,9 @@ record EvaluateRequest(
   static EvaluateRequest of(Arguments arguments) {
     Path modelDir = folder(arguments);
     Optional<Path> csv = CSV.find(arguments);
-    csv.ifPresent(
-        file -> {
-          OutputPlace.checkFile(CSV.name(), file);
-          new CommandInputs().addModel(modelDir).checkFile(CSV.name(), file);
-          refuseOtherTable(file);
-        });
+    if (csv.isPresent()) {
+      checkTable(csv.get(), modelDir);
+    }
     return new EvaluateRequest(
         modelDir,
         EVAL_FREQ.get(arguments),
@@ -113,16 +108,11 @@ record EvaluateRequest(
     return SavedRun.read(UserPath.parse(arguments.operands().get(0))).folder();
   }
 
-  private static void refuseOtherTable(Path file) {
-    try {
-      if (file.toFile().length() > 0
-          && !MoreFiles.asCharSource(file, StandardCharsets.UTF_8)
-              .readFirstLine()
-              .startsWith(Scores.SHORT_HEADER)) {
-        throw CSV.refusal(file, "holds something other than scores; name another file");
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  private static void checkTable(Path file, Path modelDir) {
+    OutputPlace.checkFile(CSV.name(), file);
+    new CommandInputs().addModel(modelDir).checkFile(CSV.name(), file);
+    if (!Scores.headerOf(file).orElse(Scores.HEADER).startsWith(Scores.SHORT_HEADER)) {
+      throw CSV.refusal(file, "holds something other than scores; name another file");
     }
   }
 }

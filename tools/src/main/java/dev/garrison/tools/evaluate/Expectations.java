@@ -35,7 +35,7 @@ final class Expectations {
   static void check(EvaluateRequest request, RunDescription run, PluginRegistry registry) {
     Expectations all = new Expectations(registry, request.modelDir(), run);
     request.dataset().ifPresent(dataset -> all.dataset(dataset.experiment()));
-    request.network().ifPresent(network -> all.network(PluginSpec.of(network.model())));
+    request.network().ifPresent(network -> all.network(PluginSpec.of(network)));
     if (request.every() > 1) {
       all.steps(request.every());
     }

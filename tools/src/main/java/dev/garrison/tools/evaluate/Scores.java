@@ -1,9 +1,16 @@
 package dev.garrison.tools.evaluate;
 
+import com.google.common.io.MoreFiles;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.scores.ScoreLines;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -21,6 +28,25 @@ record Scores(long step, double loss, double first, double five, Map<String, Dou
 
   /** The names of {@link #row}'s values. */
   static final String HEADER = SHORT_HEADER + "," + String.join(",", ScoreLines.columns());
+
+  /** Returns a table's first line; empty if the file is empty or absent. */
+  static Optional<String> headerOf(Path file) {
+    return file.toFile().length() == 0
+        ? Optional.empty()
+        : Optional.of(
+            UncheckedIo.get(MoreFiles.asCharSource(file, StandardCharsets.UTF_8)::readFirstLine));
+  }
+
+  /** Adds a row to a table, in the columns that the table has. */
+  void appendTo(Path file) {
+    Optional<String> header = headerOf(file);
+    String text =
+        (header.isEmpty() ? HEADER + "\n" : "")
+            + (header.orElse(HEADER).equals(HEADER) ? row() : shortRow())
+            + "\n";
+    UncheckedIo.run(
+        () -> Files.writeString(file, text, StandardOpenOption.CREATE, StandardOpenOption.APPEND));
+  }
 
   /** For people; Prec@1 and Prec@5 in percent, as DETOX gives them. */
   String line() {

@@ -8,6 +8,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.Parsers;
 import dev.garrison.runner.cli.CommandSyntax;
+import dev.garrison.tools.translated.NamedData;
 import dev.garrison.tools.translated.Spelling;
 import java.util.List;
 
@@ -49,20 +50,12 @@ final class PeerOptions {
           + " of a signal that stopped it; 1 the machine failed; 2 a mistake in the command; 3 the"
           + " model diverged; 130 ended at once by a second Ctrl-C.";
 
-  /**
-   * A data set.
-   *
-   * @param experiment its name here
-   * @param examples for training
-   */
-  record Data(String experiment, int examples) {}
-
-  private static final Spelling<Data> DATA =
+  private static final Spelling<NamedData> DATA =
       new Spelling<>(
           "dataset_name",
           ImmutableMap.of(
-              "cifar10", new Data("cifar10,augment:none", 50_000),
-              "fashion", new Data("fashion-mnist", 60_000)));
+              "cifar10", new NamedData("cifar10,augment:none", 50_000),
+              "fashion", new NamedData("fashion-mnist", 60_000)));
 
   private static final Spelling<String> MODELS =
       new Spelling<>(
@@ -86,7 +79,7 @@ final class PeerOptions {
   static final Option<Double> LR = SYNTAX.notNegative("lr", "RATE", "learning rate").orElse(0.002);
   static final Option<String> MODEL_NAME =
       SYNTAX.parsed("model_name", "NAME", MODELS::read, "logistics or resnet32").orElse("resnet32");
-  static final Option<Data> DATASET_NAME =
+  static final Option<NamedData> DATASET_NAME =
       SYNTAX.parsed("dataset_name", "NAME", DATA::read, "cifar10 or fashion").orElse("cifar10");
   static final Option<Double> L2_LAMBDA =
       SYNTAX.notNegative("l2_lambda", "L", "weight decay").orElse(0.001);

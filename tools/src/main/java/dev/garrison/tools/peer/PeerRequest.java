@@ -10,7 +10,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.tools.peer.PeerOptions.Data;
+import dev.garrison.tools.translated.NamedData;
 import dev.garrison.tools.translated.OwnWords;
 import java.math.RoundingMode;
 import java.nio.file.Path;
@@ -92,7 +92,7 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
   }
 
   private static RunConfig run(Arguments arguments, UpdateRule rule, Path dir) {
-    Data data = PeerOptions.DATASET_NAME.get(arguments);
+    NamedData data = PeerOptions.DATASET_NAME.get(arguments);
     int batchSize = PeerOptions.BATCH_SIZE.get(arguments);
     String partition = rule.method().isAlone() ? "" : ",partition:overlapping-classes";
     RunConfigBuilder run =
@@ -135,7 +135,7 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
   }
 
   private static void among(
-      Arguments arguments, RunConfigBuilder run, UpdateRule rule, Data data, PeerFiles files) {
+      Arguments arguments, RunConfigBuilder run, UpdateRule rule, NamedData data, PeerFiles files) {
     int nodes = files.cluster().nodes().size();
     run.workers(nodes)
         .option(
@@ -162,7 +162,7 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
   }
 
   /** Their epochs have a length of their own; those of a schedule here are a node's examples. */
-  private static String schedule(Arguments arguments, String rate, Data data, int nodes) {
+  private static String schedule(Arguments arguments, String rate, NamedData data, int nodes) {
     if (!PeerOptions.SCHEDULER.get(arguments)) {
       return "fixed,initial-rate:" + rate;
     }

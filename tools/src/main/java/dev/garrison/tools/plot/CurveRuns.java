@@ -1,8 +1,9 @@
 package dev.garrison.tools.plot;
 
-import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.tools.signsgd.Method;
 import java.nio.file.Path;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * The runs of one curve of a figure, which differ only in their seed.
@@ -17,5 +18,16 @@ record CurveRuns(
     Method optimizer,
     int blind,
     int byzantine,
-    ImmutableSortedMap<Long, Path> folders,
-    ImmutableSortedMap<Long, String> unfinished) {}
+    SortedMap<Long, Path> folders,
+    SortedMap<Long, String> unfinished) {
+  /** Begins without runs. */
+  CurveRuns(Method optimizer, int blind, int byzantine) {
+    this(optimizer, blind, byzantine, new TreeMap<>(), new TreeMap<>());
+  }
+
+  /** Names the curve in messages. */
+  String title() {
+    return "%s with %d blind and %d Byzantine workers"
+        .formatted(optimizer.label(), blind, byzantine);
+  }
+}

@@ -1,5 +1,6 @@
 package dev.garrison.tools.plot;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Arguments;
@@ -110,18 +111,12 @@ final class GridArguments {
   private static void checkOneVaries(List<Integer> blind, List<Integer> byzantine) {
     if (blind.size() > 1 && byzantine.size() > 1) {
       throw new UserException(
-          "--blind-inv-list, --byzantine-list: one of the two may have several numbers, got %s and"
-                  .formatted(join(blind))
-              + " "
-              + join(byzantine));
+          "--blind-inv-list, --byzantine-list: one of the two may have several numbers, got %s and %s"
+              .formatted(Joiner.on(',').join(blind), Joiner.on(',').join(byzantine)));
     }
     if (blind.size() == 1 && byzantine.size() == 1) {
       throw new UserException(
           "comparison: give --blind-inv-list or --byzantine-list several numbers, like 0,1,2");
     }
-  }
-
-  private static String join(List<Integer> numbers) {
-    return String.join(",", numbers.stream().map(String::valueOf).toList());
   }
 }

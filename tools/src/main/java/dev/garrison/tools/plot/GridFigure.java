@@ -1,5 +1,6 @@
 package dev.garrison.tools.plot;
 
+import com.google.common.base.Joiner;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.core.UserException;
@@ -14,9 +15,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import org.jfree.data.Range;
 import org.jfree.data.general.DatasetUtils;
 import org.jfree.data.xy.YIntervalSeries;
@@ -135,46 +136,32 @@ final class GridFigure {
   private YIntervalSeriesCollection curves(Metric metric, List<CurveRuns> cells) {
     YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
     if (!request.comparison()) {
-      curves.addSeries(curve("test", metric, cells.get(0), EpochTable.Row::test));
-      curves.addSeries(curve(TRAINING, metric, cells.get(0), EpochTable.Row::training));
+      curves.addSeries(curve("test", metric, cells.get(0), EpochRow::test));
+      curves.addSeries(curve(TRAINING, metric, cells.get(0), EpochRow::training));
       return curves;
     }
     boolean blindVary = request.blind().size() > 1;
     for (CurveRuns cell : cells) {
       String name = blindVary ? cell.blind() + " blind" : cell.byzantine() + " Byzantine";
-      curves.addSeries(curve(name, metric, cell, EpochTable.Row::test));
+      curves.addSeries(curve(name, metric, cell, EpochRow::test));
     }
     return curves;
   }
 
   private YIntervalSeries curve(
-      String name, Metric metric, CurveRuns cell, ToDoubleFunction<EpochTable.Row> value) {
+      String name, Metric metric, CurveRuns cell, ToDoubleFunction<EpochRow> value) {
     double factor = metric == Metric.ACC ? 100 : 1;
     Means means = new Means();
-    cell.folders()
-        .forEach(
-            (seed, folder) -> {
-              boolean unfinished = cell.unfinished().containsKey(seed);
-              EpochTable table = unfinished ? unfinished(metric, folder) : table(metric, folder);
-              table
-                  .rows()
-                  .forEach(row -> means.add(row.epoch(), factor * value.applyAsDouble(row)));
-            });
-    return means.curve(name, Double.POSITIVE_INFINITY);
-  }
-
-  private static EpochTable unfinished(Metric metric, Path folder) {
-    return EpochTable.readUnfinished(metric.file(folder));
-  }
-
-  private static EpochTable table(Metric metric, Path folder) {
-    Path file = metric.file(folder);
-    if (!Files.exists(file)) {
-      throw new UserException(
-          "%s: is not there; the run was made with --%s False, repeat it with --overwrite"
-              .formatted(file, metric.label()));
+    for (Map.Entry<Long, Path> run : cell.folders().entrySet()) {
+      Path file = metric.file(run.getValue());
+      if (!Files.exists(file) && !cell.unfinished().containsKey(run.getKey())) {
+        throw new UserException(
+            "%s: is not there; the run was made with --%s False, repeat it with --overwrite"
+                .formatted(file, metric.label()));
+      }
+      EpochRow.read(file).forEach(row -> means.add(row.epoch(), factor * value.applyAsDouble(row)));
     }
-    return EpochTable.read(file);
+    return means.curve(name, Double.POSITIVE_INFINITY);
   }
 
   private String title() {
@@ -183,11 +170,7 @@ final class GridFigure {
             request.data().label(),
             request.net(),
             request.nprocs(),
-            join(request.blind()),
-            join(request.byzantine()));
-  }
-
-  private static String join(List<Integer> numbers) {
-    return numbers.stream().map(String::valueOf).collect(Collectors.joining(", "));
+            Joiner.on(", ").join(request.blind()),
+            Joiner.on(", ").join(request.byzantine()));
   }
 }

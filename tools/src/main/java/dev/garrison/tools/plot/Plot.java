@@ -1,5 +1,6 @@
 package dev.garrison.tools.plot;
 
+import com.google.common.base.Joiner;
 import dev.garrison.compare.redteam.Comparison;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.figures.Figure;
@@ -69,15 +70,11 @@ public final class Plot extends ConsoleProgram {
                     optimizers,
                     metrics,
                     grid.comparison() ? "comparison" : "plot",
-                    join(grid.blind()),
-                    join(grid.byzantine()))
+                    Joiner.on('_').join(grid.blind()),
+                    Joiner.on('_').join(grid.byzantine()))
             + grid.filters().label()
             + (grid.unfinished() ? "-unfinished" : "");
     return grid.out().orElse(grid.results().resolve("plots").resolve(name));
-  }
-
-  private static String join(List<Integer> numbers) {
-    return numbers.stream().map(String::valueOf).collect(Collectors.joining("_"));
   }
 
   private static void write(Path out, View view, Supplier<Figure> figure) {

@@ -1,11 +1,9 @@
 package dev.garrison.tools.plot;
 
 import com.google.common.collect.ImmutableList;
-import dev.garrison.core.UserException;
 import dev.garrison.results.records.Curves;
 import dev.garrison.results.records.Point;
 import dev.garrison.results.records.RunCurves;
-import java.util.Arrays;
 
 /** The metrics of runs that can be plotted over steps. */
 enum RunMetric {
@@ -45,14 +43,11 @@ enum RunMetric {
   }
 
   static RunMetric parse(String text) {
-    return Arrays.stream(values())
-        .filter(metric -> metric.label.equals(text))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "--metrics: expected acc, loss, training-loss or note:NAME, got \""
-                        + text
-                        + "\""));
+    for (RunMetric metric : values()) {
+      if (metric.label.equals(text)) {
+        return metric;
+      }
+    }
+    throw PlotOptions.METRICS.expected("acc, loss, training-loss or note:NAME", text);
   }
 }

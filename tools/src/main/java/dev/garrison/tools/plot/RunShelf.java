@@ -5,10 +5,9 @@ import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.folders.RunRecords;
 import dev.garrison.compare.redteam.KeptRuns;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.RunChange;
 import dev.garrison.results.records.RunCurves;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -46,16 +45,10 @@ final class RunShelf {
         KeptRuns.holdsRedTeams(folder)
             ? "it is a red team's; draw its runs with garrison sweep query DIR --figure curves --columns defence"
             : "neither eval nor metrics.csv is in it";
-    try {
-      return new RunRecords(folder)
-          .curves()
-          .orElseThrow(
-              () ->
-                  new UserException(
-                      "DIR: %s is not a run's folder: %s".formatted(folder, problem)));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(new RunRecords(folder)::curves)
+        .orElseThrow(
+            () ->
+                new UserException("DIR: %s is not a run's folder: %s".formatted(folder, problem)));
   }
 
   /** The settings that all runs share; empty if none are known. */

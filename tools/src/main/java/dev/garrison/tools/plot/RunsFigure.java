@@ -134,13 +134,11 @@ final class RunsFigure {
       notes.add(NoteSummary.smoothing(last).strip());
     }
     for (RunGroup group : groups) {
-      group
-          .cut()
-          .ifPresent(
-              step ->
-                  notes.add(
-                      "The mean \"%s\" ends at step %d, with the shortest of its runs"
-                          .formatted(group.label(), step)));
+      if (group.cut().isPresent()) {
+        notes.add(
+            "The mean \"%s\" ends at step %d, with the shortest of its runs"
+                .formatted(group.label(), group.cut().getAsLong()));
+      }
       for (RunChange change : group.changes()) {
         notes.addAll(change.note("The run \"" + group.label() + "\""));
       }

@@ -1,10 +1,11 @@
 package dev.garrison.tools.plot;
 
-import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.base.Joiner;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The notes below a figure on the seeds of its curves. */
@@ -28,7 +29,7 @@ final class SeedNote {
    */
   String text() {
     List<String> lines = new ArrayList<>();
-    Map<ImmutableSortedSet<Long>, List<CurveRuns>> bySeeds =
+    Map<Set<Long>, List<CurveRuns>> bySeeds =
         cells.stream()
             .collect(
                 Collectors.groupingBy(
@@ -52,9 +53,8 @@ final class SeedNote {
   }
 
   private static String seeds(CurveRuns cell) {
-    ImmutableSortedSet<Long> seeds = cell.folders().keySet();
-    return (seeds.size() > 1 ? "seeds " : "seed ")
-        + seeds.stream().map(String::valueOf).collect(Collectors.joining(", "));
+    Set<Long> seeds = cell.folders().keySet();
+    return (seeds.size() > 1 ? "seeds " : "seed ") + Joiner.on(", ").join(seeds);
   }
 
   private String names(List<CurveRuns> curves) {

@@ -1,8 +1,10 @@
 package dev.garrison.tools.plot;
 
-import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import com.google.common.collect.Maps;
 import com.google.common.io.MoreFiles;
+import dev.garrison.core.ShellWords;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.tools.signsgd.Method;
@@ -11,10 +13,12 @@ import dev.garrison.tools.signsgd.StudyFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -46,43 +50,30 @@ final class StudyIndex {
    * @throws UserException if runs with several settings match
    */
   CurveRuns find(Method optimizer, int blind, int byzantine, List<String> missing) {
-    Map<Study, Runs> found = new TreeMap<>(Comparator.comparing(Study::folder));
+    CurveRuns none = new CurveRuns(optimizer, blind, byzantine);
+    Map<Study, CurveRuns> found = new TreeMap<>(Comparator.comparing(Study::folder));
     List<Path> unfinished = new ArrayList<>();
-    runs.forEach(
-        (folder, run) -> {
-          if (!fits(run.study(), optimizer, blind, byzantine)) {
-            return;
-          }
-          Optional<String> extent = extent(folder, run);
-          if (run.isFinished() || extent.isPresent()) {
-            long seed = run.study().seed();
-            Runs same = found.computeIfAbsent(run.study().withSeed(0), study -> new Runs());
-            same.folders.put(seed, folder);
-            extent.ifPresent(text -> same.unfinished.put(seed, text));
-          } else {
-            unfinished.add(folder);
-          }
-        });
+    for (Path folder :
+        Maps.filterValues(runs, run -> fits(run.study(), optimizer, blind, byzantine)).keySet()) {
+      StudyFile run = runs.get(folder);
+      Optional<String> extent = extent(folder, run);
+      if (run.isFinished() || extent.isPresent()) {
+        CurveRuns same =
+            found.computeIfAbsent(
+                run.study().withSeed(0), study -> new CurveRuns(optimizer, blind, byzantine));
+        same.folders().put(run.study().seed(), folder);
+        extent.ifPresent(text -> same.unfinished().put(run.study().seed(), text));
+      } else {
+        unfinished.add(folder);
+      }
+    }
     if (found.size() > 1) {
-      throw new UserException(
-          several(optimizer, blind, byzantine, ImmutableList.copyOf(found.keySet())));
+      throw new UserException(none.title() + ": " + several(found.keySet()));
     }
     if (found.isEmpty()) {
-      missing.add(missing(optimizer, blind, byzantine, unfinished));
+      missing.add(missing(none, unfinished));
     }
-    Runs there = found.isEmpty() ? new Runs() : found.values().iterator().next();
-    return new CurveRuns(
-        optimizer,
-        blind,
-        byzantine,
-        ImmutableSortedMap.copyOf(there.folders),
-        ImmutableSortedMap.copyOf(there.unfinished));
-  }
-
-  /** Runs that differ only in their seed. */
-  private static final class Runs {
-    final Map<Long, Path> folders = new TreeMap<>();
-    final Map<Long, String> unfinished = new TreeMap<>();
+    return Iterables.getFirst(found.values(), none);
   }
 
   /** The progress of an incomplete run that is to be drawn; empty for other runs. */
@@ -92,7 +83,7 @@ final class StudyIndex {
     }
     int saved =
         request.metrics().stream()
-            .map(metric -> EpochTable.readUnfinished(metric.file(folder)).rows())
+            .map(metric -> EpochRow.read(metric.file(folder)))
             .mapToInt(rows -> rows.isEmpty() ? 0 : rows.get(rows.size() - 1).epoch())
             .min()
             .orElse(0);
@@ -111,11 +102,9 @@ final class StudyIndex {
         && request.filters().allow(study);
   }
 
-  private static String several(Method optimizer, int blind, int byzantine, List<Study> settings) {
-    return "%s with %s: runs of %d settings are there; choose with --%s: %s"
+  private static String several(Set<Study> settings) {
+    return "runs of %d settings are there; choose with --%s: %s"
         .formatted(
-            optimizer.label(),
-            adversaries(blind, byzantine),
             settings.size(),
             String.join(", --", RunFilter.VALUES.keySet()),
             settings.stream()
@@ -123,7 +112,7 @@ final class StudyIndex {
                 .collect(Collectors.joining(" and ")));
   }
 
-  private String missing(Method optimizer, int blind, int byzantine, List<Path> unfinished) {
+  private String missing(CurveRuns curve, List<Path> unfinished) {
     String why = "no run in " + request.results();
     if (!unfinished.isEmpty()) {
       why = "not finished: " + unfinished.get(0).getFileName();
@@ -132,22 +121,37 @@ final class StudyIndex {
               ? ", which has saved no epoch"
               : ", --unfinished draws what it has saved";
     }
-    return "%s with %s: %s; %s"
-        .formatted(
-            optimizer.label(),
-            adversaries(blind, byzantine),
-            why,
-            remedy(optimizer, blind, byzantine, unfinished));
+    Optional<StudyFile> example =
+        unfinished.stream().map(runs::get).findFirst().or(() -> like(curve.optimizer()));
+    return "%s: %s; %s makes %s"
+        .formatted(curve.title(), why, command(curve, example), example.isPresent() ? "it" : "one");
   }
 
-  private String remedy(Method optimizer, int blind, int byzantine, List<Path> unfinished) {
-    Path results = request.results();
-    return unfinished.stream()
-        .map(runs::get)
-        .findFirst()
-        .or(() -> like(optimizer))
-        .map(run -> StudyCommand.like(run, blind, byzantine, results) + " makes it")
-        .orElseGet(() -> StudyCommand.of(request, optimizer, blind, byzantine) + " makes one");
+  /** The command for a missing run. Its further settings are an example's, or else the filters'. */
+  private String command(CurveRuns curve, Optional<StudyFile> example) {
+    List<String> words =
+        Lists.newArrayList("bin/signsgd", "" + request.nprocs(), request.data().label());
+    Collections.addAll(
+        words, request.data().hasNet(request.net()) ? "-net" : "--model", request.net());
+    Collections.addAll(words, "-o", curve.optimizer().label());
+    if (curve.blind() > 0) {
+      Collections.addAll(words, "-i", "" + curve.blind());
+    }
+    if (curve.byzantine() > 0) {
+      Collections.addAll(words, "-b", "" + curve.byzantine());
+    }
+    Map<String, Double> settings =
+        example.isPresent()
+            ? Maps.transformValues(
+                RunFilter.VALUES, value -> value.applyAsDouble(example.get().study()))
+            : Maps.transformValues(request.filters().allowed(), values -> values.asList().get(0));
+    Maps.filterKeys(settings, name -> RunFilter.concerns(name, curve.optimizer()))
+        .forEach((name, value) -> Collections.addAll(words, "--" + name, Study.plain(value)));
+    example
+        .flatMap(StudyFile::data)
+        .ifPresent(dir -> Collections.addAll(words, "--data-dir", dir.toString()));
+    Collections.addAll(words, "--results", request.results().toString());
+    return ShellWords.join(words);
   }
 
   /** An existing run of the figure that differs from a missing one only in its adversaries. */
@@ -159,10 +163,5 @@ final class StudyIndex {
                     && request.byzantine().contains(run.study().byzantine())
                     && fits(run.study(), optimizer, run.study().blind(), run.study().byzantine()))
         .findFirst();
-  }
-
-  /** Describes the numbers of adversaries. */
-  static String adversaries(int blind, int byzantine) {
-    return "%d blind and %d Byzantine workers".formatted(blind, byzantine);
   }
 }

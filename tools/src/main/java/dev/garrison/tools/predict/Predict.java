@@ -171,22 +171,13 @@ public final class Predict extends ConsoleProgram {
     long writeTo(TableWriter out) throws IOException;
   }
 
-  @FunctionalInterface
-  private interface Contents {
-    /** Returns the number of examples. */
-    long writeTo(Path file) throws IOException;
-  }
-
   private static void write(Arguments arguments, Rows table) throws IOException {
     Optional<Path> output = OUTPUT.find(arguments);
     if (output.isPresent()) {
-      long rows;
-      if (OutputEndings.isParquet(output.get())) {
-        rows = replace(output.get(), file -> writeParquet(table, file));
-      } else {
+      if (!OutputEndings.isParquet(output.get())) {
         OutputEndings.warnUnlessCsv(OUTPUT.name(), output.get(), "name a .csv or a .parquet file");
-        rows = replace(output.get(), file -> writeCsv(table, file));
       }
+      long rows = replace(output.get(), table);
       System.out.println(
           "wrote " + rows + (rows == 1 ? " prediction to " : " predictions to ") + output.get());
     } else {
@@ -218,7 +209,7 @@ public final class Predict extends ConsoleProgram {
   }
 
   /** Replaces a file once all rows are written. */
-  private static long replace(Path output, Contents contents) throws IOException {
+  private static long replace(Path output, Rows table) throws IOException {
     Path temporary =
         Durable.temporary(output.resolveSibling("predict-" + UUID.randomUUID()).toAbsolutePath());
     // A signal ends the process without running the finally block
@@ -227,7 +218,10 @@ public final class Predict extends ConsoleProgram {
       if (!Files.isDirectory(temporary.getParent())) {
         Durable.createFolders(temporary.getParent());
       }
-      long rows = contents.writeTo(temporary);
+      long rows =
+          OutputEndings.isParquet(output)
+              ? writeParquet(table, temporary)
+              : writeCsv(table, temporary);
       Durable.publish(temporary, output);
       return rows;
     } catch (IOException e) {

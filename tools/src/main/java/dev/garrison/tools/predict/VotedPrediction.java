@@ -7,6 +7,7 @@ import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.data.output.KeptColumn;
 import dev.garrison.data.output.TableWriter;
+import dev.garrison.data.tables.LabelVisitor;
 import dev.garrison.experiments.inference.InputLabels;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.results.votes.VoteSize;
@@ -61,14 +62,7 @@ final class VotedPrediction implements Closeable {
             request.f(),
             classes);
     collector.reject(ballot -> task.misfit(ballot.claims()));
-    List<KeptColumn> kept =
-        InputLabels.read(
-            input,
-            task.schema(),
-            request.annotations(),
-            request.tableFormat(),
-            request.keep(),
-            (cells, label, text) -> rows++);
+    List<KeptColumn> kept = read(input, task, (cells, label, text) -> rows++);
     collector.reject(
         ballot ->
             Optional.of(ballot.file().toFile().length() / Double.BYTES)
@@ -100,6 +94,16 @@ final class VotedPrediction implements Closeable {
         : Optional.empty();
   }
 
+  private List<KeptColumn> read(Path input, CommonTask task, LabelVisitor visitor) {
+    return InputLabels.read(
+        input,
+        task.schema(),
+        request.annotations(),
+        request.tableFormat(),
+        request.keep(),
+        visitor);
+  }
+
   private void writeRows(
       Path input, CommonTask task, List<Ballot> ballots, VoteTable table, TableWriter out)
       throws IOException {
@@ -110,12 +114,9 @@ final class VotedPrediction implements Closeable {
       for (Ballot ballot : ballots) {
         readers.add(files.register(new Ballot.Reader(ballot, task.classes())));
       }
-      InputLabels.read(
+      read(
           input,
-          task.schema(),
-          request.annotations(),
-          request.tableFormat(),
-          request.keep(),
+          task,
           (cells, label, text) -> {
             try {
               for (int k = 0; k < readers.size(); k++) {

@@ -32,13 +32,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jfree.data.Range;
 import org.jfree.data.xy.YIntervalSeriesCollection;
@@ -51,6 +51,7 @@ final class RuleReplay {
   private final List<Line> lines = new ArrayList<>();
   private final NavigableMap<Long, Path> files;
   private final Path out;
+  private final Set<String> skipping = new HashSet<>();
   private RecordedStep current;
 
   RuleReplay(PluginRegistry registry, Path dir, OptionValues run, OptionValues asked)
@@ -109,14 +110,11 @@ final class RuleReplay {
         "%d recorded steps: the middle value, and the worst in brackets%n%s",
         lines.stream().mapToLong(Line::step).distinct().count(),
         summary().in(TextTable.Format.TEXT));
-    List<List<String>> rows =
-        lines.stream()
-            .map(
-                line ->
-                    join(
-                        List.of(line.rule(), "" + line.step(), line.excluded()),
-                        Arrays.stream(line.measures().values()).mapToObj(TextTable::number)))
-            .toList();
+    List<List<String>> rows = new ArrayList<>();
+    for (Line line : lines) {
+      Stream<String> values = Arrays.stream(line.measures().values()).mapToObj(TextTable::number);
+      rows.add(join(List.of(line.rule(), "" + line.step(), line.excluded()), values));
+    }
     try {
       new Chart(
               "",
@@ -144,7 +142,10 @@ final class RuleReplay {
               Measures.of(current, aggregate, defence.cohort().f()),
               Ints.join(" ", proposals.excludedWorkers())));
     } catch (NotEnoughProposalsException e) {
-      System.err.printf("warn: step %d is skipped: %s%n", step, e.getMessage());
+      if (skipping.add(name)) {
+        System.err.printf(
+            "warn: %s skips step %d, and any others like it: %s%n", name, step, e.getMessage());
+      }
     }
   }
 
@@ -157,15 +158,12 @@ final class RuleReplay {
   }
 
   private TextTable summary() {
-    return new TextTable(
-        join(List.of(""), defences.keySet().stream()),
-        IntStream.range(0, Measures.NAMES.size())
-            .mapToObj(
-                k ->
-                    join(
-                        List.of(Measures.NAMES.get(k)),
-                        defences.keySet().stream().map(rule -> summary(rule, k))))
-            .toList());
+    List<List<String>> rows = new ArrayList<>();
+    for (String name : Measures.NAMES) {
+      int measure = rows.size();
+      rows.add(join(List.of(name), defences.keySet().stream().map(rule -> summary(rule, measure))));
+    }
+    return new TextTable(join(List.of(""), defences.keySet().stream()), rows);
   }
 
   private String summary(String rule, int measure) {

@@ -1,6 +1,7 @@
 package dev.garrison.tools.signsgd;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Maps;
 import dev.garrison.core.NearestName;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Json;
@@ -8,7 +9,9 @@ import dev.garrison.experiments.datasets.ImagenetFiles;
 import dev.garrison.experiments.datasets.MnistFiles;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -71,24 +74,17 @@ public enum DataName {
    * @throws UserException if there is no such data set
    */
   public static DataName parse(String text) {
-    return Arrays.stream(values())
-        .filter(data -> data.label().equals(text))
-        .findFirst()
-        .orElseThrow(
-            () -> {
-              ImmutableList<String> all =
-                  Arrays.stream(values())
-                      .map(DataName::label)
-                      .collect(ImmutableList.toImmutableList());
-              return new UserException(
-                  "DATASET: expected one of %s, got \"%s\"%s"
-                      .formatted(
-                          String.join(", ", all),
-                          text,
-                          NearestName.of(text, all)
-                              .map(match -> "; did you mean " + match + "?")
-                              .orElse("")));
-            });
+    Map<String, DataName> all = Maps.uniqueIndex(List.of(values()), DataName::label);
+    if (!all.containsKey(text)) {
+      String hint =
+          NearestName.of(text, all.keySet())
+              .map(match -> "; did you mean " + match + "?")
+              .orElse("");
+      throw new UserException(
+          "DATASET: expected one of %s, got \"%s\"%s"
+              .formatted(String.join(", ", all.keySet()), text, hint));
+    }
+    return all.get(text);
   }
 
   /**

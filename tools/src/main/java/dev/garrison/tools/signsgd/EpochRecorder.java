@@ -4,10 +4,10 @@ import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.results.records.EvaluationFile;
+import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.training.ObservedRun;
 import dev.garrison.runner.training.ProgressView;
 import dev.garrison.runner.training.RunObserver;
-import java.io.PrintStream;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,25 +23,16 @@ final class EpochRecorder implements RunObserver, AutoCloseable {
   private static final Logger LOG = LogManager.getLogger();
 
   private final SignSgdRequest request;
-  private final int terminalWidth;
-  private final PrintStream out;
-  private final PrintStream err;
+
   private ObservedRun run;
   private MetricTables tables;
   private EpochBar bar;
   private volatile long epoch;
   private Scores latest;
 
-  /**
-   * @param terminalWidth columns of the terminal on {@code err}; 0 if it is not a terminal
-   * @param out receives the metrics of all workers at verbosity 2
-   * @param err receives the progress
-   */
-  EpochRecorder(SignSgdRequest request, int terminalWidth, PrintStream out, PrintStream err) {
+  /** Shows the progress on standard error, and at verbosity 2 all metrics on standard output. */
+  EpochRecorder(SignSgdRequest request) {
     this.request = request;
-    this.terminalWidth = terminalWidth;
-    this.out = out;
-    this.err = err;
   }
 
   @Override
@@ -70,7 +61,7 @@ final class EpochRecorder implements RunObserver, AutoCloseable {
     if (request.verbose() == 2) {
       return ProgressView.none();
     }
-    bar = new EpochBar(err, terminalWidth, run.stepsPerEpoch(), last);
+    bar = new EpochBar(System.err, Terminal.width(0), run.stepsPerEpoch(), last);
     return bar;
   }
 
@@ -103,7 +94,7 @@ final class EpochRecorder implements RunObserver, AutoCloseable {
     StringBuilder text = new StringBuilder();
     workers.forEach((worker, scores) -> line(text, "worker " + worker, scores));
     line(text, "mean", latest);
-    out.print(text);
+    System.out.print(text);
   }
 
   private void line(StringBuilder text, String who, Scores scores) {

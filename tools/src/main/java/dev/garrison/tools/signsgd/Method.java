@@ -1,10 +1,11 @@
 package dev.garrison.tools.signsgd;
 
+import com.google.common.collect.Maps;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Json;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
+import java.util.Map;
 
 /** The optimizers that the study compares. */
 @Json.Hyphenated
@@ -38,18 +39,12 @@ public enum Method {
    * @throws UserException if there is no such optimizer
    */
   public static Method parse(String option, String text) {
-    return Arrays.stream(values())
-        .filter(method -> method.label().equals(text))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "%s: expected %s, got \"%s\""
-                        .formatted(
-                            option,
-                            Arrays.stream(values())
-                                .map(Method::label)
-                                .collect(Collectors.joining(", ", "one of ", "")),
-                            text)));
+    Map<String, Method> all = Maps.uniqueIndex(List.of(values()), Method::label);
+    if (!all.containsKey(text)) {
+      throw new UserException(
+          "%s: expected one of %s, got \"%s\""
+              .formatted(option, String.join(", ", all.keySet()), text));
+    }
+    return all.get(text);
   }
 }

@@ -14,25 +14,23 @@ import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.function.ToDoubleFunction;
 
 /** A CSV file with one metric after every epoch. One thread at a time. */
 final class MetricTable implements Closeable {
   private static final MathContext DIGITS = new MathContext(7);
 
   private final BufferedWriter writer;
-  private final ToDoubleFunction<Scores> training;
-  private final ToDoubleFunction<Scores> test;
+  private final boolean isLoss;
 
-  private MetricTable(
-      Path file,
-      String metric,
-      long epochs,
-      ToDoubleFunction<Scores> training,
-      ToDoubleFunction<Scores> test)
-      throws IOException {
-    this.training = training;
-    this.test = test;
+  /**
+   * Opens a file.
+   *
+   * @param metric {@code loss} or {@code acc}
+   * @param epochs number of epochs whose rows are kept; all others are removed
+   * @throws UserException if one of these rows is missing
+   */
+  MetricTable(Path file, String metric, long epochs) throws IOException {
+    isLoss = metric.equals("loss");
     String header = "Epoch,Training %s,Test %s\n".formatted(metric, metric);
     Durable.write(file, epochs == 0 ? header : header + rows(file, epochs));
     writer =
@@ -56,27 +54,11 @@ final class MetricTable implements Closeable {
     return rows.toString();
   }
 
-  /**
-   * A file of losses.
-   *
-   * @param epochs number of epochs whose rows are kept; all others are removed
-   * @throws UserException if one of these rows is missing
-   */
-  static MetricTable loss(Path file, long epochs) throws IOException {
-    return new MetricTable(file, "loss", epochs, Scores::trainingLoss, Scores::testLoss);
-  }
-
-  /** A file of accuracies; otherwise like {@link #loss}. */
-  static MetricTable acc(Path file, long epochs) throws IOException {
-    return new MetricTable(file, "acc", epochs, Scores::trainingAcc, Scores::testAcc);
-  }
-
   /** Adds a row. The next {@link #flush} writes it to the file. */
   void add(long epoch, Scores scores) throws IOException {
-    writer.write(
-        "%d,%s,%s\n"
-            .formatted(
-                epoch, text(training.applyAsDouble(scores)), text(test.applyAsDouble(scores))));
+    double training = isLoss ? scores.trainingLoss() : scores.trainingAcc();
+    double test = isLoss ? scores.testLoss() : scores.testAcc();
+    writer.write("%d,%s,%s\n".formatted(epoch, text(training), text(test)));
   }
 
   /** A number with seven significant digits, the precision of a float. */

@@ -1,16 +1,18 @@
 package dev.garrison.tools.signsgd;
 
+import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Ordering;
+import com.google.common.collect.Sets;
 import com.google.common.io.Closer;
 import com.google.common.io.MoreFiles;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -23,8 +25,10 @@ import java.util.regex.Pattern;
 final class MetricTables implements AutoCloseable {
   private static final Pattern NAMES = Pattern.compile("(loss|acc)(-worker\\d+)?\\.csv");
 
-  private final List<MetricTable> means = new ArrayList<>();
-  private final Map<Integer, List<MetricTable>> perWorker = new HashMap<>();
+  /** Stands for the mean among the workers' ids. */
+  private static final int MEAN = -1;
+
+  private final ListMultimap<Integer, MetricTable> byWorker = LinkedListMultimap.create();
   private final int saveStep;
 
   /**
@@ -40,12 +44,12 @@ final class MetricTables implements AutoCloseable {
     boolean opened = false;
     try {
       Set<Path> files = new HashSet<>();
-      open(dir, "", request, epochs, means, files);
-      if (request.verbose() == 2) {
-        for (int worker : workers) {
-          List<MetricTable> tables = new ArrayList<>();
-          perWorker.put(worker, tables);
-          open(dir, "-worker" + worker, request, epochs, tables, files);
+      Map<String, Boolean> wanted = ImmutableMap.of("loss", request.loss(), "acc", request.acc());
+      for (int worker : Sets.union(Set.of(MEAN), request.verbose() == 2 ? workers : Set.of())) {
+        for (String metric : Sets.filter(wanted.keySet(), wanted::get)) {
+          Path file = dir.resolve(metric + (worker == MEAN ? "" : "-worker" + worker) + ".csv");
+          byWorker.put(worker, new MetricTable(file, metric, epochs));
+          files.add(file);
         }
       }
       refuseOthers(dir, files);
@@ -70,69 +74,24 @@ final class MetricTables implements AutoCloseable {
     }
   }
 
-  private static void open(
-      Path dir,
-      String suffix,
-      SignSgdRequest request,
-      long epochs,
-      List<MetricTable> tables,
-      Set<Path> files)
-      throws IOException {
-    if (request.loss()) {
-      Path file = dir.resolve("loss" + suffix + ".csv");
-      tables.add(MetricTable.loss(file, epochs));
-      files.add(file);
-    }
-    if (request.acc()) {
-      Path file = dir.resolve("acc" + suffix + ".csv");
-      tables.add(MetricTable.acc(file, epochs));
-      files.add(file);
-    }
-  }
-
   synchronized void add(long epoch, Scores mean, Map<Integer, Scores> workers) {
-    try {
-      add(epoch, mean, means);
-      for (Map.Entry<Integer, List<MetricTable>> worker : perWorker.entrySet()) {
-        add(epoch, workers.get(worker.getKey()), worker.getValue());
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private void add(long epoch, Scores scores, List<MetricTable> tables) throws IOException {
-    for (MetricTable table : tables) {
-      table.add(epoch, scores);
-      if (epoch % saveStep == 0) {
-        table.flush();
-      }
+    byWorker.forEach(
+        (worker, table) ->
+            UncheckedIo.run(() -> table.add(epoch, worker == MEAN ? mean : workers.get(worker))));
+    if (epoch % saveStep == 0) {
+      flush();
     }
   }
 
   /** Writes all rows so far to the files. */
   synchronized void flush() {
-    try {
-      for (MetricTable table : all()) {
-        table.flush();
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
-  private List<MetricTable> all() {
-    List<MetricTable> all = new ArrayList<>(means);
-    perWorker.values().forEach(all::addAll);
-    return all;
+    byWorker.values().forEach(table -> UncheckedIo.run(table::flush));
   }
 
   @Override
   public synchronized void close() {
-    try (Closer closer = Closer.create()) {
-      all().forEach(closer::register);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    Closer closer = Closer.create();
+    byWorker.values().forEach(closer::register);
+    UncheckedIo.run(closer::close);
   }
 }

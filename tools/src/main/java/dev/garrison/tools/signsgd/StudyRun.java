@@ -13,7 +13,6 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.process.FolderLock;
-import dev.garrison.runner.process.Terminal;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.StopSignal;
@@ -25,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -95,30 +95,30 @@ final class StudyRun {
     }
     Optional<StudyFile> there = StudyFile.read(request.folder());
     there.ifPresent(this::refuseAnother);
-    there
-        .filter(StudyFile::isFinished)
-        .flatMap(run -> SavedRun.findIntact(request.folder()))
+    if (there.isEmpty() || !there.get().isFinished()) {
+      return Optional.empty();
+    }
+    SavedRun.findIntact(request.folder())
         .map(SavedRun::build)
         .filter(build -> !build.equals(EarlierResults.thisBuild()))
         .ifPresent(build -> LOG.info("keeping the result that Garrison {} made", build));
-    return there
-        .filter(StudyFile::isFinished)
-        .map(run -> line(request.study().epochs(), run.result()));
+    return Optional.of(line(request.study().epochs(), there.get().result()));
   }
 
   private String make() {
     Path folder = request.folder();
     Optional<StudyFile> before = StudyFile.read(folder);
     refuse(before);
-    EpochRecorder recorder = new EpochRecorder(request, Terminal.width(0), System.out, System.err);
-    try (Training training = prepare(recorder);
+    EpochRecorder recorder = new EpochRecorder(request);
+    try (Training training =
+            inWordsOfTheStudy(() -> Training.observed(registry, config(), stop, recorder));
         recorder) {
       if (request.overwrite() && before.isPresent()) {
         clear(folder);
       }
       warn();
       mark(Optional.empty());
-      run(training);
+      inWordsOfTheStudy(training::run);
     }
     boolean finished = recorder.epoch() == request.study().epochs();
     mark(finished ? recorder.latest() : Optional.empty());
@@ -133,33 +133,21 @@ final class StudyRun {
     return line(recorder.epoch(), recorder.latest());
   }
 
-  private Training prepare(EpochRecorder recorder) {
-    try {
-      return Training.observed(registry, config(), stop, recorder);
-    } catch (UserException e) {
-      throw inWordsOfTheStudy(e);
-    }
-  }
-
-  private static void run(Training training) {
-    try {
-      training.run();
-    } catch (UserException e) {
-      throw inWordsOfTheStudy(e);
-    }
-  }
-
   /**
    * Renames the runner's options in an error to this program's. The runner can refuse only these.
    */
-  private static UserException inWordsOfTheStudy(UserException e) {
-    return switch (e.option().orElse("")) {
-      case "experiment" ->
-          inWords(e.renamed("DATASET"), "name the folder of its files with --data-dir PATH");
-      case "checkpoint-dir" ->
-          inWords(e.renamed("--results"), "name another folder, or begin anew with --overwrite");
-      default -> e;
-    };
+  private static <T> T inWordsOfTheStudy(Supplier<T> work) {
+    try {
+      return work.get();
+    } catch (UserException e) {
+      throw switch (e.option().orElse("")) {
+        case "experiment" ->
+            inWords(e.renamed("DATASET"), "name the folder of its files with --data-dir PATH");
+        case "checkpoint-dir" ->
+            inWords(e.renamed("--results"), "name another folder, or begin anew with --overwrite");
+        default -> e;
+      };
+    }
   }
 
   private static UserException inWords(UserException e, String remedy) {
@@ -209,15 +197,11 @@ final class StudyRun {
       return false;
     }
     RunConfig config = config();
-    try {
-      return RunRules.inOption(
-              Flags.EXPERIMENT.name(),
-              () -> Experiment.create(registry, config.experiment(), config.numerics().seed()))
-          .fingerprint()
-          .equals(stored.get());
-    } catch (UserException e) {
-      throw inWordsOfTheStudy(e);
-    }
+    Supplier<Experiment> reading =
+        () -> Experiment.create(registry, config.experiment(), config.numerics().seed());
+    return inWordsOfTheStudy(
+            () -> RunRules.inOption(Flags.EXPERIMENT.name(), reading).fingerprint())
+        .equals(stored.get());
   }
 
   private static String text(Optional<Path> data) {

@@ -155,20 +155,17 @@ final class ByzflConfig {
             ? Expansion.items(milestones)
             : List.of(milestones);
     GridLimit.check((double) lists.size() * decays.size(), "schedules");
-    vary(
-        "learning-rate",
-        lists.stream()
-            .map(list -> Joiner.on('-').join(Expansion.items(list)))
-            .flatMap(
-                steps ->
-                    decays.stream()
-                        .map(
-                            decay ->
-                                steps.isEmpty()
-                                    ? "fixed"
-                                    : "milestones,steps:%s,decay-rate:%s".formatted(steps, decay)))
-            .distinct()
-            .toList());
+    Set<String> schedules = new LinkedHashSet<>();
+    for (JsonElement list : lists) {
+      String steps = Joiner.on('-').join(Expansion.items(list));
+      for (BigDecimal decay : decays) {
+        schedules.add(
+            steps.isEmpty()
+                ? "fixed"
+                : "milestones,steps:%s,decay-rate:%s".formatted(steps, decay));
+      }
+    }
+    vary("learning-rate", List.copyOf(schedules));
     vary("optimizer", List.of("sgdw"));
     return Expansion.product(
         Expansion.product(

@@ -103,19 +103,17 @@ final class Expansion {
           json, "\"zip\": expected an object of lists of one length, got " + json);
     }
     JsonArray cases = new JsonArray();
-    lists
-        .asMap()
-        .forEach(
-            (key, list) -> {
-              for (int k = 0; k < items(list).size(); k++) {
-                if (k == cases.size()) {
-                  cases.add(new JsonObject());
-                }
-                JsonArray one = new JsonArray();
-                one.add(items(list).get(k));
-                cases.get(k).getAsJsonObject().add(key, one);
-              }
-            });
+    for (String key : lists.keySet()) {
+      List<JsonElement> values = items(lists.get(key));
+      for (int k = 0; k < values.size(); k++) {
+        if (k == cases.size()) {
+          cases.add(new JsonObject());
+        }
+        JsonArray one = new JsonArray();
+        one.add(values.get(k));
+        cases.get(k).getAsJsonObject().add(key, one);
+      }
+    }
     return cases;
   }
 

@@ -128,20 +128,17 @@ public record Grid(
   private static void checkOptions(JsonElement json) {
     for (JsonElement item : Expansion.items(json)) {
       if (item instanceof JsonObject options) {
-        options
-            .asMap()
-            .forEach(
-                (key, value) -> {
-                  if (key.matches("cases|zip")) {
-                    checkOptions(value);
-                  } else if (!value.isJsonNull()) {
-                    try {
-                      Setting.checkKey(key);
-                    } catch (UserException e) {
-                      throw new GridMistake(value, e.getMessage());
-                    }
-                  }
-                });
+        for (String key : options.keySet()) {
+          if (key.matches("cases|zip")) {
+            checkOptions(options.get(key));
+          } else if (!options.get(key).isJsonNull()) {
+            try {
+              Setting.checkKey(key);
+            } catch (UserException e) {
+              throw new GridMistake(options.get(key), e.getMessage());
+            }
+          }
+        }
       }
     }
   }

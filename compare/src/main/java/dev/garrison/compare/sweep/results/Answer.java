@@ -77,14 +77,6 @@ record Answer(
             .toList());
   }
 
-  Statistics.Interval interval(double... values) {
-    return style.interval(values);
-  }
-
-  Statistics.Interval interval(Line line) {
-    return interval(line.samples());
-  }
-
   /** A sentence on the constant answer's score, after a space; empty if that is unknown. */
   String constantNote() {
     DoubleSummaryStatistics all =

@@ -53,16 +53,23 @@ record Cell(List<SweepFile.Entry> entries, SortedMap<Long, FinishedRun> runs) {
     return entries.get(0).obstacle().isEmpty();
   }
 
+  /** Whether it can run, and has no result yet. */
+  boolean isPending() {
+    return isPossible() && runs.isEmpty();
+  }
+
+  /** Whether a cell has a metric, or may still get it. */
+  static boolean mayHave(List<Cell> cells, String metric) {
+    return cells.stream().anyMatch(cell -> cell.has(metric) || cell.isPending());
+  }
+
   boolean has(String metric) {
     return runs.values().stream().anyMatch(run -> run.has(metric));
   }
 
   /** Refuses a score that no cell has, once each has a result. The prefix is that of its key. */
   static void require(List<Cell> cells, String prefix, Criterion metric) {
-    if (cells.stream()
-        .anyMatch(
-            cell ->
-                cell.has(prefix + metric.key()) || (cell.isPossible() && cell.runs.isEmpty()))) {
+    if (mayHave(cells, prefix + metric.key())) {
       return;
     }
     List<String> keys =

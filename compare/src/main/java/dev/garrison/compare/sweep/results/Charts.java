@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.data.Range;
@@ -45,23 +46,15 @@ final class Charts {
     ImmutableList.Builder<HeatMap.Row> rows = ImmutableList.builder();
     boolean share = answer.score().share();
     boolean percent = share || answer.style().percent();
-    answer
-        .by(answer.others(axis))
-        .forEach(
-            (name, group) ->
-                rows.add(
-                    new HeatMap.Row(
-                        name.toString(),
-                        answer.values(axis).stream()
-                            .map(
-                                value ->
-                                    cell(
-                                        Answer.find(group, axis, value)
-                                            .map(Answer.Line::mean)
-                                            .orElse(Double.NaN),
-                                        percent))
-                            .collect(ImmutableList.toImmutableList()))));
-    List<String> values = List.copyOf(answer.values(axis));
+    List<String> values = answer.values(axis);
+    for (Map.Entry<Setting, List<Answer.Line>> group : answer.by(answer.others(axis)).entrySet()) {
+      ImmutableList.Builder<HeatMap.Cell> cells = ImmutableList.builder();
+      for (String value : values) {
+        Optional<Answer.Line> line = Answer.find(group.getValue(), axis, value);
+        cells.add(cell(line.map(Answer.Line::mean).orElse(Double.NaN), percent));
+      }
+      rows.add(new HeatMap.Row(group.getKey().toString(), cells.build()));
+    }
     List<String> labels =
         values.stream().map(value -> Setting.EMPTY.with(axis, value).toString()).toList();
     // Either every label names the axis, as in "f 2", or the note does
@@ -94,40 +87,23 @@ final class Charts {
     double[] places = answer.values(axis).stream().mapToDouble(Double::parseDouble).toArray();
     Range x = new Range(Doubles.min(places), Doubles.max(places));
     Score score = answer.score();
-    return new Chart(
-        answer.title(),
+    YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
+    for (Map.Entry<Setting, List<Answer.Line>> group : answer.by(answer.others(axis)).entrySet()) {
+      YIntervalSeries curve = new YIntervalSeries(group.getKey().toString());
+      for (Answer.Line line : group.getValue()) {
+        add(curve, Double.parseDouble(line.get(axis)), line.samples(), score, answer.style());
+      }
+      curves.addSeries(curve);
+    }
+    boolean whole = Arrays.stream(places).allMatch(place -> place == Math.rint(place));
+    Supplier<Figure> figure =
         () -> {
-          YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
-          answer
-              .by(answer.others(axis))
-              .forEach(
-                  (name, group) -> {
-                    YIntervalSeries curve = new YIntervalSeries(name.toString());
-                    group.forEach(
-                        line ->
-                            add(
-                                curve,
-                                Double.parseDouble(line.get(axis)),
-                                answer.interval(line),
-                                score,
-                                answer.style()));
-                    curves.addSeries(curve);
-                  });
-          Panel panel =
-              new Panel(
-                  "",
-                  Axes.linear(
-                      Setting.shortName(axis),
-                      x,
-                      Arrays.stream(places).allMatch(place -> place == Math.rint(place))),
-                  y(score.title(), score, answer.style(), List.of(curves), x),
-                  curves);
+          ValueAxis y = y(score.title(), score, answer.style(), List.of(curves), x);
+          Panel panel = new Panel("", Axes.linear(Setting.shortName(axis), x, whole), y, curves);
           return Figure.of(
-              answer.title(),
-              ImmutableList.of(ImmutableList.of(panel)),
-              bands(answer) + answer.constantNote());
-        },
-        Tables.list(answer));
+              answer.title(), grid(List.of(panel)), bands(answer) + answer.constantNote());
+        };
+    return new Chart(answer.title(), figure, Tables.list(answer));
   }
 
   static boolean isNumeric(Answer answer, String axis) {
@@ -161,66 +137,44 @@ final class Charts {
                 : Maps.asMap(cell.steps(), step -> cell.at(step, shown.key()));
     Map<Setting, YIntervalSeriesCollection> panels = new LinkedHashMap<>();
     List<List<String>> rows = new ArrayList<>();
-    answer
-        .by(answer.others(axis))
-        .forEach(
-            (name, group) -> {
-              for (String value : answer.values(axis)) {
-                YIntervalSeries curve =
-                    new YIntervalSeries(Setting.EMPTY.with(axis, value).toString());
-                Answer.find(group, axis, value)
-                    .map(Answer.Line::cell)
-                    .ifPresent(
-                        cell -> {
-                          for (Map.Entry<Long, double[]> point : samples.apply(cell).entrySet()) {
-                            long step = point.getKey();
-                            double[] values = point.getValue();
-                            add(
-                                curve,
-                                (double) step,
-                                answer.interval(values),
-                                score,
-                                answer.style());
-                            rows.add(
-                                Tables.row(
-                                    cell.setting().only(answer.axes()).values().values(),
-                                    Stream.concat(
-                                        Stream.of("" + step),
-                                        answer.style().cells(values).stream())));
-                          }
-                        });
-                panels
-                    .computeIfAbsent(name, first -> new YIntervalSeriesCollection())
-                    .addSeries(curve);
-              }
-            });
+    for (Map.Entry<Setting, List<Answer.Line>> group : answer.by(answer.others(axis)).entrySet()) {
+      YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
+      panels.put(group.getKey(), curves);
+      for (String value : answer.values(axis)) {
+        YIntervalSeries curve = new YIntervalSeries(Setting.EMPTY.with(axis, value).toString());
+        Optional<Cell> cell = Answer.find(group.getValue(), axis, value).map(Answer.Line::cell);
+        for (Map.Entry<Long, double[]> point : cell.map(samples).orElse(Map.of()).entrySet()) {
+          add(curve, point.getKey().doubleValue(), point.getValue(), score, answer.style());
+          List<String> row =
+              new ArrayList<>(cell.get().setting().only(answer.axes()).values().values());
+          row.add(point.getKey().toString());
+          row.addAll(answer.style().cells(point.getValue()));
+          rows.add(row);
+        }
+        curves.addSeries(curve);
+      }
+    }
     if (note.isPresent() && !rows.isEmpty()) {
       dropEmpty(panels.values());
     }
     Range x = Axes.upTo(lastStep);
+    String below =
+        bands(answer)
+            + (note.isPresent() ? NoteSummary.smoothing(lastStep) : "")
+            + (answer.score().validation() ? "" : answer.constantNote());
+    Supplier<Figure> figure =
+        () -> {
+          List<Panel> drawn = new ArrayList<>();
+          for (Setting name : panels.keySet()) {
+            ValueAxis y = y(title, score, answer.style(), panels.values(), x);
+            drawn.add(new Panel(name.toString(), Axes.counts("Step", x), y, panels.get(name)));
+          }
+          return Figure.of(title, grid(drawn), below);
+        };
+    Stream<String> numbers =
+        Stream.concat(Stream.of("step"), answer.style().columns("mean").stream());
     return new Chart(
-        title,
-        () ->
-            Figure.of(
-                title,
-                grid(
-                    panels.entrySet().stream()
-                        .map(
-                            panel ->
-                                new Panel(
-                                    panel.getKey().toString(),
-                                    Axes.counts("Step", x),
-                                    y(title, score, answer.style(), panels.values(), x),
-                                    panel.getValue()))
-                        .toList()),
-                bands(answer)
-                    + (note.isPresent() ? NoteSummary.smoothing(lastStep) : "")
-                    + (answer.score().validation() ? "" : answer.constantNote())),
-        new TextTable(
-            Tables.row(
-                Answer.names(answer.axes()),
-                Stream.concat(Stream.of("step"), answer.style().columns("mean").stream())),
-            rows));
+        title, figure, new TextTable(Tables.row(Answer.names(answer.axes()), numbers), rows));
   }
 
   /** Drops the panels and legend entries of the rules and attacks that lack a note. */
@@ -272,11 +226,8 @@ final class Charts {
   }
 
   private static void add(
-      YIntervalSeries curve,
-      double x,
-      Statistics.Interval interval,
-      Score score,
-      EstimateStyle style) {
+      YIntervalSeries curve, double x, double[] samples, Score score, EstimateStyle style) {
+    Statistics.Interval interval = style.interval(samples);
     DoubleUnaryOperator drawn =
         value -> {
           double finite = Double.isFinite(value) ? value : interval.mean();

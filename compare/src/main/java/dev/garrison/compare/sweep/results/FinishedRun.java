@@ -8,6 +8,7 @@ import dev.garrison.compare.assessment.Assessment;
 import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.folders.RunRecords;
 import dev.garrison.compare.sweep.store.StoredRun;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.records.StepMetrics;
 import dev.garrison.results.scores.Scores;
@@ -37,19 +38,15 @@ record FinishedRun(
     StoredRun.Result result,
     NavigableMap<Long, Map<String, Double>> evaluations) {
   static FinishedRun read(StoredRun run) {
-    try {
-      StoredRun.Result result = run.result();
-      NavigableMap<Long, Map<String, Double>> evaluations =
-          new RunRecords(run.folder()).evaluations(result.step());
-      // With --keep-best, the result is not the model of the last evaluation
-      Map<String, Double> last =
-          new LinkedHashMap<>(evaluations.getOrDefault(result.step(), Map.of()));
-      last.putAll(result.scores());
-      evaluations.put(result.step(), last);
-      return new FinishedRun(run, result, evaluations);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    StoredRun.Result result = run.result();
+    NavigableMap<Long, Map<String, Double>> evaluations =
+        UncheckedIo.get(() -> new RunRecords(run.folder()).evaluations(result.step()));
+    // With --keep-best, the result is not the model of the last evaluation
+    Map<String, Double> last =
+        new LinkedHashMap<>(evaluations.getOrDefault(result.step(), Map.of()));
+    last.putAll(result.scores());
+    evaluations.put(result.step(), last);
+    return new FinishedRun(run, result, evaluations);
   }
 
   /**

@@ -116,9 +116,7 @@ record NoteMetric(String name, Workers workers, boolean lastOnly, int sign) {
           Query.BOLD);
     }
     List<FinishedRun> runs = cells.stream().flatMap(cell -> cell.runs().values().stream()).toList();
-    boolean pending =
-        runs.isEmpty()
-            || cells.stream().anyMatch(cell -> cell.isPossible() && cell.runs().isEmpty());
+    boolean pending = runs.isEmpty() || cells.stream().anyMatch(Cell::isPending);
     if (pending || runs.stream().anyMatch(run -> !Double.isNaN(of(run)))) {
       return;
     }

@@ -159,12 +159,12 @@ public final class Query {
         cells.stream().anyMatch(cell -> cell.has(EvaluationLine.LOSS))
             && cells.stream().noneMatch(cell -> cell.has(EvaluationLine.ACCURACY));
     // In a grid with both kinds of task, the classifications may just not be done yet
-    if (regression
-        && cells.stream().noneMatch(cell -> cell.isPossible() && cell.runs().isEmpty())) {
+    if (regression && cells.stream().noneMatch(Cell::isPending)) {
       refuseAccuracies(options);
     }
     String name = METRIC.find(options).orElse(regression ? "loss" : "last");
-    if ((name.startsWith("validat") || SELECT.isGiven(options))
+    boolean validates = name.startsWith("validat") || SELECT.isGiven(options);
+    if (validates
         && cells.stream()
             .map(cell -> cell.entries().get(0))
             .noneMatch(entry -> entry.cell().with(entry.tuned()).isValidated())) {
@@ -172,26 +172,17 @@ public final class Query {
           SELECT.isGiven(options) ? "select" : "metric",
           "the runs have no validation examples; add \"validation\": 0.1 to the grid");
     }
-    if (name.equals(EvaluationLine.ATTACK_SUCCESS)
-        && cells.stream()
-            .noneMatch(cell -> cell.has(name) || (cell.isPossible() && cell.runs().isEmpty()))) {
+    if (name.equals(EvaluationLine.ATTACK_SUCCESS) && !Cell.mayHave(cells, name)) {
       throw METRIC.refusal(
           name, "no run has it; add a targeted attack or \"measure-attack\" to the grid");
     }
-    if (name.equals(VoteScores.CEILING)
-        && cells.stream()
-            .noneMatch(cell -> cell.has(name) || (cell.isPossible() && cell.runs().isEmpty()))) {
+    if (name.equals(VoteScores.CEILING) && !Cell.mayHave(cells, name)) {
       throw METRIC.refusal(
           name, "no run has it; add \"trainer\": \"ensemble\" and \"measure-attack\" to the grid");
     }
-    chooser(options)
-        .ifPresent(
-            metric -> {
-              Cell.require(cells, "", metric);
-              if (name.startsWith("validat") || SELECT.isGiven(options)) {
-                Cell.require(cells, EvaluationLine.VALIDATION, metric);
-              }
-            });
+    for (String prefix : validates ? List.of("", EvaluationLine.VALIDATION) : List.of("")) {
+      chooser(options).ifPresent(metric -> Cell.require(cells, prefix, metric));
+    }
     Score score = Score.named(name);
     score.note().ifPresent(note -> note.check(options, cells));
     if (EstimateStyle.PERCENT.isGiven(options) && !score.share() && score.note().isEmpty()) {
@@ -232,10 +223,8 @@ public final class Query {
 
   /** A sentence on the constant answer, if the table has no column for it. */
   public Optional<String> note() {
-    return Optional.of(answer)
-        .filter(all -> COLUMNS.isGiven(options))
-        .map(all -> all.constantNote().strip())
-        .filter(text -> !text.isEmpty());
+    String note = COLUMNS.isGiven(options) ? answer.constantNote().strip() : "";
+    return note.isEmpty() ? Optional.empty() : Optional.of(note);
   }
 
   /** Ways in which the numbers may mislead. */
@@ -259,19 +248,10 @@ public final class Query {
     return warnings;
   }
 
-  /** The numbers. */
-  public TextTable table() {
-    return table(TextTable.Format.CSV);
-  }
-
   /**
-   * The table for a format. CSV is for programs, and has the same columns for any number of seeds.
+   * Returns the table, with its legend and its bold cells. CSV is for programs, and has the same
+   * columns for any number of seeds.
    */
-  public TextTable table(TextTable.Format format) {
-    return estimates(format).cells();
-  }
-
-  /** Returns the table for a format, with its legend and its bold cells. */
   public EstimateTable estimates(TextTable.Format format) {
     EstimateStyle style = answer.style();
     EstimateTable table;
@@ -288,11 +268,6 @@ public final class Query {
     return format == TextTable.Format.CSV
         ? table
         : table.withoutEmpty(estimate.subList(1, estimate.size()));
-  }
-
-  /** Returns whether the table has cells in bold. */
-  public boolean hasBoldCells() {
-    return !bold.isEmpty();
   }
 
   private String compared() {

@@ -1,14 +1,12 @@
 package dev.garrison.compare.sweep.results;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Streams;
 import dev.garrison.compare.output.TextTable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
-import java.util.stream.Stream;
 
 /** Intervals and paired tests over seeds, as sweeps and compared red teams show them. */
 public final class SeedTables {
@@ -33,11 +31,6 @@ public final class SeedTables {
    * @param differences by the cells of the first columns
    */
   public static TextTable paired(
-      List<String> names, String heading, Map<List<String>, double[]> differences) {
-    return paired(names, heading, differences, EstimateStyle.DEFAULT);
-  }
-
-  static TextTable paired(
       List<String> names,
       String heading,
       Map<List<String>, double[]> differences,
@@ -46,23 +39,19 @@ public final class SeedTables {
     double[] adjusted = Statistics.holm(raw);
     List<List<String>> rows = new ArrayList<>();
     differences.forEach(
-        (name, some) ->
-            rows.add(
-                Tables.row(
-                    name,
-                    Streams.concat(
-                        Stream.of("" + some.length),
-                        style.cells(some).stream(),
-                        numbers(
-                            raw[rows.size()], adjusted[rows.size()], Statistics.signFlip(some))))));
-    return new TextTable(
-        Tables.row(
-            names,
-            Streams.concat(
-                Stream.of("seeds"),
-                style.columns(heading).stream(),
-                Stream.of("p", "p, Holm over " + raw.length, "p, sign flips"))),
-        rows);
+        (name, some) -> {
+          List<String> row = new ArrayList<>(name);
+          row.add("" + some.length);
+          row.addAll(style.cells(some));
+          DoubleStream.of(raw[rows.size()], adjusted[rows.size()], Statistics.signFlip(some))
+              .forEach(p -> row.add(TextTable.number(p)));
+          rows.add(row);
+        });
+    List<String> columns = new ArrayList<>(names);
+    columns.add("seeds");
+    columns.addAll(style.columns(heading));
+    columns.addAll(List.of("p", "p, Holm over " + raw.length, "p, sign flips"));
+    return new TextTable(columns, rows);
   }
 
   /** A warning if so few seeds weaken the paired tests. */
@@ -72,9 +61,5 @@ public final class SeedTables {
         : Optional.of(
             "with %d seeds the sign flips cannot reach p < 0.05, and the t-test assumes normal differences"
                 .formatted(seeds));
-  }
-
-  private static Stream<String> numbers(double... values) {
-    return DoubleStream.of(values).mapToObj(TextTable::number);
   }
 }

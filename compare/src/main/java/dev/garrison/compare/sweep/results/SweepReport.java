@@ -82,6 +82,7 @@ public final class SweepReport {
   public void write() throws IOException {
     Html page = head();
     Map<String, Chart> charts = charts();
+    List<String> problems = new ArrayList<>();
     for (String name : List.of("map", "worst-of", "best-of", "breakdown", "curves")) {
       Path file = folder.resolve(name);
       for (String ending : Chart.ENDINGS) {
@@ -97,10 +98,11 @@ public final class SweepReport {
                   .reduce(Html.Part::and)
                   .orElseThrow());
         } catch (UserException e) {
-          System.err.println("warn: " + e.getMessage());
+          problems.add(e.getMessage());
         }
       }
     }
+    problems.stream().limit(1).forEach(problem -> System.err.println("warn: " + problem));
     if (!charts.containsKey("curves")) {
       page.paragraph(
           Html.text(

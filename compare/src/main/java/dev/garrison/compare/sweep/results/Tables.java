@@ -9,14 +9,15 @@ import dev.garrison.core.UserException;
 import dev.garrison.results.records.EvaluationLine;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** An answer as a table. */
@@ -102,57 +103,41 @@ final class Tables {
     long diverged = cell.runs().values().stream().filter(run -> run.result().diverged()).count();
     long skipping = cell.runs().values().stream().filter(FinishedRun::skippedMostSteps).count();
     int missing = cell.entries().size() - cell.runs().size();
-    return !cell.isPossible()
-        ? "cannot be"
-        : Stream.concat(
-                Stream.of(
-                    ((diverged > 0 ? diverged + " diverged " : "")
-                            + (missing > 0 ? missing + " missing" : ""))
-                        .strip(),
-                    skipping > 0 ? skipping + " skipped most steps" : ""),
-                cell.runs().values().stream().flatMap(run -> run.attackRemarks().stream()))
-            .filter(text -> !text.isEmpty())
-            .distinct()
-            .collect(Collectors.joining("; "));
+    if (!cell.isPossible()) {
+      return "cannot be";
+    }
+    Set<String> remarks = new LinkedHashSet<>();
+    remarks.add(
+        ((diverged > 0 ? diverged + " diverged " : "") + (missing > 0 ? missing + " missing" : ""))
+            .strip());
+    remarks.add(skipping > 0 ? skipping + " skipped most steps" : "");
+    cell.runs().values().forEach(run -> remarks.addAll(run.attackRemarks()));
+    remarks.remove("");
+    return String.join("; ", remarks);
   }
 
-  /** A column for each value of an axis. */
-  static TextTable pivot(Answer answer, String axis) {
-    List<List<String>> rows = new ArrayList<>();
-    answer
-        .by(answer.others(axis))
-        .forEach(
-            (name, group) ->
-                rows.add(
-                    row(
-                        name.values().values(),
-                        answer.values(axis).stream()
-                            .map(
-                                value ->
-                                    Answer.find(group, axis, value)
-                                        .map(line -> brief(answer, line))
-                                        .orElse("")))));
-    return new TextTable(
-        row(
-            Answer.names(answer.others(axis)),
-            answer.values(axis).stream().map(value -> Setting.EMPTY.with(axis, value).toString())),
-        rows);
-  }
-
-  /** The same with a legend, and with the cells of some settings in bold. */
+  /** A column for each value of an axis, with a legend, and the cells of some settings in bold. */
   static EstimateTable pivot(Answer answer, String axis, Set<Setting> bold) {
-    List<List<Answer.Line>> rows = List.copyOf(answer.by(answer.others(axis)).values());
-    List<String> values = answer.values(axis);
-    int labels = answer.others(axis).size();
-    BiPredicate<Integer, Integer> isBold =
-        (row, column) ->
-            column >= labels
-                && Answer.find(rows.get(row), axis, values.get(column - labels))
-                    .filter(line -> bold.contains(line.cell().setting()))
-                    .isPresent();
+    List<List<String>> rows = new ArrayList<>();
+    Set<List<Integer>> boldCells = new HashSet<>();
+    for (Map.Entry<Setting, List<Answer.Line>> group : answer.by(answer.others(axis)).entrySet()) {
+      List<String> row = new ArrayList<>(group.getKey().values().values());
+      for (String value : answer.values(axis)) {
+        Optional<Answer.Line> line = Answer.find(group.getValue(), axis, value);
+        if (line.isPresent() && bold.contains(line.get().cell().setting())) {
+          boldCells.add(List.of(rows.size(), row.size()));
+        }
+        row.add(line.map(found -> brief(answer, found)).orElse(""));
+      }
+      rows.add(row);
+    }
+    Stream<String> headings =
+        answer.values(axis).stream().map(value -> Setting.EMPTY.with(axis, value).toString());
+    TextTable table = new TextTable(row(Answer.names(answer.others(axis)), headings), rows);
     String legend =
         answer.style().legend(answer.lines().stream().mapToInt(line -> line.values().size()));
-    return new EstimateTable(pivot(answer, axis), answer.style(), legend, isBold);
+    return new EstimateTable(
+        table, answer.style(), legend, (row, column) -> boldCells.contains(List.of(row, column)));
   }
 
   private static String brief(Answer answer, Answer.Line line) {

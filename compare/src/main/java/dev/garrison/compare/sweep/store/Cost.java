@@ -10,12 +10,7 @@ import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.Scope;
 import dev.garrison.runner.process.Machine;
-import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
-import dev.garrison.runner.training.ObservedRun;
-import dev.garrison.runner.training.ProgressView;
-import dev.garrison.runner.training.RunObserver;
-import dev.garrison.runner.training.Training;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +40,7 @@ public record Cost(double seconds, double disk) {
     double disk = 0;
     for (List<Manifest> kind : runs.stream().collect(Collectors.groupingBy(Cost::kind)).values()) {
       if (!stop.isAsked()) {
-        Cost one = new Probe(stop).measure(manifests, kind.get(0));
+        Cost one = measure(manifests, kind.get(0), stop);
         seconds += one.seconds * kind.size();
         disk += one.disk * kind.size();
       }
@@ -74,21 +69,34 @@ public record Cost(double seconds, double disk) {
               .with(HostFlags.CHECKPOINT_DIR.name(), "-")
               .with(Flags.EVALUATION_DELTA.name(), -1)
               .with(Flags.EVALUATION_PERIOD.name(), -1);
-      tryOut(manifests, RunConfig.of(options), stop, new RunObserver() {});
+      tryOut(manifests, RunConfig.of(options), new StepTimer(WARMING, seconds -> false, stop));
     }
     return Machine.peakMemory().orElse(1 << 30);
   }
 
-  private static void tryOut(
-      Manifests manifests, RunConfig config, StopSignal stop, RunObserver observer) {
-    try (Training training = Training.observed(manifests.registry(), config, stop, observer)) {
-      training.run();
+  private static Cost measure(Manifests manifests, Manifest run, StopSignal stop)
+      throws IOException {
+    try (ScratchFolder scratch = ScratchFolder.create()) {
+      OptionValues options = OptionValues.of(run.options());
+      StepTimer timer = new StepTimer(WARMING, seconds -> false, stop);
+      long start = System.nanoTime();
+      tryOut(manifests, trial(options, scratch.path()), timer);
+      long measured = System.nanoTime() - start;
+      try (Stream<Path> files = Files.walk(scratch.path())) {
+        long bytes = files.mapToLong(file -> file.toFile().length()).sum();
+        return new Cost(
+            timer.seconds(Manifests.config(options, scratch.path()), measured),
+            (double) bytes + timer.steps() * METRICS_BYTES);
+      }
+    }
+  }
+
+  private static void tryOut(Manifests manifests, RunConfig config, StepTimer timer) {
+    try {
+      timer.run(manifests.registry(), config);
     } catch (RuntimeException e) {
       // The sweep reports it with the run itself, and makes the others
-      if (!(e instanceof DivergedException)) {
-        System.err.println(
-            "warn: a trial run fails: " + PluginBlame.reason(e, manifests.registry()));
-      }
+      System.err.println("warn: a trial run fails: " + PluginBlame.reason(e, manifests.registry()));
     }
   }
 
@@ -120,73 +128,5 @@ public record Cost(double seconds, double disk) {
         .forEach(kind::remove);
     kind.getAsJsonObject("experiment").getAsJsonObject("args").remove("partition");
     return kind;
-  }
-
-  /** Stops a run after two steps or more, and keeps the shortest. */
-  private static final class Probe implements RunObserver, ProgressView {
-    private final StopSignal enough = new StopSignal();
-    private long steps;
-    private long first;
-    private long latest;
-    private long shortest;
-    private volatile long evaluation;
-    private long epoch = 1;
-
-    Probe(StopSignal stop) {
-      stop.whenAsked(enough::ask);
-    }
-
-    Cost measure(Manifests manifests, Manifest run) throws IOException {
-      try (ScratchFolder scratch = ScratchFolder.create()) {
-        OptionValues options = OptionValues.of(run.options());
-        long start = System.nanoTime();
-        tryOut(manifests, trial(options, scratch.path()), enough, this);
-        long fixed = System.nanoTime() - start - (latest - first);
-        long delta =
-            Manifests.config(options, scratch.path()).inSteps(() -> epoch).evaluation().delta();
-        try (Stream<Path> files = Files.walk(scratch.path())) {
-          return new Cost(
-              (fixed
-                      + (double) steps * shortest
-                      + (delta > 0 ? (double) steps / delta * evaluation : 0))
-                  / 1e9,
-              (double) files.mapToLong(file -> file.toFile().length()).sum()
-                  + steps * METRICS_BYTES);
-        }
-      }
-    }
-
-    @Override
-    public void begin(ObservedRun run) {
-      epoch = run.stepsPerEpoch();
-    }
-
-    @Override
-    public ProgressView progress(long before, long last) {
-      steps = last;
-      return this;
-    }
-
-    @Override
-    public void step(long step, double loss) {
-      long now = System.nanoTime();
-      if (step == 1) {
-        first = now;
-      } else {
-        shortest = step == 2 ? now - latest : Math.min(shortest, now - latest);
-      }
-      latest = now;
-      if (now - first > WARMING.toNanos()) {
-        enough.ask();
-      }
-    }
-
-    @Override
-    public void evaluation(long step, String text) {
-      evaluation = System.nanoTime() - latest;
-    }
-
-    @Override
-    public void close() {}
   }
 }

@@ -114,12 +114,8 @@ public record Engine(String kind, List<String> hosts, String submit) {
         switch (kind) {
           case "ssh" ->
               hosts.stream()
-                  .flatMap(
-                      host ->
-                          Collections.nCopies(
-                              processes,
-                              "trap '' INT HUP; exec " + call(host, work + " --end-with-stdin"))
-                              .stream());
+                  .flatMap(host -> Collections.nCopies(processes, host).stream())
+                  .map(host -> "trap '' INT HUP; exec " + call(host, work + " --end-with-stdin"));
           case "slurm" ->
               Stream.of(
                   ARRAY.formatted(
@@ -153,7 +149,7 @@ public record Engine(String kind, List<String> hosts, String submit) {
   static int arrayTasks(int processes) {
     if (processes > MOST_ARRAY_TASKS) {
       System.err.printf(
-          "warn: --processes: using %d, the most that Slurm allows in an array by default%n",
+          "note: --processes: using %d, the most that Slurm allows in an array by default%n",
           MOST_ARRAY_TASKS);
     }
     return Math.min(processes, MOST_ARRAY_TASKS);

@@ -183,7 +183,7 @@ public final class Supervisor implements AutoCloseable {
         slot.progress = progress;
         if (slot.work != null && slot.status() != 0) {
           warnings.accept(
-              "warn: a process ended with status %d; its run resumes in another"
+              "info: a process ended with status %d; its run resumes in another"
                   .formatted(slot.status()));
         }
         if (slot.strikes < STRIKES) {

@@ -66,7 +66,8 @@ class DivergedRunsTest {
 
   private String first(String query) {
     return new Query(sweep(), store(), Query.parse("--tuning " + query))
-        .table()
+        .estimates(TextTable.Format.CSV)
+        .cells()
         .rows()
         .get(0)
         .get(0);
@@ -139,7 +140,13 @@ class DivergedRunsTest {
         List.of(
             "class-weights,seeds,mean,95% from,to,constant answer,useless",
             "none,1,0.5000,,,0.5000,1 of 1"),
-        query.table().in(TextTable.Format.CSV).lines().limit(2).toList());
+        query
+            .estimates(TextTable.Format.CSV)
+            .cells()
+            .in(TextTable.Format.CSV)
+            .lines()
+            .limit(2)
+            .toList());
     assertTrue(query.warnings().get(0).startsWith("1 of these 2 runs ended with a useless model"));
     assertEquals("Test balanced-accuracy", query.chart("curves").title());
   }

@@ -72,7 +72,9 @@ class QueryTest {
   }
 
   private TextTable table(String query) {
-    return new Query(sweep(), new RunStore(folder), Query.parse(query)).table();
+    return new Query(sweep(), new RunStore(folder), Query.parse(query))
+        .estimates(TextTable.Format.CSV)
+        .cells();
   }
 
   @ParameterizedTest
@@ -108,7 +110,8 @@ class QueryTest {
 
   private List<String> columns(TextTable.Format format) {
     return new Query(sweep(), new RunStore(folder), Query.parse("--metric last"))
-        .table(format)
+        .estimates(format)
+        .cells()
         .columns();
   }
 

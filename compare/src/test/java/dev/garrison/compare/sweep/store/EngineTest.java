@@ -12,7 +12,7 @@ class EngineTest {
   void anArrayFitsSlurmsDefaultLimit(int processes, int tasks) {
     try (Printed printed = new Printed()) {
       assertEquals(tasks, Engine.arrayTasks(processes));
-      assertEquals(tasks < processes, printed.err().startsWith("warn: --processes: using 1000"));
+      assertEquals(tasks < processes, printed.err().startsWith("note: --processes: using 1000"));
     }
   }
 }

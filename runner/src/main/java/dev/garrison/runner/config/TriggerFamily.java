@@ -1,4 +1,4 @@
-package dev.garrison.compare.triggers;
+package dev.garrison.runner.config;
 
 import dev.garrison.attacks.Attack;
 import dev.garrison.core.PluginRegistry;
