@@ -50,7 +50,7 @@ record CloudCommand(CloudRequest request, Consent consent, Watch watch) {
 
   private static int list(Ec2Machines machines) {
     List<Machine> there = machines.all().stream().filter(machine -> !machine.isGone()).toList();
-    System.out.print(there.isEmpty() ? "no machine of " + machines + "\n" : MachineTable.of(there));
+    System.out.print(there.isEmpty() ? "no machine of " + machines + "\n" : Machine.table(there));
     return 0;
   }
 

@@ -132,7 +132,7 @@ record CloudConfig(
         values.optional("security_group"),
         values.text("ssh_username"),
         values.path("path_to_keyfile"),
-        values.given().stream()
+        values.given().keySet().stream()
             .filter(key -> UNUSED.contains(key) || !spot && key.equals(SPOT_PRICE))
             .collect(ImmutableList.toImmutableList()));
   }

@@ -18,19 +18,9 @@ import java.util.regex.Pattern;
  * What a file with one JSON object says, by key. In a text, {@code %(key)s} stands for the value of
  * another key. Immutable.
  */
-final class ConfigValues {
+record ConfigValues(
+    String file, ImmutableMap<String, UserJson> given, ImmutableMap<String, String> defaults) {
   private static final Pattern REFERENCE = Pattern.compile("%\\((\\w+)\\)s");
-
-  private final String file;
-  private final ImmutableMap<String, UserJson> given;
-  private final ImmutableMap<String, String> defaults;
-
-  private ConfigValues(
-      String file, ImmutableMap<String, UserJson> given, ImmutableMap<String, String> defaults) {
-    this.file = file;
-    this.given = given;
-    this.defaults = defaults;
-  }
 
   /**
    * Reads a file.
@@ -60,11 +50,6 @@ final class ConfigValues {
     return NearestName.of(key, known)
         .map(name -> "; did you mean \"" + name + "\"?")
         .orElse("; known: " + String.join(", ", known));
-  }
-
-  /** Keys that the file has, in its order. */
-  ImmutableSet<String> given() {
-    return given.keySet();
   }
 
   /** A text that must be there. */

@@ -28,26 +28,15 @@ import software.amazon.awssdk.services.ec2.model.TagSpecification;
  * The machines of one cluster on EC2: those that carry its tag. It sees and ends no others. Every
  * method throws what {@link AmazonException#of} says where Amazon refuses or does not answer. One
  * thread.
+ *
+ * @param client closed with this
+ * @param region the client's
  */
-final class Ec2Machines implements AutoCloseable {
+record Ec2Machines(Ec2Client client, Region region, CloudConfig config) implements AutoCloseable {
   /** Amazon takes 100 in a call. */
   private static final int IDS_IN_A_CALL = 100;
 
   private static final String UNKNOWN = "InvalidInstanceID.NotFound";
-
-  private final Ec2Client client;
-  private final Region region;
-  private final CloudConfig config;
-
-  /**
-   * @param client closed with this
-   * @param region the client's
-   */
-  Ec2Machines(Ec2Client client, Region region, CloudConfig config) {
-    this.client = client;
-    this.region = region;
-    this.config = config;
-  }
 
   /** All machines of the cluster, also those that ended within the last hour, in their order. */
   ImmutableList<Machine> all() {

@@ -3,8 +3,11 @@ package dev.garrison.cloud;
 import static com.google.common.collect.ImmutableMap.toImmutableMap;
 
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.core.text.Phrases;
+import dev.garrison.results.console.Table;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import software.amazon.awssdk.services.ec2.model.Instance;
 import software.amazon.awssdk.services.ec2.model.InstanceStateName;
@@ -70,7 +73,23 @@ record Machine(
 
   /** So many machines, in words. */
   static String count(int number) {
-    return number + (number == 1 ? " machine" : " machines");
+    return Phrases.count(number, "machine");
+  }
+
+  /** A line for each machine, below a line with titles. */
+  static String table(List<Machine> machines) {
+    List<String> titles = List.of("role", "id", "type", "state", "private", "public");
+    return Table.text(titles, machines.stream().map(Machine::cells).toList(), column -> false);
+  }
+
+  private List<String> cells() {
+    return List.of(
+        role.toString(),
+        id,
+        type,
+        state.toString(),
+        privateAddress.orElse("-"),
+        publicAddress.orElse("-"));
   }
 
   boolean runs() {

@@ -36,7 +36,7 @@ final class Shutdown {
       System.out.println("no machine of " + machines);
       return 0;
     }
-    System.err.print(machines + "\n" + MachineTable.of(mine));
+    System.err.print(machines + "\n" + Machine.table(mine));
     if (!consent.given("end them for good, with what is on their disks?")) {
       System.err.println("nothing was ended");
       return Failure.STATUS;

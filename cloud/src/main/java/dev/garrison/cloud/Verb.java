@@ -85,19 +85,17 @@ enum Verb {
    * @throws UserException if it is none
    */
   static Verb parse(String word) {
+    for (Verb verb : values()) {
+      if (verb.toString().equals(word)) {
+        return verb;
+      }
+    }
     List<String> all = Arrays.stream(values()).map(Verb::toString).toList();
-    return Arrays.stream(values())
-        .filter(verb -> verb.toString().equals(word))
-        .findFirst()
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "unknown verb \"%s\"; %s"
-                        .formatted(
-                            word,
-                            NearestName.of(word, all)
-                                .map(near -> "did you mean \"" + near + "\"?")
-                                .orElse("there are " + String.join(", ", all)))));
+    String remedy =
+        NearestName.of(word, all)
+            .map(near -> "did you mean \"" + near + "\"?")
+            .orElse("there are " + String.join(", ", all));
+    throw new UserException("unknown verb \"%s\"; %s".formatted(word, remedy));
   }
 
   /** What it does, in a line. */

@@ -1,7 +1,9 @@
 package dev.garrison.cluster;
 
+import com.google.common.collect.EvictingQueue;
+import com.google.common.collect.Ordering;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.Queue;
 
 /**
  * A timeout that follows the response times of recent steps: {@code max(2 s, 10 × median of the
@@ -15,13 +17,8 @@ public final class AdaptiveTimeout implements StepTimeout {
   private static final int FACTOR = 10;
   private static final int MEMORY = 32;
 
-  private final long[] latest = new long[MEMORY];
-  private int known;
-  private int next;
+  private final Queue<Long> latest = EvictingQueue.create(MEMORY);
   private Duration now = Duration.ofSeconds(FIRST_SECONDS);
-
-  /** Starts without any measurement. */
-  public AdaptiveTimeout() {}
 
   @Override
   public Duration now() {
@@ -31,16 +28,12 @@ public final class AdaptiveTimeout implements StepTimeout {
   @Override
   public void took(Duration step) {
     // Capped so that ten times the median does not overflow.
-    latest[next] = Math.min(step.toNanos(), MOST);
-    next = (next + 1) % MEMORY;
-    known = Math.min(known + 1, MEMORY);
+    latest.add(Math.min(step.toNanos(), MOST));
     now = Duration.ofNanos(Math.max(LEAST, FACTOR * median()));
   }
 
   /** The median; for an even number of values, the upper one. */
   private long median() {
-    long[] sorted = Arrays.copyOf(latest, known);
-    Arrays.sort(sorted);
-    return sorted[known / 2];
+    return Ordering.natural().sortedCopy(latest).get(latest.size() / 2);
   }
 }

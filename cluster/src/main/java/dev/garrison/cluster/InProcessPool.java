@@ -109,7 +109,8 @@ public final class InProcessPool implements WorkerPool {
       int parallelism,
       StepTimeout timeout,
       Supplier<Computing> slots) {
-    this.workers = LogicalWorkers.build(registry, experiment, settings, replica.dimension());
+    this.workers =
+        LogicalWorkers.build(registry, experiment, settings, replica.dimension(), id -> true);
     this.batches = settings.batches();
     this.rows = new RowBuffers<>(() -> codec.payload(codec.length(replica.dimension())));
     this.coded =

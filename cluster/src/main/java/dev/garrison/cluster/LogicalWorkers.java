@@ -29,20 +29,6 @@ public final class LogicalWorkers {
   private LogicalWorkers() {}
 
   /**
-   * Builds all workers that compute.
-   *
-   * @param registry builds the attacks
-   * @param experiment the data
-   * @param dimension d
-   * @return by increasing id
-   * @throws UserException if the data cannot be divided, or an attack does not fit them
-   */
-  static ImmutableList<LogicalWorker> build(
-      PluginRegistry registry, Experiment experiment, WorkerSettings settings, int dimension) {
-    return build(registry, experiment, settings, dimension, id -> true);
-  }
-
-  /**
    * Builds some of the workers that compute.
    *
    * @param registry builds the attacks

@@ -1,7 +1,9 @@
 package dev.garrison.cluster;
 
+import com.google.common.collect.Sets;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /**
@@ -14,6 +16,7 @@ import java.util.function.Supplier;
 public final class RowBuffers<T> {
   private final Supplier<T> make;
   private final Deque<T> free = new ArrayDeque<>();
+  private final Set<T> shared = Sets.newIdentityHashSet();
 
   /**
    * @param make creates a vector
@@ -33,8 +36,20 @@ public final class RowBuffers<T> {
     return row == null ? make.get() : row;
   }
 
-  /** Returns a vector to the pool; the caller must no longer use it. */
+  /** Adds a second owner, which must give the vector back too. Neither owner may modify it. */
+  public synchronized void share(T row) {
+    shared.add(row);
+  }
+
+  /** Gives a vector back; the caller must no longer use it. It is reused once it has no owner. */
   public synchronized void give(T row) {
-    free.push(row);
+    if (shared.isEmpty() || !shared.remove(row)) {
+      free.push(row);
+    }
+  }
+
+  /** Leaves the unused vectors to the garbage collector. */
+  public synchronized void trim() {
+    free.clear();
   }
 }

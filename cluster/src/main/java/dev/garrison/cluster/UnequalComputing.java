@@ -16,8 +16,10 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /** Gives each rehearsed site the batch size and the local steps of its {@link SiteTraining}. */
-final class UnequalComputing implements Computing {
-  private record Work(int batchSize, OptionalInt steps) {
+record UnequalComputing(
+    ImmutableMap<Integer, Work> byWorker, ImmutableMap<Integer, ComputeSlots> byBatchSize)
+    implements Computing {
+  record Work(int batchSize, OptionalInt steps) {
     static Work of(SiteTraining site, int rows, int usualBatch) {
       int batch =
           site.batchSize().isPresent() ? Math.min(site.batchSize().getAsInt(), rows) : usualBatch;
@@ -27,15 +29,6 @@ final class UnequalComputing implements Computing {
               .mapToInt(epochs -> (int) Math.ceil(epochs * rows / batch))
               .findAny());
     }
-  }
-
-  private final ImmutableMap<Integer, Work> byWorker;
-  private final ImmutableMap<Integer, ComputeSlots> byBatchSize;
-
-  private UnequalComputing(
-      ImmutableMap<Integer, Work> byWorker, ImmutableMap<Integer, ComputeSlots> byBatchSize) {
-    this.byWorker = byWorker;
-    this.byBatchSize = byBatchSize;
   }
 
   /** Returns plain {@link ComputeSlots} unless the registry provides settings for each site. */

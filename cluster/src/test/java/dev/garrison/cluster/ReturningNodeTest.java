@@ -14,6 +14,7 @@ import dev.garrison.attacks.Stale;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.pools.RunUpdates;
+import dev.garrison.cluster.remote.DataOffer;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.experiments.OneDnn;
@@ -62,7 +63,9 @@ class ReturningNodeTest {
             Optional.empty(),
             Optional.empty(),
             OneDnn.byDefault(),
-            false);
+            false,
+            0,
+            DataOffer.none());
     pool.awaitReady(TestRuns.LONG);
     return pool;
   }

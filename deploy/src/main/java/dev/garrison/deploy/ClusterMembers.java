@@ -4,11 +4,13 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.core.ClusterSource;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * The slots of a cluster and the addresses of their nodes. Immutable.
@@ -85,10 +87,6 @@ record ClusterMembers(
    *
    * @throws UserException if it does not
    */
-  void checkJob(String option, String job) {
-    checkJob(spec, option, job);
-  }
-
   static void checkJob(ClusterSpec spec, String option, String job) {
     if (!spec.jobs().containsKey(job)) {
       throw UserException.option(
@@ -101,10 +99,6 @@ record ClusterMembers(
    *
    * @throws UserException with a message that names two conflicting nodes
    */
-  void checkApart(Iterable<TaskId> slots) {
-    checkApart(addresses, slots);
-  }
-
   static void checkApart(Map<TaskId, HostAndPort> addresses, Iterable<TaskId> slots) {
     Map<HostAndPort, TaskId> taken = new HashMap<>();
     for (TaskId slot : slots) {
@@ -119,6 +113,18 @@ record ClusterMembers(
                 + slot
                 + "; give each node a port of its own");
       }
+    }
+  }
+
+  /**
+   * Reads the value of {@code --cluster} and hands it to a function. Errors of both name that
+   * option.
+   */
+  static <T> T read(String text, Map<String, String> environment, Function<ClusterSpec, T> use) {
+    try {
+      return use.apply(ClusterSource.read(text, environment));
+    } catch (UserException e) {
+      throw e.inOption(DeployOptions.CLUSTER.name());
     }
   }
 

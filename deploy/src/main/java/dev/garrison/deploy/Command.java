@@ -15,16 +15,18 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 
 /** What a command line of {@code bin/deploy} asks for. */
 interface Command {
   /**
    * Does it.
    *
+   * @param signal completes when a signal asks to take the cluster down, with 128 plus its number
    * @param home folder with {@code bin}
    * @return exit status
    */
-  int run(Signals signals, Path home) throws IOException, InterruptedException;
+  int run(CompletableFuture<Integer> signal, Path home) throws IOException, InterruptedException;
 
   /**
    * Reads a command line.

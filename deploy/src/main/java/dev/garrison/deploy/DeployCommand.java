@@ -8,19 +8,17 @@ import com.google.common.io.Closer;
 import dev.garrison.cluster.dial.AddressBook;
 import dev.garrison.cluster.tensorflow.OpenServers;
 import dev.garrison.cluster.tls.CredentialStore;
-import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.files.ScratchFolder;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.deploy.node.NodeMain;
 import dev.garrison.deploy.node.NodeService;
 import dev.garrison.deploy.node.NodeSettings;
 import dev.garrison.deploy.node.TensorFlowMain;
 import dev.garrison.deploy.node.UnknownHosts;
-import dev.garrison.deploy.remote.Bootstrap;
 import dev.garrison.deploy.remote.Deployment;
 import dev.garrison.deploy.remote.Distribution;
 import dev.garrison.deploy.remote.Node;
-import dev.garrison.deploy.remote.Progress;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -28,23 +26,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
 
 /** Starts a cluster, and keeps it up until it is to end. One thread. */
 final class DeployCommand {
   private static final int FAILED = 1;
 
-  /** Additional time for the connection to a node. */
-  static final int CONNECTION_SECONDS = 7;
-
-  /** How long to retry at first, since an SSH server may be busy or a host still starting. */
-  static final Duration FIRST_CONTACT = Duration.ofMinutes(1);
-
   static final String DOWN = "taking the cluster down";
 
   private final DeployRequest request;
-  private final Signals signals;
+  private final CompletableFuture<Integer> signal;
   private final Path home;
   private final CredentialStore store;
 
@@ -57,9 +49,9 @@ final class DeployCommand {
   /**
    * @param home folder with {@code bin}
    */
-  DeployCommand(DeployRequest request, Signals signals, Path home) {
+  DeployCommand(DeployRequest request, CompletableFuture<Integer> signal, Path home) {
     this.request = request;
-    this.signals = signals;
+    this.signal = signal;
     this.home = home;
     this.store =
         new CredentialStore(CredentialStore.clusters(System.getenv()), request.roster().spec());
@@ -94,20 +86,15 @@ final class DeployCommand {
       request.roster().addresses().keySet().forEach(store::issue);
       store.issue(TaskId.CLIENT);
     }
-    Optional<NodeService> own = Optional.empty();
-    if (request.own().isPresent()) {
-      own = Optional.of(serve(request.own().get()));
-    }
-    try {
+    try (Closer resources = Closer.create()) {
+      if (request.own().isPresent()) {
+        resources.register(serve(request.own().get())::close);
+      }
       if (request.deploys()) {
         return deploy();
       }
-      await(signals.asked());
+      signal.join();
       return 0;
-    } finally {
-      if (own.isPresent()) {
-        own.get().close();
-      }
     }
   }
 
@@ -120,7 +107,9 @@ final class DeployCommand {
             request.roster().addresses().get(slot),
             request.insecure(),
             request.plugins());
-    NodeService service = NodeService.start(settings, credentials(slot));
+    NodeService service =
+        NodeService.start(
+            settings, request.insecure() ? Optional.empty() : Optional.of(store.read(slot)));
     System.err.println(slot + " on " + settings.address() + ": up in this process");
     return service;
   }
@@ -129,19 +118,14 @@ final class DeployCommand {
     try (Distribution distribution = request.hosts().distribution(home, request.plugins());
         Deployment deployment = deployment(distribution)) {
       CompletableFuture<ImmutableSet<TaskId>> started = deployment.start();
-      await(CompletableFuture.anyOf(started, signals.asked()));
-      if (signals.asked().isDone()) {
+      CompletableFuture.anyOf(started, signal).join();
+      if (signal.isDone()) {
         System.err.println(DOWN);
-        return request.runner().isPresent() ? signals.asked().join() : 0;
+        return request.runner().isPresent() ? signal.join() : 0;
       }
-      ImmutableList<TaskId> wanted =
-          ImmutableList.<TaskId>builder()
-              .addAll(request.own().stream().toList())
-              .addAll(request.remote())
-              .build();
-      ImmutableSet<TaskId> up =
-          Sets.union(ImmutableSet.copyOf(request.own().stream().toList()), started.join())
-              .immutableCopy();
+      Set<TaskId> own = ImmutableSet.copyOf(request.own().stream().toList());
+      ImmutableList<TaskId> wanted = ImmutableList.copyOf(Sets.union(own, request.remote()));
+      ImmutableSet<TaskId> up = Sets.union(own, started.join()).immutableCopy();
       if (!request.requirement().isMet(wanted, up)) {
         System.err.printf(
             "error: %d of %d nodes came up, and --require is %s; the cluster is taken down%n",
@@ -157,10 +141,9 @@ final class DeployCommand {
     }
   }
 
-  private int stay(Deployment deployment) throws InterruptedException {
-    CompletableFuture<Void> gone = gone(deployment);
-    await(CompletableFuture.anyOf(signals.asked(), gone));
-    if (signals.asked().isDone()) {
+  private int stay(Deployment deployment) {
+    CompletableFuture.anyOf(signal, gone(deployment)).join();
+    if (signal.isDone()) {
       System.err.println(DOWN);
       return 0;
     }
@@ -177,16 +160,15 @@ final class DeployCommand {
 
   private int train(Deployment deployment, RunnerProcess server) throws InterruptedException {
     server.begin();
-    CompletableFuture<Void> gone = gone(deployment);
-    await(CompletableFuture.anyOf(server.ended(), signals.asked(), gone));
-    if (!server.ended().isDone() && !signals.asked().isDone()) {
+    CompletableFuture.anyOf(server.ended(), signal, gone(deployment)).join();
+    if (!server.ended().isDone() && !signal.isDone()) {
       System.err.println("error: no node is left");
       server.stop();
       return FAILED;
     }
     int status = server.stop();
     // The runner gets SIGTERM, whichever signal this process got
-    return status == RunnerProcess.TERMINATED ? signals.asked().getNow(status) : status;
+    return status == RunnerProcess.TERMINATED ? signal.getNow(status) : status;
   }
 
   /**
@@ -203,22 +185,9 @@ final class DeployCommand {
     if (request.tensorFlow() && request.runner().isEmpty()) {
       System.err.println("warn: " + OpenServers.WARNING);
     }
-    Hosts hosts = request.hosts();
-    Bootstrap bootstrap = hosts.prepare(distribution);
-    ImmutableList<Node> nodes =
-        request.remote().stream()
-            .map(slot -> node(slot, distribution))
-            .collect(ImmutableList.toImmutableList());
-    return new Deployment(
-        nodes,
-        hosts.launcher(),
-        bootstrap,
-        distribution,
-        new Progress(System.err),
-        FIRST_CONTACT,
-        request.restarts(),
-        NodeMain.lastWords(request.remote().contains(request.roster().server()))
-            .plusSeconds(CONNECTION_SECONDS));
+    List<Node> nodes = request.remote().stream().map(slot -> node(slot, distribution)).toList();
+    Duration lastWords = NodeMain.lastWords(request.remote().contains(request.roster().server()));
+    return request.hosts().deployment(nodes, distribution, request.restarts(), lastWords);
   }
 
   private Node node(TaskId slot, Distribution distribution) {
@@ -250,13 +219,8 @@ final class DeployCommand {
     return request.runnerOption("worker-threads").orElse("1");
   }
 
-  private Optional<Credentials> credentials(TaskId slot) {
-    return request.insecure() ? Optional.empty() : Optional.of(store.read(slot));
-  }
-
   private void announce(int up, int wanted) {
-    String nodes =
-        up == wanted ? up + (up == 1 ? " node" : " nodes") : up + " of " + wanted + " nodes";
+    String nodes = up == wanted ? Phrases.count(up, "node") : up + " of " + wanted + " nodes";
     System.out.println("cluster is up: " + nodes + "; " + next());
     System.out.flush();
   }
@@ -276,14 +240,5 @@ final class DeployCommand {
         .splitToStream(System.getProperty("java.class.path"))
         .map(Path::of)
         .collect(ImmutableList.toImmutableList());
-  }
-
-  /** Waits, whatever the outcome. */
-  static void await(CompletableFuture<?> future) throws InterruptedException {
-    try {
-      future.get();
-    } catch (ExecutionException e) {
-      throw new IllegalStateException(e.getCause());
-    }
   }
 }

@@ -26,7 +26,6 @@ import com.google.common.io.Closer;
 import dev.garrison.cluster.tensorflow.OpenServers;
 import dev.garrison.cluster.tls.LoopbackPolicy;
 import dev.garrison.cluster.tls.TaskId;
-import dev.garrison.core.ClusterSource;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Option;
@@ -35,6 +34,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The content of a command line.
@@ -94,7 +94,10 @@ record DeployRequest(
     Sets.SetView<TaskId> all =
         Sets.union(remote, own.stream().collect(ImmutableSet.toImmutableSet()));
     boolean tensorFlow = tensorFlow(arguments, roster);
-    checkNodes(roster, all, INSECURE.isGiven(arguments) && !tensorFlow && !MPI.isGiven(arguments));
+    if (INSECURE.isGiven(arguments) && !tensorFlow && !MPI.isGiven(arguments)) {
+      all.forEach(slot -> LoopbackPolicy.check(roster.addresses().get(slot)));
+    }
+    ClusterMembers.checkApart(roster.addresses(), all);
     if ((tensorFlow || roster.spec().hasFreePorts())
         && (own.isPresent() || all.contains(roster.server()))) {
       throw (tensorFlow ? TRANSPORT : CLUSTER)
@@ -115,7 +118,7 @@ record DeployRequest(
               + " is the only one; leave --omit out, or train in one process with --runner");
     }
     ImmutableSet<String> nice = ImmutableSet.copyOf(NICE.get(arguments));
-    nice.forEach(job -> roster.checkJob(NICE.name(), job));
+    nice.forEach(job -> ClusterMembers.checkJob(roster.spec(), NICE.name(), job));
     LauncherChoice choice = LauncherChoice.read(arguments, roster.addresses(), resources);
     return new DeployRequest(
         roster,
@@ -178,11 +181,8 @@ record DeployRequest(
 
   static ClusterMembers roster(OptionValues arguments, Map<String, String> environment) {
     String text = CLUSTER.required(arguments, "give the whole cluster, see --help");
-    try {
-      return ClusterMembers.of(ClusterSource.read(text, environment), PS_JOB_NAME.get(arguments));
-    } catch (UserException e) {
-      throw e.inOption(CLUSTER.name());
-    }
+    return ClusterMembers.read(
+        text, environment, spec -> ClusterMembers.of(spec, PS_JOB_NAME.get(arguments)));
   }
 
   private static void checkTogether(OptionValues arguments, boolean deploys, Optional<TaskId> id) {
@@ -217,18 +217,10 @@ record DeployRequest(
     }
   }
 
-  private static void checkNodes(ClusterMembers roster, Iterable<TaskId> slots, boolean insecure) {
-    for (TaskId slot : slots) {
-      if (insecure) {
-        LoopbackPolicy.check(roster.addresses().get(slot));
-      }
-    }
-    roster.checkApart(slots);
-  }
-
   @Override
-  public int run(Signals signals, Path home) throws IOException, InterruptedException {
+  public int run(CompletableFuture<Integer> signal, Path home)
+      throws IOException, InterruptedException {
     checkRun();
-    return new DeployCommand(this, signals, home).run();
+    return new DeployCommand(this, signal, home).run();
   }
 }

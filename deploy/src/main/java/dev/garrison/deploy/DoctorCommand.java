@@ -15,10 +15,8 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.io.Closer;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.tls.TaskId;
-import dev.garrison.core.ClusterSource;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.Reason;
-import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Option;
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.deploy.launchers.LocalLauncher;
@@ -78,12 +76,8 @@ record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Hosts hosts, boole
       return new DoctorCommand(ImmutableMap.of(), HERE, false);
     }
     String cluster = CLUSTER.required(arguments, "name the hosts that the launcher is to reach");
-    ImmutableMap<TaskId, HostAndPort> nodes;
-    try {
-      nodes = ClusterMembers.addresses(ClusterSource.read(cluster, environment));
-    } catch (UserException e) {
-      throw e.inOption(CLUSTER.name());
-    }
+    ImmutableMap<TaskId, HostAndPort> nodes =
+        ClusterMembers.read(cluster, environment, ClusterMembers::addresses);
     Hosts hosts =
         Hosts.read(arguments, LauncherChoice.read(arguments, nodes, resources).launcher());
     List<String> ignored =
@@ -98,7 +92,7 @@ record DoctorCommand(ImmutableMap<TaskId, HostAndPort> nodes, Hosts hosts, boole
   }
 
   @Override
-  public int run(Signals signals, Path home) throws InterruptedException {
+  public int run(CompletableFuture<Integer> signal, Path home) throws InterruptedException {
     String platform = Bootstrap.thisPlatform();
     ExecutorService threads = Executors.newFixedThreadPool(AT_A_TIME);
     try {

@@ -29,6 +29,7 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Writes what another engine needs to run Garrison. Nothing is overwritten, and nothing is left
@@ -76,7 +77,7 @@ record ExportCommand(Path to, Optional<Manifests> manifests, ImmutableList<Path>
   }
 
   @Override
-  public int run(Signals signals, Path home) throws IOException {
+  public int run(CompletableFuture<Integer> signal, Path home) throws IOException {
     Path folder = Durable.createFolders(to.toAbsolutePath().getParent());
     try (ScratchFolder aside = ScratchFolder.in(folder, ".new-")) {
       Path made = aside.path().resolve("export");

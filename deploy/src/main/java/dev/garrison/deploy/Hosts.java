@@ -11,9 +11,13 @@ import dev.garrison.core.cli.Option;
 import dev.garrison.deploy.launchers.Launcher;
 import dev.garrison.deploy.launchers.LocalLauncher;
 import dev.garrison.deploy.remote.Bootstrap;
+import dev.garrison.deploy.remote.Deployment;
 import dev.garrison.deploy.remote.Distribution;
+import dev.garrison.deploy.remote.Node;
+import dev.garrison.deploy.remote.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -28,6 +32,12 @@ import java.util.regex.Pattern;
  */
 record Hosts(
     Launcher launcher, String java, String installDir, ImmutableMap<String, String> environment) {
+  /** Additional time for the connection to a node. */
+  private static final int CONNECTION_SECONDS = 7;
+
+  /** How long to retry at first, since an SSH server may be busy or a host still starting. */
+  private static final Duration FIRST_CONTACT = Duration.ofMinutes(1);
+
   private static final Pattern VARIABLE = Pattern.compile("([A-Za-z_][A-Za-z0-9_]*)=(.*)");
 
   static Hosts read(OptionValues arguments, Launcher launcher) {
@@ -53,6 +63,25 @@ record Hosts(
   }
 
   /**
+   * Prepares to start nodes.
+   *
+   * @param lastWords the longest time that a node continues after its deployer has ended
+   */
+  Deployment deployment(
+      List<Node> nodes, Distribution distribution, boolean restarts, Duration lastWords)
+      throws InterruptedException {
+    return new Deployment(
+        nodes,
+        launcher,
+        prepare(distribution),
+        distribution,
+        new Progress(System.err),
+        FIRST_CONTACT,
+        restarts,
+        lastWords.plusSeconds(CONNECTION_SECONDS));
+  }
+
+  /**
    * The script for the hosts. Installs the distribution first where they share this machine's
    * folders.
    */
@@ -74,7 +103,7 @@ record Hosts(
         bootstrap.installHere(distribution);
       }
     } catch (IOException e) {
-      System.err.println("warn: each host is sent the distribution: " + Reason.withFile(e));
+      System.err.println("each host is sent the distribution: " + Reason.withFile(e));
     }
     return bootstrap;
   }

@@ -8,8 +8,10 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.process.ConsoleProgram;
+import dev.garrison.runner.process.EndSignals;
 import dev.garrison.runner.process.Terminal;
 import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The deploy program: starts the nodes of a cluster on their hosts, or serves as one of them. Exit
@@ -25,7 +27,7 @@ public final class Main extends ConsoleProgram {
    * @param words the command line, see {@code --help}
    */
   public static void main(String[] words) throws InterruptedException {
-    exit(() -> run(Signals.install(), words));
+    exit(() -> run(handleSignals(), words));
   }
 
   /**
@@ -33,7 +35,7 @@ public final class Main extends ConsoleProgram {
    *
    * @return exit status
    */
-  static int run(Signals signals, String... words) throws InterruptedException {
+  static int run(CompletableFuture<Integer> signal, String... words) throws InterruptedException {
     return Program.<InterruptedException>run(
         () -> {
           try (Closer resources = Closer.create()) {
@@ -43,10 +45,23 @@ public final class Main extends ConsoleProgram {
               return 0;
             }
             Path home = Path.of(System.getProperty("garrison.home"));
-            return Command.read(given, System.getenv(), resources).run(signals, home);
+            return Command.read(given, System.getenv(), resources).run(signal, home);
           } catch (UserException e) {
             throw DeployWords.asTyped(e, words);
           }
         });
+  }
+
+  /**
+   * SIGINT, SIGTERM and SIGHUP complete the result; a second one ends this process at once, after
+   * which the nodes end by themselves. SIGUSR1 and SIGUSR2 are ignored: with them, batch systems
+   * warn all processes of a job that its time is nearly over, and the runs still need the cluster
+   * to save their state.
+   */
+  private static CompletableFuture<Integer> handleSignals() {
+    CompletableFuture<Integer> signal = new CompletableFuture<>();
+    EndSignals.handle(signal::complete);
+    EndSignals.ignoreWarnings();
+    return signal;
   }
 }

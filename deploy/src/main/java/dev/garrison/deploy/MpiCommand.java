@@ -74,7 +74,8 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
   }
 
   @Override
-  public int run(Signals signals, Path home) throws IOException, InterruptedException {
+  public int run(CompletableFuture<Integer> signal, Path home)
+      throws IOException, InterruptedException {
     request.checkRun();
     List<String> hosts = new ArrayList<>(List.of("localhost"));
     String workers = request.runnerOption("wk-job-name").orElse("workers");
@@ -88,7 +89,7 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
       words.addAll(request.runner().orElseThrow());
       words.add("--end-with-stdin");
       try (RunnerProcess job = RunnerProcess.start(ShieldedProcess.apart(words))) {
-        DeployCommand.await(CompletableFuture.anyOf(job.ended(), signals.asked()));
+        CompletableFuture.anyOf(job.ended(), signal).join();
         job.endInput();
         job.awaitEnd(Duration.ofSeconds(END_SECONDS));
         int ended = job.stop();
@@ -96,10 +97,10 @@ record MpiCommand(DeployRequest request, MpirunLauncher mpirun) implements Comma
             Files.exists(status)
                 ? Integer.parseInt(Files.readString(status).strip())
                 : Math.max(1, ended);
-        if (server != RunnerProcess.TERMINATED || !signals.asked().isDone()) {
+        if (server != RunnerProcess.TERMINATED || !signal.isDone()) {
           return server;
         }
-        return isEndless() ? 0 : signals.asked().join();
+        return isEndless() ? 0 : signal.join();
       }
     }
   }

@@ -10,24 +10,19 @@ import dev.garrison.core.UserException;
 /** How many nodes must come up. */
 enum NodeQuorum {
   /** All nodes. */
-  ALL {
-    @Override
-    boolean isMet(ImmutableList<TaskId> wanted, ImmutableSet<TaskId> up) {
-      return up.containsAll(wanted);
-    }
-  },
+  ALL,
 
   /** More than half of the nodes of each job. */
-  QUORUM {
-    @Override
-    boolean isMet(ImmutableList<TaskId> wanted, ImmutableSet<TaskId> up) {
-      return Multimaps.index(wanted, TaskId::job).asMap().values().stream()
-          .allMatch(job -> 2 * job.stream().filter(up::contains).count() > job.size());
-    }
-  };
+  QUORUM;
 
   /** Whether enough of the wanted nodes are up. */
-  abstract boolean isMet(ImmutableList<TaskId> wanted, ImmutableSet<TaskId> up);
+  boolean isMet(ImmutableList<TaskId> wanted, ImmutableSet<TaskId> up) {
+    if (this == ALL) {
+      return up.containsAll(wanted);
+    }
+    return Multimaps.index(wanted, TaskId::job).asMap().values().stream()
+        .allMatch(job -> 2 * job.stream().filter(up::contains).count() > job.size());
+  }
 
   @Override
   public String toString() {

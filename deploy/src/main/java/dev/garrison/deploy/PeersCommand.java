@@ -9,46 +9,33 @@ import dev.garrison.deploy.node.PeerMain;
 import dev.garrison.deploy.remote.Deployment;
 import dev.garrison.deploy.remote.Distribution;
 import dev.garrison.deploy.remote.Node;
-import dev.garrison.deploy.remote.Progress;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /** Starts nodes that train without a server, and waits until they are done. One thread. */
-final class PeersCommand {
+record PeersCommand(PeersRequest request, CompletableFuture<Integer> signal) {
   private static final int FAILED = 1;
   private static final int DEGRADED = 3;
-
-  private final PeersRequest request;
-  private final Signals signals;
-  private final Path home;
-  private final CredentialStore store;
-
-  /**
-   * @param home folder with {@code bin}
-   */
-  PeersCommand(PeersRequest request, Signals signals, Path home) {
-    this.request = request;
-    this.signals = signals;
-    this.home = home;
-    this.store = new CredentialStore(CredentialStore.clusters(System.getenv()), request.spec());
-  }
 
   /**
    * Runs the command until all nodes are done, or it is asked to end.
    *
+   * @param home folder with {@code bin}
    * @return exit status
    */
-  int run() throws IOException, InterruptedException {
+  int run(Path home) throws IOException, InterruptedException {
+    CredentialStore store =
+        new CredentialStore(CredentialStore.clusters(System.getenv()), request.spec());
     if (!request.insecure()) {
       request.addresses().keySet().forEach(store::issue);
     }
     try (Distribution distribution = request.hosts().distribution(home, request.plugins());
-        Deployment deployment = deployment(distribution)) {
+        Deployment deployment = deployment(distribution, store)) {
       CompletableFuture<ImmutableSet<TaskId>> started = deployment.start();
-      DeployCommand.await(CompletableFuture.anyOf(started, signals.asked()));
-      if (!signals.asked().isDone()) {
+      CompletableFuture.anyOf(started, signal).join();
+      if (!signal.isDone()) {
         int up = started.join().size();
         int wanted = request.addresses().size();
         if (up < wanted) {
@@ -57,9 +44,9 @@ final class PeersCommand {
         }
         System.out.printf("%d nodes are up and train; Ctrl-C has them save and end%n", up);
         System.out.flush();
-        DeployCommand.await(CompletableFuture.anyOf(signals.asked(), deployment.gone()));
+        CompletableFuture.anyOf(signal, deployment.gone()).join();
       }
-      if (signals.asked().isDone()) {
+      if (signal.isDone()) {
         System.err.println(DeployCommand.DOWN);
         deployment.close();
       }
@@ -68,7 +55,7 @@ final class PeersCommand {
   }
 
   private int report(ImmutableSortedMap<Integer, String> results) {
-    boolean stopped = signals.asked().isDone();
+    boolean stopped = signal.isDone();
     System.out.print(PeersSummary.of(results, request.addresses().size(), stopped));
     if (stopped && !request.folder().equals("-")) {
       System.out.printf(
@@ -78,7 +65,7 @@ final class PeersCommand {
     if (stopped) {
       boolean cutShort =
           results.size() < request.addresses().size() || PeersSummary.wasStopped(results);
-      return cutShort ? signals.asked().join() : 0;
+      return cutShort ? signal.join() : 0;
     }
     if (results.size() < request.addresses().size()) {
       return FAILED;
@@ -86,8 +73,8 @@ final class PeersCommand {
     return PeersSummary.isDegraded(results) ? DEGRADED : 0;
   }
 
-  private Deployment deployment(Distribution distribution) throws InterruptedException {
-    Hosts hosts = request.hosts();
+  private Deployment deployment(Distribution distribution, CredentialStore store)
+      throws InterruptedException {
     ImmutableList<TaskId> slots = request.addresses().keySet().asList();
     ImmutableList.Builder<Node> nodes = ImmutableList.builder();
     for (int id = 0; id < slots.size(); id++) {
@@ -102,14 +89,8 @@ final class PeersCommand {
               request.insecure() ? Optional.empty() : Optional.of(store.signer()),
               Optional.empty()));
     }
-    return new Deployment(
-        nodes.build(),
-        hosts.launcher(),
-        hosts.prepare(distribution),
-        distribution,
-        new Progress(System.err),
-        DeployCommand.FIRST_CONTACT,
-        request.restarts(),
-        PeerMain.LAST_WORDS.plusSeconds(DeployCommand.CONNECTION_SECONDS));
+    return request
+        .hosts()
+        .deployment(nodes.build(), distribution, request.restarts(), PeerMain.LAST_WORDS);
   }
 }

@@ -23,7 +23,6 @@ import dev.garrison.aggregators.gossip.Topology;
 import dev.garrison.cluster.tls.LoopbackPolicy;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.Bindings;
-import dev.garrison.core.ClusterSource;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
@@ -43,6 +42,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * The content of a command line with {@code --graph}: nodes that train without a server.
@@ -98,15 +98,11 @@ record PeersRequest(
     if (!DEPLOY.isGiven(arguments)) {
       throw GRAPH.refusal("starts all nodes at once; give --deploy too");
     }
-    ClusterSpec spec;
-    try {
-      spec =
-          ClusterSource.read(
-                  CLUSTER.required(arguments, "give the addresses of all nodes"), environment)
-              .withFixedPorts("nodes without a server");
-    } catch (UserException e) {
-      throw e.inOption(CLUSTER.name());
-    }
+    ClusterSpec spec =
+        ClusterMembers.read(
+            CLUSTER.required(arguments, "give the addresses of all nodes"),
+            environment,
+            cluster -> cluster.withFixedPorts("nodes without a server"));
     ImmutableMap<TaskId, HostAndPort> addresses = ClusterMembers.addresses(spec);
     ClusterMembers.checkApart(addresses, addresses.keySet());
     if (INSECURE.isGiven(arguments)) {
@@ -225,8 +221,9 @@ record PeersRequest(
   }
 
   @Override
-  public int run(Signals signals, Path home) throws IOException, InterruptedException {
+  public int run(CompletableFuture<Integer> signal, Path home)
+      throws IOException, InterruptedException {
     RunnerArguments.check(words(0, plugins.stream().map(Path::toString).toList()));
-    return new PeersCommand(this, signals, home).run();
+    return new PeersCommand(this, signal).run(home);
   }
 }

@@ -1,7 +1,7 @@
 package dev.garrison.deploy;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.deploy.launchers.CommandWords;
+import dev.garrison.core.ShellWords;
 import dev.garrison.runner.options.HostFlags;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,9 +22,9 @@ final class SuggestedCommand {
     List<String> words = new ArrayList<>(List.of("garrison train"));
     if (request.serves(roster.server())) {
       String address = roster.addresses().get(roster.server()).toString();
-      words.add("--client " + quoteIfNeeded(address));
+      words.add("--client " + ShellWords.quoted(address));
     } else {
-      words.add("--server " + CommandWords.quote(roster.spec().canonical()));
+      words.add("--server " + ShellWords.quoted(roster.spec().canonical()));
       words.add("--no-wait");
       if (!request.plugins().isEmpty()) {
         words.add("--plugins");
@@ -39,11 +39,11 @@ final class SuggestedCommand {
       words.add("--insecure");
     }
     if (!roster.server().job().equals(USUAL_SERVER_JOB)) {
-      words.add("--ps-job-name " + quoteIfNeeded(roster.server().job()));
+      words.add("--ps-job-name " + ShellWords.quoted(roster.server().job()));
     }
     String workerJob = workerJob(roster);
     if (!workerJob.equals(USUAL_WORKER_JOB)) {
-      words.add("--wk-job-name " + quoteIfNeeded(workerJob));
+      words.add("--wk-job-name " + ShellWords.quoted(workerJob));
     }
     words.add("--nb-workers " + roster.spec().job(workerJob).size());
     words.add("--aggregator median --lr 0.3 --max-step 100");
@@ -64,10 +64,6 @@ final class SuggestedCommand {
   }
 
   private static String quote(Path path) {
-    return quoteIfNeeded(path.toAbsolutePath().toString());
-  }
-
-  private static String quoteIfNeeded(String word) {
-    return word.matches("[\\w./:-]+") ? word : CommandWords.quote(word);
+    return ShellWords.quoted(path.toAbsolutePath().toString());
   }
 }

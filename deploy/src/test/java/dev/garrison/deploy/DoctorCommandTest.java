@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -64,7 +65,7 @@ class DoctorCommandTest {
                           ImmutableMap.of(new TaskId("workers", 0), node),
                           hosts(new LocalLauncher()),
                           false)
-                      .run(new Signals(), Path.of("")));
+                      .run(new CompletableFuture<>(), Path.of("")));
       assertEquals(1, outcome.status());
       assertTrue(outcome.out().contains("ok       bash, tar, gzip"), outcome.out());
       assertTrue(

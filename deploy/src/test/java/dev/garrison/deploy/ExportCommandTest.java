@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -43,7 +44,7 @@ class ExportCommandTest {
                 "--runner=--aggregator median --nb-workers 3 " + more),
             Map.of(),
             Closer.create())
-        .run(new Signals(), folder);
+        .run(new CompletableFuture<>(), folder);
     StringBuilder all = new StringBuilder();
     for (String file : List.of("secrets", "network", "nodes", "server", "files")) {
       all.append(Files.readString(to.resolve(file + ".yaml")));

@@ -7,8 +7,7 @@ import java.util.Arrays;
  * A codec that sends only some coordinates, as a shorter vector of plain floats. Stateless, any
  * thread.
  */
-public abstract class SparseCodec implements Codec {
-  private final Codec floats = new Float32();
+public abstract class SparseCodec extends PlainFloats {
   private final double ratio;
 
   /** Takes the share of the coordinates that are sent. */
@@ -57,44 +56,4 @@ public abstract class SparseCodec implements Codec {
 
   @Override
   public abstract int length(int dimension);
-
-  @Override
-  public final int granule() {
-    return floats.granule();
-  }
-
-  @Override
-  public final int bytes(int count) {
-    return floats.bytes(count);
-  }
-
-  @Override
-  public final Payload payload(int length) {
-    return floats.payload(length);
-  }
-
-  @Override
-  public final void code(float[] vector, Payload into) {
-    floats.code(vector, into);
-  }
-
-  @Override
-  public final void encode(Payload from, int position, int count, byte[] out, int at) {
-    floats.encode(from, position, count, out, at);
-  }
-
-  @Override
-  public final void decode(byte[] in, int at, Payload into, int position, int count) {
-    floats.decode(in, at, into, position, count);
-  }
-
-  @Override
-  public final boolean isPlain() {
-    return true;
-  }
-
-  @Override
-  public final boolean codesParameters() {
-    return false;
-  }
 }

@@ -7,9 +7,9 @@ import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.NodeAddresses;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import io.grpc.ManagedChannel;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -69,12 +69,7 @@ public final class AddressBook {
 
   /** Returns the address that a node has noted, if any. */
   public Optional<HostAndPort> find(TaskId slot) {
-    try {
-      return folder
-          .readText(slot.fileName("address"))
-          .map(text -> NodeAddresses.parse(PeerText.clean(text.strip())));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(() -> folder.readText(slot.fileName("address")))
+        .map(text -> NodeAddresses.parse(PeerText.clean(text.strip())));
   }
 }

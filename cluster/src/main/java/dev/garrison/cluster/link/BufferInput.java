@@ -6,10 +6,11 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 
 /** Reads a buffer, and lends it to a marshaller that can copy from it. Not thread-safe. */
-final class BufferInput extends InputStream implements HasByteBuffer, KnownLength {
+public final class BufferInput extends InputStream implements HasByteBuffer, KnownLength {
   private final ByteBuffer bytes;
 
-  BufferInput(ByteBuffer bytes) {
+  /** Reads from the buffer's position, and advances it. */
+  public BufferInput(ByteBuffer bytes) {
     this.bytes = bytes;
   }
 

@@ -3,9 +3,7 @@ package dev.garrison.cluster.link;
 import dev.garrison.cluster.tls.TlsContexts;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.ClientStreamTracer;
 import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.netty.buffer.UnpooledByteBufAllocator;
@@ -58,12 +56,7 @@ public final class LinkChannel extends ManagedChannel {
 
   @Override
   public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
-    ClientStreamTracer.StreamInfo info = ClientStreamTracer.StreamInfo.newBuilder().build();
-    List<ClientStreamTracer> tracers =
-        options.getStreamTracerFactories().stream()
-            .map(factory -> factory.newClientStreamTracer(info, new Metadata()))
-            .toList();
-    return new DialledCall<>(this, method, tracers);
+    return new DialledCall<>(this, method);
   }
 
   Timing timing() {

@@ -24,4 +24,11 @@ public record ConnectionLimits(int connections, int perAddress, Duration silence
       throw new IllegalArgumentException("silence: expected a positive duration, got " + silence);
     }
   }
+
+  /**
+   * Adds room for so many peers. All may have one address, and each may be replacing a connection.
+   */
+  public ConnectionLimits withRoomFor(int peers) {
+    return new ConnectionLimits(connections + 2 * peers, perAddress + 2 * peers, silence);
+  }
 }

@@ -3,11 +3,10 @@ package dev.garrison.cluster.mpi;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.cluster.link.BufferInput;
 import dev.garrison.cluster.wire.FrameMarshaller;
 import dev.garrison.cluster.wire.PeerText;
 import io.grpc.Drainable;
-import io.grpc.HasByteBuffer;
-import io.grpc.netty.shaded.io.netty.buffer.ByteBufInputStream;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBufOutputStream;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import java.io.IOException;
@@ -97,26 +96,6 @@ final class Envelope {
 
   /** The contents, valid until the envelope is reused. */
   InputStream contents() {
-    return new Contents(buffer.slice(HEADER, length()));
-  }
-
-  /** Lets floats be read without a copy in between. */
-  private static final class Contents extends ByteBufInputStream implements HasByteBuffer {
-    private final ByteBuffer all;
-
-    Contents(ByteBuffer all) {
-      super(Unpooled.wrappedBuffer(all));
-      this.all = all;
-    }
-
-    @Override
-    public boolean byteBufferSupported() {
-      return true;
-    }
-
-    @Override
-    public ByteBuffer getByteBuffer() {
-      return all.slice(readBytes(), all.capacity() - readBytes());
-    }
+    return new BufferInput(buffer.slice(HEADER, length()));
   }
 }

@@ -3,12 +3,10 @@ package dev.garrison.cluster.mpi;
 import dev.garrison.cluster.wire.FrameMarshaller;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
-import io.grpc.ClientStreamTracer;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -31,12 +29,7 @@ final class RankChannel extends ManagedChannel {
 
   @Override
   public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
-    ClientStreamTracer.StreamInfo info = ClientStreamTracer.StreamInfo.newBuilder().build();
-    return new Call<>(
-        method,
-        options.getStreamTracerFactories().stream()
-            .map(factory -> factory.newClientStreamTracer(info, new Metadata()))
-            .toList());
+    return new Call<>(method);
   }
 
   @Override
@@ -73,13 +66,11 @@ final class RankChannel extends ManagedChannel {
   private final class Call<Q, A> extends ClientCall<Q, A> implements RankLink.CallEnd {
     private final int number = link.nextCall();
     private final MethodDescriptor<Q, A> method;
-    private final List<ClientStreamTracer> tracers;
     private final Semaphore wanted = new Semaphore(0);
     private ClientCall.Listener<A> listener;
 
-    Call(MethodDescriptor<Q, A> method, List<ClientStreamTracer> tracers) {
+    Call(MethodDescriptor<Q, A> method) {
       this.method = method;
-      this.tracers = tracers;
     }
 
     @Override
@@ -101,8 +92,7 @@ final class RankChannel extends ManagedChannel {
 
     @Override
     public void sendMessage(Q message) {
-      int bytes = link.send(Envelope.Kind.FRAME, number, method.streamRequest(message));
-      tracers.forEach(tracer -> tracer.outboundWireSize(bytes));
+      link.send(Envelope.Kind.FRAME, number, method.streamRequest(message));
     }
 
     @Override
@@ -122,7 +112,6 @@ final class RankChannel extends ManagedChannel {
       } else if (message.length() > FrameMarshaller.LONGEST) {
         link.close(number, Status.RESOURCE_EXHAUSTED.withDescription("a frame is too long"));
       } else if (wanted.tryAcquire()) {
-        tracers.forEach(tracer -> tracer.inboundWireSize(message.length()));
         listener.onMessage(method.parseResponse(message.contents()));
       } else {
         return false;

@@ -127,15 +127,13 @@ final class RankLink {
     send(kind, call, new ByteArrayInputStream(text.getBytes(UTF_8)));
   }
 
-  /** Sends after everything before; returns the number of bytes. */
-  int send(Envelope.Kind kind, int call, InputStream contents) {
+  /** Sends after everything before. */
+  void send(Envelope.Kind kind, int call, InputStream contents) {
     Envelope message = envelopes.take();
     message.fill(kind, call, contents);
-    int length = message.length();
     unsent.incrementAndGet();
     queued.add(message);
     wake();
-    return length;
   }
 
   /** Returns the machine that the other rank has named, once its first ping has arrived. */

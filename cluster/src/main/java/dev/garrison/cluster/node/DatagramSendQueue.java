@@ -1,12 +1,12 @@
 package dev.garrison.cluster.node;
 
 import com.google.common.collect.ImmutableSet;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.udp.DatagramFormat;
 import dev.garrison.cluster.udp.DatagramSender;
+import dev.garrison.core.process.Daemons;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -21,8 +21,7 @@ final class DatagramSendQueue implements AutoCloseable {
   private final ImmutableSet<Integer> workers;
   private final DatagramSender sender;
   private final ExecutorService thread =
-      Executors.newSingleThreadExecutor(
-          new ThreadFactoryBuilder().setNameFormat("datagrams-%d").setDaemon(true).build());
+      Executors.newSingleThreadExecutor(Daemons.named("datagrams-%d"));
 
   /**
    * @param codec of the run

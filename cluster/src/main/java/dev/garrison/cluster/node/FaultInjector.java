@@ -10,9 +10,8 @@ import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.PieceSource;
 import dev.garrison.cluster.wire.proto.Answered;
 import dev.garrison.cluster.wire.proto.ToServer;
+import dev.garrison.core.files.UncheckedIo;
 import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.concurrent.ScheduledExecutorService;
@@ -98,7 +97,7 @@ final class FaultInjector implements AutoCloseable {
   private void finish(long step, byte[] bytes, Runnable done) {
     done.run();
     outbox.sendRaw(bytes);
-    answer(step, false, 0);
+    answerNothing(step);
   }
 
   /**
@@ -110,7 +109,7 @@ final class FaultInjector implements AutoCloseable {
       done.run();
     } else if (next >= Math.min(row.dimension(), TRICKLED * codec.granule())) {
       done.run();
-      answer(step, false, 0);
+      answerNothing(step);
     } else {
       int granule = codec.granule();
       outbox.sendRaw(frame(step, row, next, granule));
@@ -125,11 +124,7 @@ final class FaultInjector implements AutoCloseable {
     ByteArrayOutputStream frame = new ByteArrayOutputStream();
     frame.writeBytes(
         new PieceHeader(source.coded(), PieceHeader.proposal(worker), step, from, count).toBytes());
-    try {
-      source.write(from, count, frame);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(() -> source.write(from, count, frame));
     return frame.toByteArray();
   }
 
@@ -146,9 +141,8 @@ final class FaultInjector implements AutoCloseable {
     return bytes;
   }
 
-  private void answer(long step, boolean sent, float loss) {
-    Answered answered =
-        Answered.newBuilder().setWorker(worker).setStep(step).setSent(sent).setLoss(loss).build();
+  private void answerNothing(long step) {
+    Answered answered = Answered.newBuilder().setWorker(worker).setStep(step).build();
     outbox.send(ToServer.newBuilder().setAnswered(answered).build());
   }
 

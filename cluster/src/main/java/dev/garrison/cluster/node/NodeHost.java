@@ -2,7 +2,6 @@ package dev.garrison.cluster.node;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.SharedSetup;
 import dev.garrison.cluster.update.Custody;
@@ -12,6 +11,7 @@ import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.core.process.Daemons;
 import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.datasets.CacheFolder;
@@ -47,9 +47,7 @@ public final class NodeHost implements AutoCloseable {
   private final Custody custody;
   private final Optional<Path> cache;
   private final ExperimentCache workshops;
-  private final ExecutorService helpers =
-      Executors.newCachedThreadPool(
-          new ThreadFactoryBuilder().setNameFormat("node-%d").setDaemon(true).build());
+  private final ExecutorService helpers = Executors.newCachedThreadPool(Daemons.named("node-%d"));
   private final ScheduledExecutorService timer;
   private final Map<NodeStream, OpenedRun> runs = new HashMap<>();
   private final Set<NodeRun> sessions = new HashSet<>();
@@ -72,12 +70,7 @@ public final class NodeHost implements AutoCloseable {
         Optional.of(cache));
   }
 
-  /** A host that computes on one experiment, and builds none that a run names. */
-  public NodeHost(PluginRegistry registry, Experiment only) {
-    this(registry, only, Custody.SIMULATED);
-  }
-
-  /** The same for a site, which keeps secrets from the server. */
+  /** A host for a site, which computes on one experiment and may keep secrets from the server. */
   public NodeHost(PluginRegistry registry, Experiment only, Custody custody) {
     this(registry, Limits.DEFAULT, new ExperimentCache(only), custody, Optional.empty());
   }
@@ -95,8 +88,7 @@ public final class NodeHost implements AutoCloseable {
     this.limits = limits;
     this.workshops = workshops;
     ScheduledThreadPoolExecutor one =
-        new ScheduledThreadPoolExecutor(
-            1, new ThreadFactoryBuilder().setNameFormat("node-timer-%d").setDaemon(true).build());
+        new ScheduledThreadPoolExecutor(1, Daemons.named("node-timer-%d"));
     one.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
     this.timer = one;
   }

@@ -3,7 +3,6 @@ package dev.garrison.cluster.node;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Maps;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.ComputeSlots;
 import dev.garrison.cluster.LocalWork;
@@ -25,6 +24,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.StateNames;
 import dev.garrison.core.UserException;
+import dev.garrison.core.process.Daemons;
 import dev.garrison.experiments.CodeIdentity;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.GradientComputer;
@@ -127,9 +127,7 @@ final class NodeRun implements AutoCloseable {
       throw e;
     }
     int lanes = lanes(logical.size());
-    this.threads =
-        Executors.newFixedThreadPool(
-            lanes, new ThreadFactoryBuilder().setNameFormat("worker-%d").setDaemon(true).build());
+    this.threads = Executors.newFixedThreadPool(lanes, Daemons.named("worker-%d"));
     this.slots = new ComputeSlots(lanes, workshop.replica(), workshop.experiment(), codec);
     this.workers =
         logical.stream()

@@ -5,7 +5,6 @@ import dev.garrison.aggregators.SignRow;
 import dev.garrison.cluster.LocalWork;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.tls.TlsContexts;
-import dev.garrison.cluster.wire.Batching;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.IncomingPiece;
 import dev.garrison.cluster.wire.Outbox;
@@ -78,7 +77,7 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
     this.call = call;
     this.host = host;
     this.files = host.newFiles();
-    this.outbox = new Outbox<>(new Line());
+    this.outbox = new Outbox<>(call);
   }
 
   /** Accepts the call and starts to receive. */
@@ -479,23 +478,6 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
 
   private void closeSession() {
     session.ifPresent(host::end);
-  }
-
-  private final class Line implements Outbox.Line<ToServer> {
-    @Override
-    public boolean isReady() {
-      return call.isReady();
-    }
-
-    @Override
-    public void send(Frame<ToServer> frame) {
-      call.sendMessage(frame);
-    }
-
-    @Override
-    public void batch(Runnable sends) {
-      Batching.run(call, sends);
-    }
   }
 
   /** The parameter server broke the protocol. */

@@ -11,19 +11,16 @@ import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.update.StageMessages;
 import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.cluster.wire.NodeMethod;
-import dev.garrison.cluster.wire.proto.Argument;
+import dev.garrison.cluster.wire.PluginMessages;
 import dev.garrison.cluster.wire.proto.Datagrams;
 import dev.garrison.cluster.wire.proto.Open;
-import dev.garrison.cluster.wire.proto.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.ReplicaOptions;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -122,7 +119,7 @@ record OpenedRun(
       return new OpenedRun(
           open.getSession(),
           open.getGeneration(),
-          spec(open.getExperiment()),
+          PluginMessages.read(open.getExperiment()),
           new ReplicaOptions(open.getWorkerThreads(), open.getUseGpu(), open.getL1(), open.getL2()),
           open.getOnednnAuto()
               ? OneDnn.AUTO
@@ -132,7 +129,9 @@ record OpenedRun(
               open.getWorkerCount(),
               ids("silent", open.getSilentList(), open),
               ids("attacked", open.getAttackedList(), open),
-              open.hasLocalAttack() ? Optional.of(spec(open.getLocalAttack())) : Optional.empty(),
+              open.hasLocalAttack()
+                  ? Optional.of(PluginMessages.read(open.getLocalAttack()))
+                  : Optional.empty(),
               update.momentum(),
               new Seed(open.getSeed()),
               ImmutableIntArray.copyOf(open.getBatchesList()),
@@ -198,15 +197,5 @@ record OpenedRun(
       }
     }
     return ImmutableSet.copyOf(ids);
-  }
-
-  private static PluginSpec spec(Plugin plugin) {
-    Map<String, String> arguments = new HashMap<>();
-    for (Argument argument : plugin.getArgumentsList()) {
-      if (arguments.put(argument.getKey(), argument.getValue()) != null) {
-        throw new IllegalArgumentException("argument \"" + argument.getKey() + "\" is given twice");
-      }
-    }
-    return new PluginSpec(plugin.getName(), ImmutableMap.copyOf(arguments));
   }
 }

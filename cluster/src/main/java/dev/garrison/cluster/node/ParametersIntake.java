@@ -50,16 +50,28 @@ final class ParametersIntake implements AutoCloseable {
       return false;
     }
     if (codec.isPresent()) {
-      int chunk = CodedPieces.of(codec.get()).chunk();
-      piece.readBytes(codec.get().bytes(chunk), new Decoder(codec.get(), chunk, count));
+      decode(piece, codec.get());
     } else {
-      piece.readBytes(CHUNK, new Cursor(Float.BYTES * next));
+      piece.readBytes(
+          CHUNK,
+          (bytes, length, before) ->
+              filling.writeBytes(Float.BYTES * next + before, bytes, 0, length));
     }
     next += count;
     if (isWhole()) {
       whole.accept(filling.finish());
     }
     return true;
+  }
+
+  private void decode(IncomingPiece<?> piece, Codec how) {
+    Payload.Floats chunk = new Payload.Floats(new float[CodedPieces.of(how).chunk()]);
+    piece.readChunks(
+        how,
+        (bytes, count, before) -> {
+          how.decode(bytes, 0, chunk, 0, count);
+          filling.write(next + before, chunk.values(), count);
+        });
   }
 
   private boolean fits(IncomingPiece<?> piece, Codec how) {
@@ -75,40 +87,5 @@ final class ParametersIntake implements AutoCloseable {
   @Override
   public void close() {
     filling.close();
-  }
-
-  private final class Cursor implements IncomingPiece.ByteTaker {
-    private long at;
-
-    Cursor(long at) {
-      this.at = at;
-    }
-
-    @Override
-    public void take(byte[] bytes, int count) {
-      filling.writeBytes(at, bytes, 0, count);
-      at += count;
-    }
-  }
-
-  private final class Decoder implements IncomingPiece.ByteTaker {
-    private final Codec how;
-    private final Payload.Floats chunk;
-    private final int count;
-    private int done;
-
-    Decoder(Codec how, int chunk, int count) {
-      this.how = how;
-      this.chunk = new Payload.Floats(new float[chunk]);
-      this.count = count;
-    }
-
-    @Override
-    public void take(byte[] bytes, int length) {
-      int some = Math.min(chunk.dimension(), count - done);
-      how.decode(bytes, 0, chunk, 0, some);
-      filling.write(next + done, chunk.values(), some);
-      done += some;
-    }
   }
 }

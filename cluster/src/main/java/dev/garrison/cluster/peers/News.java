@@ -14,24 +14,15 @@ final class News {
   /** Waits for something that has happened since the last call; returns whether it came in time. */
   synchronized boolean await(long nanos) {
     long end = System.nanoTime() + nanos;
-    boolean interrupted = false;
-    while (!came) {
-      long left = end - System.nanoTime();
-      if (left <= 0) {
-        break;
-      }
-      try {
+    try {
+      for (long left = nanos; !came && left > 0; left = end - System.nanoTime()) {
         TimeUnit.NANOSECONDS.timedWait(this, left);
-      } catch (InterruptedException e) {
-        interrupted = true;
-        break;
       }
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
     }
     boolean now = came;
     came = false;
-    if (interrupted) {
-      Thread.currentThread().interrupt();
-    }
     return now;
   }
 }

@@ -71,7 +71,7 @@ final class PeerCaller implements AutoCloseable {
     PeerLine line = new PeerLine(new DialledCall(call), desk);
     call.start(new Listener(line), new Metadata());
     line.greet(hello);
-    line.start();
+    line.request();
   }
 
   /** Dials no more; the connection there is stays. */

@@ -1,6 +1,7 @@
 package dev.garrison.cluster.peers;
 
 import dev.garrison.cluster.TrafficCounts;
+import dev.garrison.cluster.TrafficMeter;
 import dev.garrison.cluster.peers.proto.Farewell;
 import dev.garrison.cluster.peers.proto.Hello;
 import dev.garrison.cluster.peers.proto.ToPeer;
@@ -11,7 +12,6 @@ import dev.garrison.cluster.wire.PieceSource;
 import io.grpc.Status;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -51,8 +51,7 @@ final class PeerLine implements Outbox.Line<ToPeer> {
   private final Desk desk;
   private final Outbox<ToPeer> outbox = new Outbox<>(this);
   private final AtomicInteger waiting = new AtomicInteger();
-  private final AtomicLong sent = new AtomicLong();
-  private final AtomicLong received = new AtomicLong();
+  private final TrafficMeter traffic = new TrafficMeter();
   private volatile Optional<PeerLink> link = Optional.empty();
 
   PeerLine(Call call, Desk desk) {
@@ -64,11 +63,7 @@ final class PeerLine implements Outbox.Line<ToPeer> {
     outbox.send(ToPeer.newBuilder().setHello(own).build());
   }
 
-  /** Begins to read. */
-  void start() {
-    call.request();
-  }
-
+  /** Reads another frame. */
   void request() {
     call.request();
   }
@@ -79,7 +74,7 @@ final class PeerLine implements Outbox.Line<ToPeer> {
   }
 
   void received(Frame<ToPeer> frame) {
-    received.addAndGet(frame.size());
+    traffic.received().add(frame.size());
     try {
       if (link.isEmpty()) {
         link = Optional.of(desk.join(this, hello(frame)));
@@ -104,14 +99,15 @@ final class PeerLine implements Outbox.Line<ToPeer> {
   }
 
   private void take(PeerLink from, Frame<ToPeer> frame) throws BreachException {
+    ToPeer message = frame.messageOr(ToPeer.getDefaultInstance());
     if (frame instanceof IncomingPiece<ToPeer> piece) {
       from.add(this, piece);
-    } else if (frame instanceof Frame.Control<ToPeer> control && control.message().hasFarewell()) {
+    } else if (message.hasFarewell()) {
       from.done(this);
-    } else if (frame instanceof Frame.Control<ToPeer> control && control.message().hasRadius()) {
-      from.sees(this, control.message().getRadius());
-    } else if (frame instanceof Frame.Control<ToPeer> control && control.message().hasWaiting()) {
-      from.waits(this, control.message().getWaiting());
+    } else if (message.hasRadius()) {
+      from.sees(this, message.getRadius());
+    } else if (message.hasWaiting()) {
+      from.waits(this, message.getWaiting());
     } else if (frame instanceof Frame.Garbled<ToPeer> garbled) {
       throw new BreachException(garbled.problem());
     } else {
@@ -190,7 +186,7 @@ final class PeerLine implements Outbox.Line<ToPeer> {
 
   @Override
   public void send(Frame<ToPeer> frame) {
-    sent.addAndGet(frame.size());
+    traffic.sent().add(frame.size());
     call.send(frame);
     if (frame instanceof Frame.Control<ToPeer> control && control.message().hasFarewell()) {
       // Nothing may follow, not even a radius that another thread announces just now
@@ -199,6 +195,6 @@ final class PeerLine implements Outbox.Line<ToPeer> {
   }
 
   TrafficCounts traffic() {
-    return new TrafficCounts(sent.get(), received.get(), 0);
+    return traffic.counts();
   }
 }

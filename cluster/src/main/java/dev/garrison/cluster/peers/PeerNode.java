@@ -2,7 +2,6 @@ package dev.garrison.cluster.peers;
 
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.protobuf.ByteString;
 import dev.garrison.cluster.Neighbours;
 import dev.garrison.cluster.RowBuffers;
@@ -21,6 +20,7 @@ import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.FrameMarshaller;
 import dev.garrison.cluster.wire.NodeMethod;
 import dev.garrison.cluster.wire.PieceSource;
+import dev.garrison.core.process.Daemons;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.Server;
@@ -93,9 +93,7 @@ public final class PeerNode implements Neighbours {
                         "node %d (%s)".formatted(id, address),
                         new Mailbox(setup.dimension(), setup.codec()),
                         news)));
-    this.clock =
-        Executors.newSingleThreadScheduledExecutor(
-            new ThreadFactoryBuilder().setNameFormat("peer-dialler").setDaemon(true).build());
+    this.clock = Executors.newSingleThreadScheduledExecutor(Daemons.named("peer-dialler"));
     try {
       // First: a neighbour's address may be refused
       setup
@@ -111,7 +109,7 @@ public final class PeerNode implements Neighbours {
   }
 
   private void listen() throws IOException {
-    Listener threads = new Listener("peer", limits(setup.neighbours().size()));
+    Listener threads = new Listener("peer", ConnectionLimits.DEFAULT.withRoomFor(links.size()));
     listener = Optional.of(threads);
     NettyServerBuilder builder =
         threads
@@ -146,15 +144,6 @@ public final class PeerNode implements Neighbours {
       LoopbackPolicy.check(ListenAddress.of(setup.address()));
     }
     return new PeerNode(setup);
-  }
-
-  /**
-   * All neighbours may be on one machine, and each may come back before its old connection ends.
-   */
-  private static ConnectionLimits limits(int neighbours) {
-    ConnectionLimits usual = ConnectionLimits.DEFAULT;
-    return new ConnectionLimits(
-        usual.connections() + 2 * neighbours, usual.perAddress() + 2 * neighbours, usual.silence());
   }
 
   private PeerCaller caller(int id, NodeAddress address) {
@@ -205,7 +194,7 @@ public final class PeerNode implements Neighbours {
                   "it says that it is node " + hello.getNode());
               return join(own, hello);
             });
-    line.start();
+    line.request();
     try {
       clock.schedule(line::cutUnlessGreeted, GREETING_SECONDS, TimeUnit.SECONDS);
     } catch (RejectedExecutionException e) {

@@ -82,12 +82,7 @@ public final class ModelSender {
             });
   }
 
-  /** Requests an evaluation. */
-  public void askEvaluation(long step, Parameters model) {
-    askEvaluation(step, model, false);
-  }
-
-  /** The same, on a site's validation examples if so chosen. */
+  /** Requests an evaluation, on a site's validation examples if so chosen. */
   public void askEvaluation(long step, Parameters model, boolean validation) {
     together(
         () -> {

@@ -2,10 +2,10 @@ package dev.garrison.cluster.remote;
 
 import com.google.common.io.ByteSource;
 import com.google.protobuf.ByteString;
+import dev.garrison.cluster.TrafficMeter;
 import dev.garrison.cluster.dial.Reasons;
 import dev.garrison.cluster.pools.InboundCall;
 import dev.garrison.cluster.pools.ModelSender;
-import dev.garrison.cluster.wire.Batching;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.NodeMethod;
 import dev.garrison.cluster.wire.Outbox;
@@ -17,14 +17,13 @@ import dev.garrison.cluster.wire.proto.StateVector;
 import dev.garrison.cluster.wire.proto.ToNode;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.Reason;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Parameters;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -50,6 +49,7 @@ final class Connection {
   private final ClientCall<Frame<ToNode>, Frame<ToServer>> call;
   private final Outbox<ToNode> outbox;
   private final ModelSender models;
+  private final TrafficMeter traffic;
   private final AtomicInteger broadcasts = new AtomicInteger();
   private volatile boolean reached;
   private volatile String cutBecause = "";
@@ -58,11 +58,11 @@ final class Connection {
    * @param channel closed with this connection
    * @param traffic counts every byte
    */
-  Connection(ManagedChannel channel, Traffic traffic) {
+  Connection(ManagedChannel channel, TrafficMeter traffic) {
     this.channel = Optional.of(channel);
-    this.call =
-        channel.newCall(NodeMethod.TRAIN, CallOptions.DEFAULT.withStreamTracerFactory(traffic));
-    this.outbox = new Outbox<>(new Line());
+    this.call = channel.newCall(NodeMethod.TRAIN, CallOptions.DEFAULT);
+    this.traffic = traffic;
+    this.outbox = new Outbox<>(call, traffic.sent()::add);
     this.models = new ModelSender(outbox);
   }
 
@@ -70,10 +70,12 @@ final class Connection {
   Connection(ClientCall<Frame<ToNode>, Frame<ToServer>> call) {
     this.channel = Optional.empty();
     this.call = call;
+    // Nobody reads it, since whoever accepted the call counts its bytes
+    this.traffic = new TrafficMeter();
     this.models =
         call instanceof InboundCall site
             ? site.sender()
-            : new ModelSender(new Outbox<>(new Line()));
+            : new ModelSender(new Outbox<>(call, traffic.sent()::add));
     this.outbox = models.outbox();
   }
 
@@ -101,12 +103,9 @@ final class Connection {
   }
 
   private static ToNode part(ByteSource some) {
-    try {
-      FilePart part = FilePart.newBuilder().setContents(ByteString.copyFrom(some.read())).build();
-      return ToNode.newBuilder().setFilePart(part).build();
-    } catch (IOException e) {
-      throw new UncheckedIOException("it is in memory", e);
-    }
+    byte[] bytes = UncheckedIo.get(some::read);
+    FilePart part = FilePart.newBuilder().setContents(ByteString.copyFrom(bytes)).build();
+    return ToNode.newBuilder().setFilePart(part).build();
   }
 
   /**
@@ -212,23 +211,6 @@ final class Connection {
     }
   }
 
-  private final class Line implements Outbox.Line<ToNode> {
-    @Override
-    public boolean isReady() {
-      return call.isReady();
-    }
-
-    @Override
-    public void send(Frame<ToNode> frame) {
-      call.sendMessage(frame);
-    }
-
-    @Override
-    public void batch(Runnable sends) {
-      Batching.run(call, sends);
-    }
-  }
-
   private final class Listener extends ClientCall.Listener<Frame<ToServer>> {
     private final Consumer<Frame<ToServer>> received;
     private final Consumer<End> ended;
@@ -245,6 +227,7 @@ final class Connection {
 
     @Override
     public void onMessage(Frame<ToServer> frame) {
+      traffic.received().add(frame.size());
       try {
         received.accept(frame);
       } catch (RuntimeException | Error e) {

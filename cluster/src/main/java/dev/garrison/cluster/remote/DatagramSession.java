@@ -6,34 +6,23 @@ import dev.garrison.cluster.udp.DatagramReceiver;
 import dev.garrison.cluster.wire.proto.Datagrams;
 import java.security.SecureRandom;
 
-/** Lets one node send proposals as datagrams, with a new key for every connection. Any thread. */
-final class DatagramSession {
+/**
+ * Lets one node send proposals as datagrams, with a new key for every connection. Any thread.
+ *
+ * @param node its number
+ * @param workers hosted there that send proposals as datagrams
+ * @param rate bytes per second, 0 for no limit
+ */
+record DatagramSession(
+    DatagramReceiver receiver, int node, ImmutableSet<Integer> workers, long rate) {
   private static final int KEY_BYTES = 32;
-
-  private final DatagramReceiver receiver;
-  private final int node;
-  private final ImmutableSet<Integer> workers;
-  private final long rate;
-  private final SecureRandom random = new SecureRandom();
-
-  /**
-   * @param node its number
-   * @param workers hosted there that send proposals as datagrams
-   * @param rate bytes per second, 0 for no limit
-   */
-  DatagramSession(DatagramReceiver receiver, int node, ImmutableSet<Integer> workers, long rate) {
-    this.receiver = receiver;
-    this.node = node;
-    this.workers = workers;
-    this.rate = rate;
-  }
 
   /**
    * Creates the key and settings for a new connection; datagrams of earlier ones are now rejected.
    */
   Datagrams open() {
     byte[] key = new byte[KEY_BYTES];
-    random.nextBytes(key);
+    new SecureRandom().nextBytes(key);
     receiver.admit(node, key, workers);
     return Datagrams.newBuilder()
         .addAllWorkers(workers)

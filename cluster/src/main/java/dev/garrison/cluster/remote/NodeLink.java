@@ -3,8 +3,8 @@ package dev.garrison.cluster.remote;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.collect.Maps;
-import com.google.common.io.ByteSource;
 import dev.garrison.cluster.TrafficCounts;
+import dev.garrison.cluster.TrafficMeter;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.dial.Backoff;
@@ -74,8 +74,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
 
   private final Route node;
   private final Open open;
-  private final ByteSource modelFile;
-  private final DataOffer data;
+  private final OpenMessage opening;
   private final Codec codec;
   private final ImmutableMap<Integer, ProposalReceiver> receptions;
   private final WorkerTallies tallies;
@@ -90,7 +89,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   private Optional<NodeMessages> inbox = Optional.empty();
   private Optional<StateReceiver> memoryAsked = Optional.empty();
   private Optional<String> refusal = Optional.empty();
-  private final Traffic traffic = new Traffic();
+  private final TrafficMeter traffic = new TrafficMeter();
   private final NodeModelState parameters;
   private int generation;
   private State state = State.DOWN;
@@ -115,8 +114,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
       Listener listener) {
     this.node = node;
     this.open = opening.open();
-    this.modelFile = opening.modelFile();
-    this.data = opening.data();
+    this.opening = opening;
     this.codec = codec;
     this.receptions = receptions;
     this.tallies = tallies;
@@ -162,9 +160,9 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     Connection next = new Connection(node.channel(), traffic);
     NodeMessages reader = use(next);
     generation++;
-    Open.Builder opening = open.toBuilder().setGeneration(generation);
-    datagrams.ifPresent(port -> opening.setDatagrams(port.open()));
-    next.start(opening.build(), modelFile, reader::receive, this::ended);
+    Open.Builder first = open.toBuilder().setGeneration(generation);
+    datagrams.ifPresent(port -> first.setDatagrams(port.open()));
+    next.start(first.build(), opening.modelFile(), reader::receive, this::ended);
     timer.schedule(
         () -> {
           if (!next.isReached()) {
@@ -282,7 +280,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
 
   /** Traffic over all connections so far. */
   synchronized TrafficCounts traffic() {
-    return new TrafficCounts(traffic.sent(), traffic.received(), parameters.resent());
+    return new TrafficCounts(traffic.sent().sum(), traffic.received().sum(), parameters.resent());
   }
 
   /** Requests an evaluation; returns false if the node is not ready or is busy. */
@@ -292,7 +290,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     }
     inbox.orElseThrow().allow(0);
     inbox.orElseThrow().expectEvaluation();
-    connection.orElseThrow().models().askEvaluation(step, at);
+    connection.orElseThrow().models().askEvaluation(step, at, false);
     return true;
   }
 
@@ -322,7 +320,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     if (!isReady() || !connection.equals(Optional.of(watched))) {
       return;
     }
-    if (deadline.isOver(!watched.isSent(), traffic.sent())) {
+    if (deadline.isOver(!watched.isSent(), traffic.sent().sum())) {
       watched.cut("has taken nothing of what it is sent for a minute");
     } else {
       timer.schedule(
@@ -474,7 +472,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
 
     @Override
     public boolean wants(List<String> arguments) {
-      Optional<Iterator<ToNode>> parts = data.answer(node, arguments);
+      Optional<Iterator<ToNode>> parts = opening.data().answer(node, arguments);
       parts.ifPresent(with::send);
       return parts.isPresent();
     }

@@ -10,6 +10,7 @@ import dev.garrison.cluster.wire.NodeMethod;
 import dev.garrison.cluster.wire.PluginMessages;
 import dev.garrison.cluster.wire.proto.Open;
 import dev.garrison.experiments.OneDnn;
+import java.security.SecureRandom;
 import java.util.Collection;
 
 /**
@@ -21,6 +22,15 @@ import java.util.Collection;
  * @param data what the node may ask for
  */
 record OpenMessage(Open open, ByteSource modelFile, DataOffer data) {
+  private static final int SESSION_BYTES = 16;
+
+  /** Returns an id that no other session has. */
+  static ByteString newSession() {
+    byte[] session = new byte[SESSION_BYTES];
+    new SecureRandom().nextBytes(session);
+    return ByteString.copyFrom(session);
+  }
+
   /**
    * Builds it.
    *

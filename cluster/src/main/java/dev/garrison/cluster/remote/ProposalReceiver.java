@@ -1,6 +1,7 @@
 package dev.garrison.cluster.remote;
 
 import com.google.protobuf.ByteString;
+import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.codec.Codec;
@@ -37,7 +38,7 @@ final class ProposalReceiver {
   private final int worker;
   private final int dimension;
   private final Codec codec;
-  private final ReceivedRows rows;
+  private final RowBuffers<Payload> rows;
   private final WorkerBackup backup;
   private final WorkerTallies tallies;
   private final PendingAnswers board;
@@ -75,7 +76,7 @@ final class ProposalReceiver {
       int dimension,
       int stateSize,
       Codec codec,
-      ReceivedRows rows,
+      RowBuffers<Payload> rows,
       StateKind stateKind,
       WorkerTallies tallies,
       PendingAnswers board,

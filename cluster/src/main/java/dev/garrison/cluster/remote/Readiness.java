@@ -5,6 +5,7 @@ import dev.garrison.cluster.Waiting;
 import dev.garrison.cluster.pools.InboundRoute;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.UserException;
+import dev.garrison.core.text.Phrases;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,27 +17,16 @@ import org.apache.logging.log4j.Logger;
 
 /**
  * Waits for the nodes of a run, and describes which are missing. Only the training loop calls it.
+ *
+ * @param needed number of workers without which a run does not start
+ * @param board wakes up when a node becomes ready
  */
-final class Readiness {
+record Readiness(ImmutableList<NodeLink> links, int needed, PendingAnswers board) {
   /** How often a wait checks whether the run is to stop. */
   static final Duration GLANCE = Duration.ofMillis(100);
 
   private static final Logger LOG = LogManager.getLogger();
   private static final int MOST_NAMED = 5;
-
-  private final ImmutableList<NodeLink> links;
-  private final int needed;
-  private final PendingAnswers board;
-
-  /**
-   * @param needed number of workers without which a run does not start
-   * @param board wakes up when a node becomes ready
-   */
-  Readiness(ImmutableList<NodeLink> links, int needed, PendingAnswers board) {
-    this.links = links;
-    this.needed = needed;
-    this.board = board;
-  }
 
   /**
    * Waits until every node is ready or has refused. Once there are enough, it waits for the rest
@@ -140,13 +130,6 @@ final class Readiness {
   private static String named(String what, List<NodeLink> some) {
     return some.isEmpty()
         ? ""
-        : "; %s: %s%s"
-            .formatted(
-                what,
-                some.stream()
-                    .limit(MOST_NAMED)
-                    .map(link -> link.node().toString())
-                    .collect(Collectors.joining(", ")),
-                some.size() > MOST_NAMED ? " and " + (some.size() - MOST_NAMED) + " more" : "");
+        : "; " + what + ": " + Phrases.firstFew(some, MOST_NAMED, link -> link.node().toString());
   }
 }

@@ -2,7 +2,6 @@ package dev.garrison.cluster.remote;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.dial.Dialler;
@@ -12,6 +11,7 @@ import dev.garrison.cluster.pools.RunUpdates;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.cluster.wire.proto.Evaluated;
+import dev.garrison.core.process.Daemons;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
@@ -35,8 +35,7 @@ public final class RemoteEvaluator implements AutoCloseable {
 
   private final PendingAnswers board = new PendingAnswers();
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("evaluator-%d").setDaemon(true).build());
+      Executors.newSingleThreadScheduledExecutor(Daemons.named("evaluator-%d"));
   private final NodeLink link;
   private volatile Asked asked = new Asked(-1, new CompletableFuture<>());
 
@@ -50,15 +49,10 @@ public final class RemoteEvaluator implements AutoCloseable {
    * @throws dev.garrison.core.UserException if the node may not be dialled in plain text
    */
   public RemoteEvaluator(NodeAddress node, Optional<Credentials> own, RunSetup run) {
-    this(new Dialler(node, own), run);
+    this(new Dialler(node, own), run, DataOffer.none());
   }
 
-  /** Dials the node in the background. */
-  public RemoteEvaluator(Route node, RunSetup run) {
-    this(node, run, DataOffer.none());
-  }
-
-  /** The same with the files that the node may get. */
+  /** The same with any route, and the files that the node may get. */
   public RemoteEvaluator(Route node, RunSetup run, DataOffer data) {
     this.link =
         new NodeLink(
@@ -66,7 +60,7 @@ public final class RemoteEvaluator implements AutoCloseable {
             OpenMessage.of(
                 run,
                 RunUpdates.of(run),
-                Sessions.random(),
+                OpenMessage.newSession(),
                 ImmutableSet.of(),
                 OneDnn.byDefault(),
                 data),

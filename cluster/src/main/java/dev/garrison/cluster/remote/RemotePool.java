@@ -2,7 +2,6 @@ package dev.garrison.cluster.remote;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.protobuf.ByteString;
 import dev.garrison.cluster.ArrivalWindow;
 import dev.garrison.cluster.RunSetup;
@@ -23,6 +22,7 @@ import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.udp.UdpOptions;
 import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.process.Daemons;
 import dev.garrison.experiments.OneDnn;
 import java.time.Duration;
 import java.util.List;
@@ -48,8 +48,7 @@ public final class RemotePool implements WorkerPool, RestoringPool {
   private final RemoteWorkers workers;
   private final Steps steps;
   private final ScheduledExecutorService timer =
-      Executors.newSingleThreadScheduledExecutor(
-          new ThreadFactoryBuilder().setNameFormat("nodes-%d").setDaemon(true).build());
+      Executors.newSingleThreadScheduledExecutor(Daemons.named("nodes-%d"));
   private final ImmutableList<NodeLink> links;
   private final WorkerStates memories;
   private final Readiness readiness;
@@ -110,47 +109,6 @@ public final class RemotePool implements WorkerPool, RestoringPool {
     this(
         nodes,
         run,
-        timeout,
-        needed,
-        resync,
-        udp,
-        stopAsked,
-        longestWait,
-        window,
-        OneDnn.byDefault());
-  }
-
-  /** The same with a choice of the kernels that compute gradients on the nodes. */
-  public RemotePool(
-      ImmutableList<Route> nodes,
-      RunSetup run,
-      StepTimeout timeout,
-      int needed,
-      int resync,
-      Optional<UdpOptions> udp,
-      BooleanSupplier stopAsked,
-      Optional<Duration> longestWait,
-      Optional<ArrivalWindow> window,
-      OneDnn oneDnn) {
-    this(nodes, run, timeout, needed, resync, udp, stopAsked, longestWait, window, oneDnn, false);
-  }
-
-  /** The same; with {@code probe}, each node tells its {@link #probeHash} when it connects. */
-  public RemotePool(
-      ImmutableList<Route> nodes,
-      RunSetup run,
-      StepTimeout timeout,
-      int needed,
-      int resync,
-      Optional<UdpOptions> udp,
-      BooleanSupplier stopAsked,
-      Optional<Duration> longestWait,
-      Optional<ArrivalWindow> window,
-      OneDnn oneDnn,
-      boolean probe) {
-    this(
-        nodes,
-        run,
         RunUpdates.of(run),
         timeout,
         needed,
@@ -159,42 +117,19 @@ public final class RemotePool implements WorkerPool, RestoringPool {
         stopAsked,
         longestWait,
         window,
-        oneDnn,
-        probe);
-  }
-
-  /** The same with any stages in the workers' updates. */
-  public RemotePool(
-      ImmutableList<Route> nodes,
-      RunSetup run,
-      UpdateSpec update,
-      StepTimeout timeout,
-      int needed,
-      int resync,
-      Optional<UdpOptions> udp,
-      BooleanSupplier stopAsked,
-      Optional<Duration> longestWait,
-      Optional<ArrivalWindow> window,
-      OneDnn oneDnn,
-      boolean probe) {
-    this(
-        nodes,
-        run,
-        update,
-        timeout,
-        needed,
-        resync,
-        udp,
-        stopAsked,
-        longestWait,
-        window,
-        oneDnn,
-        probe,
+        OneDnn.byDefault(),
+        false,
         0,
         DataOffer.none());
   }
 
-  /** The same with the port for datagrams, 0 for a free one, and the files that nodes may get. */
+  /**
+   * The same with any stages in the workers' updates, and any kernels on the nodes.
+   *
+   * @param probe whether each node tells its {@link #probeHash} when it connects
+   * @param udpPort for datagrams; 0 for a free one
+   * @param data the files that nodes may get
+   */
   public RemotePool(
       ImmutableList<Route> nodes,
       RunSetup run,
@@ -218,7 +153,7 @@ public final class RemotePool implements WorkerPool, RestoringPool {
     // This may throw, so it comes first, when nothing is open yet.
     this.datagrams = new PoolDatagrams(udp, udpPort, codec);
     PendingAnswers board = new PendingAnswers(window.isPresent());
-    ByteString session = Sessions.random();
+    ByteString session = OpenMessage.newSession();
     this.workers =
         new RemoteWorkers(
             nodes,

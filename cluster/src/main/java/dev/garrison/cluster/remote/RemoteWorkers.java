@@ -6,6 +6,7 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.MedianResponseTime;
+import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.StepRequest;
 import dev.garrison.cluster.StepResults;
@@ -34,7 +35,7 @@ final class RemoteWorkers {
   private final Codec codec;
   private final PendingAnswers board;
   private final WorkerTallies tallies;
-  private final ReceivedRows rows;
+  private final RowBuffers<Payload> rows;
   private final Map<Integer, ProposalReceiver> receptions = new LinkedHashMap<>();
   private final ImmutableList<NodeLink> links;
   private final WaitAccount waits = new WaitAccount();
@@ -54,7 +55,7 @@ final class RemoteWorkers {
     int count = run.workers().count();
     int length = codec.length(run.dimension());
     this.tallies = new WorkerTallies(count);
-    this.rows = new ReceivedRows(() -> codec.payload(length));
+    this.rows = new RowBuffers<>(() -> codec.payload(length));
     StateKind honest = StateKind.of(update, codec, List.of());
     for (int id = 0; id < count; id++) {
       if (!run.workers().silent().contains(id)) {

@@ -1,6 +1,7 @@
 package dev.garrison.cluster.remote;
 
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.update.LookAhead;
 import java.util.Arrays;
@@ -31,7 +32,7 @@ final class WorkerBackup {
    */
   private record Pending(Payload row, boolean isWhole, boolean followsReset) {}
 
-  private final ReceivedRows rows;
+  private final RowBuffers<Payload> rows;
   private StateKind kind;
   private boolean isAttacker;
 
@@ -72,7 +73,7 @@ final class WorkerBackup {
   private boolean nextFollowsReset;
   private boolean hasUnreportedReset;
 
-  WorkerBackup(ReceivedRows rows, StateKind kind) {
+  WorkerBackup(RowBuffers<Payload> rows, StateKind kind) {
     this.rows = rows;
     this.kind = kind;
   }

@@ -1,6 +1,7 @@
 package dev.garrison.cluster.submit;
 
 import com.google.protobuf.ByteString;
+import dev.garrison.core.process.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -69,10 +70,7 @@ final class HostedRun {
   }
 
   private Thread start(String what, Runnable body) {
-    Thread thread = new Thread(body, "run-" + id + "-" + what);
-    thread.setDaemon(true);
-    thread.start();
-    return thread;
+    return Daemons.start("run-" + id + "-" + what, body);
   }
 
   private void read(InputStream stream, boolean error) {

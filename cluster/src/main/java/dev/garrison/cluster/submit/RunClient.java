@@ -1,5 +1,6 @@
 package dev.garrison.cluster.submit;
 
+import com.google.common.collect.Comparators;
 import com.google.common.net.HostAndPort;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.dial.Destination;
@@ -153,7 +154,7 @@ public final class RunClient implements AutoCloseable {
         }
         last = e;
         boolean moved = watch.position > before;
-        pause = moved ? FIRST_PAUSE : min(pause.multipliedBy(2), LONGEST_PAUSE);
+        pause = moved ? FIRST_PAUSE : Comparators.min(pause.multipliedBy(2), LONGEST_PAUSE);
         deadline = moved ? System.nanoTime() + patience.toNanos() : deadline;
       }
     }
@@ -193,10 +194,6 @@ public final class RunClient implements AutoCloseable {
 
   private static SubmissionException refusal(StatusRuntimeException e) {
     return new SubmissionException(Reasons.ofUnanswered(e.getStatus()), e);
-  }
-
-  private static Duration min(Duration a, Duration b) {
-    return a.compareTo(b) < 0 ? a : b;
   }
 
   /** Also ends a call that watches a run; the run continues. */

@@ -1,6 +1,5 @@
 package dev.garrison.cluster.submit;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.garrison.cluster.listen.ConnectionLimits;
 import dev.garrison.cluster.listen.Listener;
 import dev.garrison.cluster.submit.proto.Accepted;
@@ -16,6 +15,7 @@ import dev.garrison.cluster.tls.LoopbackPolicy;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.cluster.tls.TlsContexts;
 import dev.garrison.core.Reason;
+import dev.garrison.core.process.Daemons;
 import io.grpc.Server;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
@@ -62,7 +62,7 @@ public final class RunServer implements AutoCloseable {
           1,
           TimeUnit.SECONDS,
           new SynchronousQueue<>(),
-          new ThreadFactoryBuilder().setNameFormat("run-client-%d").setDaemon(true).build());
+          Daemons.named("run-client-%d"));
   private final Listener listener;
   private final Server server;
   private final String names = "-" + HexFormat.of().toHexDigits(new SecureRandom().nextInt());
@@ -221,7 +221,9 @@ public final class RunServer implements AutoCloseable {
   private void follow(HostedRun run, long from, ClientGate gate) {
     try {
       long position = from;
-      boolean there = gate.send(event(Accepted.newBuilder().setRun(run.id())));
+      boolean there =
+          gate.send(
+              RunEvent.newBuilder().setAccepted(Accepted.newBuilder().setRun(run.id())).build());
       while (there) {
         Optional<OutputLog.Piece> piece = run.log().next(position);
         if (piece.isEmpty()) {
@@ -239,10 +241,6 @@ public final class RunServer implements AutoCloseable {
       gate.fail("run " + run.id() + " goes on; its output was lost: " + Reason.of(e));
       LOG.error("a client of run {} is sent no more", run.id(), e);
     }
-  }
-
-  private static RunEvent event(Accepted.Builder accepted) {
-    return RunEvent.newBuilder().setAccepted(accepted).build();
   }
 
   private static RunEvent event(OutputLog.Piece piece) {

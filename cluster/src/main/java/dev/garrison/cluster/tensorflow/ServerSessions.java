@@ -1,12 +1,12 @@
 package dev.garrison.cluster.tensorflow;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.garrison.cluster.ComputeSlot;
 import dev.garrison.cluster.Computing;
 import dev.garrison.cluster.LocalWork;
 import dev.garrison.cluster.LogicalWorker;
 import dev.garrison.cluster.TrafficCounts;
+import dev.garrison.cluster.TrafficMeter;
 import dev.garrison.cluster.WorkerOutcome;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
@@ -15,6 +15,7 @@ import dev.garrison.cluster.slurm.SlurmJob;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.process.Daemons;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
@@ -32,7 +33,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -64,8 +64,7 @@ final class ServerSessions implements Computing {
   private final Set<NodeAddress> lost = ConcurrentHashMap.newKeySet();
   private final Set<Integer> unanswered = ConcurrentHashMap.newKeySet();
   private final Map<NodeAddress, OptionalLong> hashes = new ConcurrentHashMap<>();
-  private final AtomicLong sent = new AtomicLong();
-  private final AtomicLong received = new AtomicLong();
+  private final TrafficMeter traffic = new TrafficMeter();
   private final ScheduledExecutorService background;
 
   ServerSessions(
@@ -80,9 +79,7 @@ final class ServerSessions implements Computing {
     this.codec = codec;
     this.timeout = timeout;
     this.background =
-        Executors.newScheduledThreadPool(
-            servers.size(),
-            new ThreadFactoryBuilder().setNameFormat("tensorflow-%d").setDaemon(true).build());
+        Executors.newScheduledThreadPool(servers.size(), Daemons.named("tensorflow-%d"));
   }
 
   /** Begins to look for the servers. */
@@ -125,7 +122,7 @@ final class ServerSessions implements Computing {
 
   /** Bytes of the tensors that were fed and fetched. */
   TrafficCounts traffic() {
-    return new TrafficCounts(sent.get(), received.get(), 0);
+    return traffic.counts();
   }
 
   @Override
@@ -140,8 +137,8 @@ final class ServerSessions implements Computing {
       ComputeSlot slot = sessions.computeIfAbsent(worker.id(), id -> open(server)).slot();
       WorkerOutcome outcome = slot.compute(worker, step, work, parameters, codec, row);
       long bytes = (long) Float.BYTES * Math.max(1, work.steps());
-      sent.addAndGet(bytes * ((long) replica.dimension() + slot.batch().inputs().length));
-      received.addAndGet(bytes * replica.dimension());
+      traffic.sent().add(bytes * ((long) replica.dimension() + slot.batch().inputs().length));
+      traffic.received().add(bytes * replica.dimension());
       unanswered.remove(worker.id());
       if (lost.remove(server)) {
         LOG.info("{}: back", server);
@@ -190,7 +187,11 @@ final class ServerSessions implements Computing {
     return new Open(
         session,
         ComputeSlot.of(
-            session.lane(experiment.batchSize()), replica.dimension(), experiment, codec));
+            session.lane(experiment.batchSize()),
+            replica.dimension(),
+            experiment,
+            codec,
+            experiment.batchSize()));
   }
 
   @Override

@@ -1,7 +1,5 @@
 package dev.garrison.cluster.tls;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
-
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
 import dev.garrison.core.ClusterSpec;
@@ -10,10 +8,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.files.UncheckedIo;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -195,9 +191,7 @@ public final class CredentialStore {
       } catch (IllegalArgumentException e) {
         throw damaged(e);
       }
-      ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-      issued.write(bytes);
-      folder.write(name(slot), bytes.toByteArray());
+      folder.write(name(slot), issued.toBytes());
       folder.touch();
       return issued;
     } catch (IOException e) {
@@ -222,20 +216,21 @@ public final class CredentialStore {
     checkFormat(folder.path());
     folder.writeText(StoredFormat.KEY, StoredFormat.CREDENTIALS.current() + "\n");
     // Every time: a cluster with a name may have moved
-    folder.write(SPECIFICATION, (cluster.canonical() + "\n").getBytes(StandardCharsets.UTF_8));
-    Optional<byte[]> key = folder.read("authority-key.pem");
+    folder.writeText(SPECIFICATION, cluster.canonical() + "\n");
+    Optional<String> key = folder.readText("authority-key.pem");
     if (key.isEmpty()) {
       CertificateAuthority created = CertificateAuthority.create(cluster.id());
-      folder.write("authority.pem", created.certificate().getBytes(US_ASCII));
+      folder.writeText("authority.pem", created.certificate());
       // Written last: if this file exists, the others do too
-      folder.write("authority-key.pem", created.privateKey().getBytes(US_ASCII));
+      folder.writeText("authority-key.pem", created.privateKey());
       return created;
     }
-    byte[] certificate =
-        folder.read("authority.pem").orElseThrow(() -> new NoSuchFileException("authority.pem"));
+    String certificate =
+        folder
+            .readText("authority.pem")
+            .orElseThrow(() -> new NoSuchFileException("authority.pem"));
     try {
-      return CertificateAuthority.of(
-          new String(certificate, US_ASCII), new String(key.get(), US_ASCII));
+      return CertificateAuthority.of(certificate, key.get());
     } catch (IllegalArgumentException e) {
       throw damaged(e);
     }

@@ -83,11 +83,15 @@ public record Credentials(String authority, String certificate, String privateKe
     }
   }
 
-  /** Writes one block of text that starts with its length; does not flush. */
+  /** Writes {@link #toBytes}; does not flush. */
   public void write(OutputStream out) throws IOException {
-    byte[] bytes = (authority + certificate + privateKey).getBytes(US_ASCII);
-    out.write((HEADER + bytes.length + "\n").getBytes(US_ASCII));
-    out.write(bytes);
+    out.write(toBytes());
+  }
+
+  /** Returns one block of text that starts with its length. */
+  public byte[] toBytes() {
+    String text = authority + certificate + privateKey;
+    return (HEADER + text.getBytes(US_ASCII).length + "\n" + text).getBytes(US_ASCII);
   }
 
   /** The slot and the cluster, without the key. */

@@ -17,7 +17,7 @@ final class DatagramDemux {
   private static final int NODES = 1 << 16;
 
   private final DatagramFormat format;
-  private final Consumer<RowArrival> watch;
+  private final Consumer<Arrival> watch;
   private final DatagramBody plain;
   private final Map<Integer, WorkerDatagrams> inboxes = new TreeMap<>();
   // By node; the array is replaced, never modified
@@ -29,7 +29,7 @@ final class DatagramDemux {
   /**
    * @param watch called with each row whose sender has sent everything
    */
-  DatagramDemux(DatagramFormat format, Consumer<RowArrival> watch) {
+  DatagramDemux(DatagramFormat format, Consumer<Arrival> watch) {
     this.format = format;
     this.watch = watch;
     this.plain = new DatagramBody(format.size());

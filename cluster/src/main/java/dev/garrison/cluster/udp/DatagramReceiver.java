@@ -43,7 +43,7 @@ public final class DatagramReceiver implements AutoCloseable {
   private final byte[] datagram;
   private final int most;
   private final int port;
-  private final Queue<RowArrival> watched = new ConcurrentLinkedQueue<>();
+  private final Queue<Arrival> watched = new ConcurrentLinkedQueue<>();
   private final Thread thread;
   private volatile boolean closed;
   private boolean complained;
@@ -170,7 +170,7 @@ public final class DatagramReceiver implements AutoCloseable {
     Uninterruptibles.joinUninterruptibly(thread);
   }
 
-  private void watch(RowArrival arrival) {
+  private void watch(Arrival arrival) {
     watched.add(arrival);
     selector.wakeup();
   }
@@ -231,7 +231,7 @@ public final class DatagramReceiver implements AutoCloseable {
       return 0;
     }
     long least = Long.MAX_VALUE;
-    for (RowArrival arrival : watched) {
+    for (Arrival arrival : watched) {
       long wait = arrival.checkQuiet(now);
       if (wait == 0) {
         watched.remove(arrival);

@@ -6,18 +6,13 @@ import dev.garrison.data.statistics.Draws;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.traits.ClientRound;
 
-/** Gives a worker's whole share of the examples to the user's own client. Immutable. */
-public final class ClientRounds {
-  private final Dataset train;
-  private final int[] shard;
-  private final Seed draws;
-
-  /** The shard has indices into the training examples, and is not changed later. */
-  public ClientRounds(Dataset train, int[] shard, Seed draws) {
-    this.train = train;
-    this.shard = shard;
-    this.draws = draws;
-  }
+/**
+ * Gives a worker's whole share of the examples to the user's own client. Immutable.
+ *
+ * @param shard indices into the training examples; not changed later
+ */
+@SuppressWarnings("ArrayRecordComponent")
+public record ClientRounds(Dataset train, int[] shard, Seed draws) {
 
   /** Writes the model delta to the request's row, and returns the client's loss. */
   public float train(GradientRequest request, ClientRound round) {

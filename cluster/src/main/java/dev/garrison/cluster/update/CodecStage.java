@@ -16,11 +16,6 @@ public record CodecStage(
   static final String NAME = "codec";
 
   @Override
-  public Stage.State state() {
-    return Stage.State.CHECKPOINT;
-  }
-
-  @Override
   public Stage.Randomness randomness() {
     return Stage.Randomness.SEEDED;
   }

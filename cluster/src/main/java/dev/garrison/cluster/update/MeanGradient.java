@@ -7,10 +7,6 @@ import java.util.function.Supplier;
 /** Computes the gradient of a batch's mean loss. */
 @Plugin(name = "gradient", summary = "the gradient of a batch's mean loss")
 public record MeanGradient() implements GradientStage {
-  @Override
-  public Stage.State state() {
-    return Stage.State.NONE;
-  }
 
   @Override
   public Stage.Randomness randomness() {

@@ -14,10 +14,6 @@ import java.util.function.Supplier;
     name = "offset-gradient",
     summary = "the gradient with log class shares added to the logits")
 public record OffsetGradient() implements GradientStage {
-  @Override
-  public Stage.State state() {
-    return Stage.State.NONE;
-  }
 
   @Override
   public Stage.Randomness randomness() {

@@ -22,11 +22,6 @@ public record PoissonSample(@Arg(name = "rate", help = "probability of each exam
   }
 
   @Override
-  public Stage.State state() {
-    return Stage.State.NONE;
-  }
-
-  @Override
   public Stage.Randomness randomness() {
     return Stage.Randomness.SECRET;
   }

@@ -9,7 +9,7 @@ import java.util.random.RandomGenerator;
 
 /**
  * The gradient of DP-SGD: the sum of the examples' clipped gradients, plus Gaussian noise of
- * deviation σC, divided by a public number. Its state is the budget that a site has spent.
+ * deviation σC, divided by a public number.
  *
  * <p>The noised sum is rounded to the largest power of two up to σC/1024, so that its low bits tell
  * nothing about the exact sum. Regularization depends on no example, and is added last.
@@ -32,11 +32,6 @@ public record PrivateGradient(
   public PrivateGradient {
     PrivacyBounds.clip(clip);
     PrivacyBounds.noise(noise);
-  }
-
-  @Override
-  public Stage.State state() {
-    return Stage.State.HOME;
   }
 
   @Override

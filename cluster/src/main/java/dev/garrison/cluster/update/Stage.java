@@ -5,18 +5,6 @@ package dev.garrison.cluster.update;
  * {@code @Plugin} in this package, where it is found by its name. Immutable.
  */
 public sealed interface Stage permits SampleStage, GradientStage, Transform, CodecStage {
-  /** Where a stage's state lives between steps. */
-  enum State {
-    /** It has none. */
-    NONE,
-    /**
-     * In the worker, with a copy in the server's checkpoints. So the server can read and replace
-     * it.
-     */
-    CHECKPOINT,
-    /** In a site's home, out of the server's reach. */
-    HOME
-  }
 
   /** Where a stage's random numbers come from. */
   enum Randomness {
@@ -27,9 +15,6 @@ public sealed interface Stage permits SampleStage, GradientStage, Transform, Cod
     /** From a secret at a real site, and from the run's seed in a simulation. */
     SECRET
   }
-
-  /** Where its state lives. */
-  State state();
 
   /** Where its random numbers come from. */
   Randomness randomness();

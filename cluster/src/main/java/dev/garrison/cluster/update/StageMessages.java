@@ -2,9 +2,8 @@ package dev.garrison.cluster.update;
 
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.cluster.sites.proto.Task;
-import dev.garrison.cluster.wire.proto.Argument;
+import dev.garrison.cluster.wire.PluginMessages;
 import dev.garrison.cluster.wire.proto.Open;
-import dev.garrison.cluster.wire.proto.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import java.util.List;
@@ -29,14 +28,10 @@ public final class StageMessages {
 
   /** Adds the stages to a node's run. */
   public static void write(UpdateSpec spec, Open.Builder open) {
-    Plugin.Builder codec = Plugin.newBuilder().setName(spec.codec().name());
-    spec.codec()
-        .args()
-        .forEach((key, value) -> codec.addArgumentsBuilder().setKey(key).setValue(value));
     open.clearStages()
         .setWorkerClip(spec.clip())
         .setWorkerMomentum(spec.momentum())
-        .setCodec(codec);
+        .setCodec(PluginMessages.of(spec.codec()));
     spec.stages()
         .forEach(
             stage -> open.addStagesBuilder().setName(stage.name()).putAllArguments(stage.args()));
@@ -49,11 +44,7 @@ public final class StageMessages {
 
   /** Reads the stages of a node's run, or refuses them with a {@link UserException}. */
   public static UpdateSpec read(Open open) {
-    PluginSpec codec =
-        new PluginSpec(
-            open.getCodec().getName(),
-            open.getCodec().getArgumentsList().stream()
-                .collect(ImmutableMap.toImmutableMap(Argument::getKey, Argument::getValue)));
+    PluginSpec codec = PluginMessages.read(open.getCodec());
     return open.getStagesCount() == 0
         ? UpdateSpec.of(open.getWorkerClip(), open.getWorkerMomentum(), codec)
         : read(open.getStagesList(), codec);

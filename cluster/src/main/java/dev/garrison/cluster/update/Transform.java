@@ -5,6 +5,20 @@ import java.util.random.RandomGenerator;
 
 /** A stage that changes the update, after any local steps and before the codec. */
 public non-sealed interface Transform extends Stage {
+  /** Where a transform's state lives between steps. */
+  enum State {
+    /** It has none. */
+    NONE,
+    /**
+     * In the worker, with a copy in the server's checkpoints. So the server can read and replace
+     * it.
+     */
+    CHECKPOINT
+  }
+
+  /** Where its state lives. */
+  State state();
+
   /**
    * Changes an update in place.
    *

@@ -156,7 +156,8 @@ public final class UpdateSpec {
   /** The names of the transforms that keep d values for each worker in the checkpoints. */
   public ImmutableSet<String> memories() {
     return ImmutableSet.copyOf(
-        Maps.filterValues(transforms(), stage -> stage.state() == Stage.State.CHECKPOINT).keySet());
+        Maps.filterValues(transforms(), stage -> stage.state() == Transform.State.CHECKPOINT)
+            .keySet());
   }
 
   /** Whether the transforms keep only a momentum, which follows from their results. */
@@ -181,10 +182,7 @@ public final class UpdateSpec {
 
   /** Returns the order of a worker's batches, given that of its partition. */
   public BatchOrder order(BatchOrder ofPartition) {
-    if (sample() instanceof SoftSample) {
-      return BatchOrder.SOFTLY_BALANCED;
-    }
-    return sample() instanceof BalancedSample ? BatchOrder.BALANCED : ofPartition;
+    return sample() instanceof OrderedSample ordered ? ordered.order(ofPartition) : ofPartition;
   }
 
   /**

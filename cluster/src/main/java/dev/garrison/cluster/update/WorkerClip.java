@@ -24,8 +24,8 @@ public record WorkerClip(@Arg(name = "norm", help = "maximum norm") float norm)
   }
 
   @Override
-  public Stage.State state() {
-    return Stage.State.NONE;
+  public Transform.State state() {
+    return Transform.State.NONE;
   }
 
   @Override

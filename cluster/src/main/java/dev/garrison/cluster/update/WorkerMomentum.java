@@ -54,8 +54,8 @@ public record WorkerMomentum(
   }
 
   @Override
-  public Stage.State state() {
-    return Stage.State.CHECKPOINT;
+  public Transform.State state() {
+    return Transform.State.CHECKPOINT;
   }
 
   @Override

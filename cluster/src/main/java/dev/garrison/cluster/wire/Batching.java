@@ -4,13 +4,4 @@ package dev.garrison.cluster.wire;
 public interface Batching {
   /** Runs a task that sends frames. They may wait until it returns, so it must not block. */
   void batch(Runnable sends);
-
-  /** Runs such a task for any call, and as one batch if the call can. */
-  static void run(Object call, Runnable sends) {
-    if (call instanceof Batching batching) {
-      batching.batch(sends);
-    } else {
-      sends.run();
-    }
-  }
 }

@@ -1,23 +1,14 @@
 package dev.garrison.cluster.wire;
 
 import dev.garrison.cluster.codec.Codec;
-import dev.garrison.cluster.codec.Payload;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** A vector in the run's codec. */
-final class CodedSource implements PieceSource {
-  private final Codec codec;
-  private final Payload payload;
-  private final CodedPieces pieces;
-
-  /**
-   * @param payload coded; must not change until it is written
-   */
-  CodedSource(Codec codec, Payload payload) {
-    this.codec = codec;
-    this.payload = payload;
-    this.pieces = CodedPieces.of(codec);
+/** A vector in the run's codec. One thread at a time. */
+record CodedSource(Codec codec, CodedPieces pieces, Encoder encoder) implements PieceSource {
+  /** Encodes at most a chunk of the vector. */
+  interface Encoder {
+    void encode(int position, int count, byte[] out);
   }
 
   @Override
@@ -26,7 +17,7 @@ final class CodedSource implements PieceSource {
     int end = Math.toIntExact(from + count);
     for (int at = (int) from; at < end; at += pieces.chunk()) {
       int some = Math.min(pieces.chunk(), end - at);
-      codec.encode(payload, at, some, chunk, 0);
+      encoder.encode(at, some, chunk);
       out.write(chunk, 0, codec.bytes(some));
     }
   }

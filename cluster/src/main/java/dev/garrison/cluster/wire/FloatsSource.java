@@ -7,16 +7,11 @@ import java.nio.ByteOrder;
 import java.nio.FloatBuffer;
 
 /** An array's values as floats. Thread-safe. */
-final class FloatsSource implements PieceSource {
+@SuppressWarnings("ArrayRecordComponent")
+record FloatsSource(float[] values) implements PieceSource {
   /** Long, since each write passes through several layers of gRPC and Netty. */
   private static final ThreadLocal<byte[]> BUFFER =
       ThreadLocal.withInitial(() -> new byte[1 << 16]);
-
-  private final float[] values;
-
-  FloatsSource(float[] values) {
-    this.values = values;
-  }
 
   @Override
   public void write(long from, int count, OutputStream out) throws IOException {

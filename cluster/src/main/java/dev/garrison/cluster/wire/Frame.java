@@ -46,6 +46,11 @@ public sealed interface Frame<M extends MessageLite>
     }
   }
 
+  /** Returns the control message, or {@code otherwise} for any other frame. */
+  default M messageOr(M otherwise) {
+    return this instanceof Control<M> control ? control.message() : otherwise;
+  }
+
   /** Size in bytes. */
   int size();
 }

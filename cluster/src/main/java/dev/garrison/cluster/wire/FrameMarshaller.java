@@ -14,22 +14,14 @@ import java.util.OptionalInt;
  * invalid one becomes a {@link Frame.Garbled}. Immutable.
  *
  * @param <M> the control messages of this direction
+ * @param parser of the control messages
  */
-public final class FrameMarshaller<M extends MessageLite>
+public record FrameMarshaller<M extends MessageLite>(Parser<M> parser)
     implements MethodDescriptor.Marshaller<Frame<M>> {
   /** Longest frame in bytes; control messages may be as long as a full frame of floats. */
   public static final int LONGEST = PieceHeader.SIZE + PieceHeader.MOST_BYTES;
 
   private static final byte CONTROL = 0;
-
-  private final Parser<M> parser;
-
-  /**
-   * @param parser of the control messages
-   */
-  public FrameMarshaller(Parser<M> parser) {
-    this.parser = parser;
-  }
 
   @Override
   public InputStream stream(Frame<M> frame) {

@@ -39,14 +39,16 @@ public final class IncomingPiece<M extends MessageLite> implements Frame<M> {
     return PieceHeader.SIZE + bytes;
   }
 
-  /** Receives the bytes of the values. */
+  /** Receives the values in parts. */
   public interface ByteTaker {
     /**
-     * Receives the next bytes.
+     * Receives the next part.
      *
      * @param bytes reused after the call
+     * @param count the size of this part
+     * @param before the size of all earlier parts
      */
-    void take(byte[] bytes, int count);
+    void take(byte[] bytes, int count, int before);
   }
 
   /** Number of bytes of all values. */
@@ -65,12 +67,24 @@ public final class IncomingPiece<M extends MessageLite> implements Frame<M> {
       int left = bytes;
       while (left > 0) {
         int some = in.readNBytes(chunk, 0, Math.min(chunk.length, left));
-        taker.take(chunk, some);
+        taker.take(chunk, some, bytes - left);
         left -= some;
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /** As {@link #readBytes} in a codec's chunks, but sizes are numbers of values. */
+  public void readChunks(Codec codec, ByteTaker taker) {
+    int chunk = CodedPieces.of(codec).chunk();
+    int size = codec.bytes(chunk);
+    readBytes(
+        size,
+        (coded, length, before) -> {
+          int done = before / size * chunk;
+          taker.take(coded, Math.min(chunk, header.count() - done), done);
+        });
   }
 
   /** As {@link #decode}, but the values of a plain codec must come as floats. */
@@ -99,32 +113,8 @@ public final class IncomingPiece<M extends MessageLite> implements Frame<M> {
     if (bytes != codec.bytes(count)) {
       return false;
     }
-    int chunk = CodedPieces.of(codec).chunk();
-    readBytes(codec.bytes(chunk), new Decoder(codec, into, chunk, at, at + count));
+    readChunks(codec, (coded, some, done) -> codec.decode(coded, 0, into, at + done, some));
     return true;
-  }
-
-  private static final class Decoder implements ByteTaker {
-    private final Codec codec;
-    private final Payload into;
-    private final int chunk;
-    private final int end;
-    private int at;
-
-    Decoder(Codec codec, Payload into, int chunk, int at, int end) {
-      this.codec = codec;
-      this.into = into;
-      this.chunk = chunk;
-      this.at = at;
-      this.end = end;
-    }
-
-    @Override
-    public void take(byte[] bytes, int count) {
-      int some = Math.min(chunk, end - at);
-      codec.decode(bytes, 0, into, at, some);
-      at += some;
-    }
   }
 
   /**

@@ -3,9 +3,14 @@ package dev.garrison.cluster.wire;
 import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.protobuf.MessageLite;
+import io.grpc.ClientCall;
+import io.grpc.ServerCall;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 
 /**
  * The queue of what is to be sent on a stream. Vectors are sent in frames, each only when the
@@ -29,6 +34,29 @@ public final class Outbox<M extends MessageLite> {
     }
   }
 
+  /** The sending end of a call, which may be {@link Batching}. */
+  private record CallLine<M extends MessageLite>(
+      Object call, BooleanSupplier ready, Consumer<Frame<M>> sender) implements Line<M> {
+    @Override
+    public boolean isReady() {
+      return ready.getAsBoolean();
+    }
+
+    @Override
+    public void send(Frame<M> frame) {
+      sender.accept(frame);
+    }
+
+    @Override
+    public void batch(Runnable sends) {
+      if (call instanceof Batching batching) {
+        batching.batch(sends);
+      } else {
+        sends.run();
+      }
+    }
+  }
+
   private final Line<M> line;
   private final Deque<Item<M>> items = new ArrayDeque<>();
   private boolean pumping;
@@ -39,6 +67,27 @@ public final class Outbox<M extends MessageLite> {
    */
   public Outbox(Line<M> line) {
     this.line = line;
+  }
+
+  /**
+   * Sends on a call that this end has dialled.
+   *
+   * @param sent gets each frame's size before it leaves, since the answer may end a step at once
+   */
+  public Outbox(ClientCall<Frame<M>, ?> call, LongConsumer sent) {
+    this(
+        new CallLine<M>(
+            call,
+            call::isReady,
+            frame -> {
+              sent.accept(frame.size());
+              call.sendMessage(frame);
+            }));
+  }
+
+  /** Sends on a call that this end has accepted. */
+  public Outbox(ServerCall<?, Frame<M>> call) {
+    this(new CallLine<>(call, call::isReady, call::sendMessage));
   }
 
   /** Sends a message after everything queued before; does nothing once this is closed. */

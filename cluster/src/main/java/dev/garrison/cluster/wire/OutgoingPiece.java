@@ -10,25 +10,17 @@ import java.io.OutputStream;
 /**
  * A piece of a vector to send. It is written directly into the transport's buffers, without a copy
  * of the whole piece.
+ *
+ * @param source of the whole vector
  */
-public final class OutgoingPiece<M extends MessageLite> implements Frame<M> {
-  private final PieceHeader header;
-  private final PieceSource source;
+public record OutgoingPiece<M extends MessageLite>(PieceHeader header, PieceSource source)
+    implements Frame<M> {
 
-  /**
-   * @param source of the whole vector
-   */
-  public OutgoingPiece(PieceHeader header, PieceSource source) {
+  /** Checks the header. */
+  public OutgoingPiece {
     if (!header.isValid()) {
       throw new IllegalArgumentException("header: out of range: " + header);
     }
-    this.header = header;
-    this.source = source;
-  }
-
-  /** Which piece of which vector this is. */
-  public PieceHeader header() {
-    return header;
   }
 
   @Override

@@ -44,13 +44,26 @@ public interface PieceSource {
     return new ParametersSource(parameters);
   }
 
-  /** Parameters, sent in a codec. */
+  /** Parameters, sent in a codec that codes each granule independently. */
   static PieceSource of(Codec codec, Parameters parameters) {
-    return new CodedParametersSource(codec, parameters);
+    CodedPieces pieces = CodedPieces.of(codec);
+    Payload.Floats chunk = new Payload.Floats(new float[pieces.chunk()]);
+    return new CodedSource(
+        codec,
+        pieces,
+        (at, count, out) -> {
+          parameters.read(at, chunk.values(), count);
+          codec.code(chunk.values(), chunk);
+          codec.encode(chunk, 0, count, out, 0);
+        });
   }
 
   /** A vector in a codec's form, which must not change until it is written. */
   static PieceSource of(Codec codec, Payload payload) {
-    return codec.isPlain() ? of(payload.toFloats()) : new CodedSource(codec, payload);
+    if (codec.isPlain()) {
+      return of(payload.toFloats());
+    }
+    return new CodedSource(
+        codec, CodedPieces.of(codec), (at, count, out) -> codec.encode(payload, at, count, out, 0));
   }
 }

@@ -120,7 +120,7 @@ class PeerFuzzTest {
                 return link;
               });
       line.greet(Hello.getDefaultInstance());
-      line.start();
+      line.request();
       line.received(marshaller.parse(new ByteArrayInputStream(frame(0))));
       while (!call.over && k++ < FRAMES) {
         byte[] frame = frame(random.nextInt(1, 40));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.MedianResponseTime;
+import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.WorkerTallies;
@@ -51,7 +52,7 @@ class InboxFuzzTest {
   private final SplittableRandom random = new SplittableRandom(SEED);
   private final FrameMarshaller<ToServer> marshaller = new FrameMarshaller<>(ToServer.parser());
   private final WorkerTallies tallies = new WorkerTallies(WORKERS);
-  private final ReceivedRows rows = new ReceivedRows(() -> new Payload.Floats(new float[D]));
+  private final RowBuffers<Payload> rows = new RowBuffers<>(() -> new Payload.Floats(new float[D]));
   private final PendingAnswers board = new PendingAnswers();
   private final ImmutableMap<Integer, ProposalReceiver> receptions =
       ImmutableMap.of(1, reception(1), 3, reception(3));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.cluster.MedianResponseTime;
+import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.codec.Payload;
@@ -35,8 +36,8 @@ class LookAheadBackupTest {
 
   private final SplittableRandom random = new SplittableRandom(1);
   private int allocated;
-  private final ReceivedRows rows =
-      new ReceivedRows(
+  private final RowBuffers<Payload> rows =
+      new RowBuffers<>(
           () -> {
             allocated++;
             return new Payload.Floats(new float[D]);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.cluster.MedianResponseTime;
+import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.WorkerTallies;
@@ -42,7 +43,7 @@ class ProposalReceiverTest {
         3,
         stateSize,
         new Float32(),
-        new ReceivedRows(() -> new Payload.Floats(new float[3])),
+        new RowBuffers<>(() -> new Payload.Floats(new float[3])),
         StateKind.NONE,
         tallies,
         board,

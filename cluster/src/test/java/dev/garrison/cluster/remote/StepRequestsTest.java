@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.WorkerTallies;
 import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.codec.Payload;
@@ -29,7 +30,7 @@ class StepRequestsTest {
   private final StepRequests requests = new StepRequests(board, GAP, TIMEOUT, () -> now);
 
   private ProposalReceiver worker(int id) {
-    ReceivedRows rows = new ReceivedRows(() -> new Payload.Floats(new float[1]));
+    RowBuffers<Payload> rows = new RowBuffers<>(() -> new Payload.Floats(new float[1]));
     return new ProposalReceiver(
         id, 0, 0, new Float32(), rows, StateKind.NONE, tallies, board, Optional.empty());
   }

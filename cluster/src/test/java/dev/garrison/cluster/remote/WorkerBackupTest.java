@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.codec.Payload;
 import java.util.Map;
 import java.util.Random;
@@ -14,8 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 class WorkerBackupTest {
   private int allocated;
   private long requests;
-  private final ReceivedRows rows =
-      new ReceivedRows(
+  private final RowBuffers<Payload> rows =
+      new RowBuffers<>(
           () -> {
             allocated++;
             return new Payload.Floats(new float[1]);

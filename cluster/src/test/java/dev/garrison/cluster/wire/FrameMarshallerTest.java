@@ -148,7 +148,7 @@ class FrameMarshallerTest {
     byte[] bytes = frame(new PieceHeader(false, 0, 1, 0, 5000), vector);
     IncomingPiece<?> piece = (IncomingPiece<?>) MARSHALLER.parse(new Fragments(bytes, random, 999));
     ByteArrayOutputStream taken = new ByteArrayOutputStream();
-    piece.readBytes(PieceSource.CHUNK, (some, count) -> taken.write(some, 0, count));
+    piece.readBytes(PieceSource.CHUNK, (some, count, before) -> taken.write(some, 0, count));
     assertArrayEquals(
         Arrays.copyOfRange(bytes, PieceHeader.SIZE, bytes.length), taken.toByteArray());
   }

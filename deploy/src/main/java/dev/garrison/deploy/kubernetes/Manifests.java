@@ -19,7 +19,6 @@ import dev.garrison.core.files.Json;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -140,8 +139,6 @@ public record Manifests(
   }
 
   private String secret(Credentials own) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    own.write(bytes);
     return fill(
         "secret",
         own.slot(),
@@ -149,7 +146,7 @@ public record Manifests(
             "file",
             own.slot().fileName("credentials"),
             "contents",
-            Base64.getEncoder().encodeToString(bytes.toByteArray())));
+            Base64.getEncoder().encodeToString(own.toBytes())));
   }
 
   /** What users wrote goes in as JSON, which YAML includes. */

@@ -1,5 +1,6 @@
 package dev.garrison.deploy.node;
 
+import dev.garrison.core.process.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -27,9 +28,7 @@ final class Lifeline {
 
   /** Waits until the deployer is gone. Called once. */
   void await() throws InterruptedException {
-    Thread reader = new Thread(this::read, "lifeline");
-    reader.setDaemon(true);
-    reader.start();
+    Daemons.start("lifeline", this::read);
     lease.await(() -> {});
   }
 

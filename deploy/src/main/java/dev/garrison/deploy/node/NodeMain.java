@@ -1,17 +1,12 @@
 package dev.garrison.deploy.node;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.garrison.cluster.submit.RunServer;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.core.Failure;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.process.ConsoleProgram;
-import dev.garrison.runner.process.EndSignals;
 import dev.garrison.runner.process.PartitionLimit;
-import java.io.FileDescriptor;
-import java.io.FileOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.time.Duration;
@@ -25,7 +20,6 @@ import java.util.Optional;
 public final class NodeMain extends ConsoleProgram {
   private static final Duration WORKERS_LAST_WORDS = Duration.ofSeconds(8);
   private static final Duration SERVERS_LAST_WORDS = RunServer.LONGEST_CLOSE.plusSeconds(5);
-  private static final int FAILED = 1;
 
   private NodeMain() {}
 
@@ -35,11 +29,7 @@ public final class NodeMain extends ConsoleProgram {
    * @param words {@link NodeSettings}
    */
   public static void main(String[] words) throws InterruptedException {
-    // Only messages to the deployer may go to standard output
-    PrintStream deployer = new PrintStream(new FileOutputStream(FileDescriptor.out), true, UTF_8);
-    System.setOut(System.err);
-    EndSignals.ignoreWarnings();
-    System.exit(run(deployer, words));
+    System.exit(run(Deployer.connect(), words));
   }
 
   /**
@@ -62,35 +52,19 @@ public final class NodeMain extends ConsoleProgram {
       try (NodeService service = NodeService.start(settings, credentials)) {
         deployer.println("@garrison up " + service.port());
         new Lifeline(System.in, PartitionLimit.SILENCE).await();
-        // The process must end even if closing fails, since the deployer can no longer end it
-        haltAfter(lastWords(settings.slot().equals(settings.server())));
+        // Closing may hang
+        Deployer.haltAfter(lastWords(settings.slot().equals(settings.server())));
       }
       return 0;
     } catch (UserException e) {
       deployer.println("@garrison failed " + e.getMessage());
-      return FAILED;
+      return Deployer.FAILED;
     } catch (IOException e) {
       deployer.println("@garrison failed " + Reason.withFile(e));
-      return FAILED;
+      return Deployer.FAILED;
     } catch (RuntimeException | Error e) {
       deployer.println("@garrison failed " + Reason.of(e));
       return Failure.report(e, System.err);
     }
-  }
-
-  private static void haltAfter(Duration duration) {
-    Thread watchdog =
-        new Thread(
-            () -> {
-              try {
-                Thread.sleep(duration.toMillis());
-              } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-              }
-              Runtime.getRuntime().halt(FAILED);
-            },
-            "end of the node");
-    watchdog.setDaemon(true);
-    watchdog.start();
   }
 }

@@ -11,6 +11,7 @@ import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.core.ClusterSpec;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
+import dev.garrison.core.process.Daemons;
 import dev.garrison.runner.serve.RunnerLauncher;
 import dev.garrison.runner.training.Kinds;
 import java.io.IOException;
@@ -82,11 +83,8 @@ public final class NodeService implements AutoCloseable {
       RunServer server = new RunServer(listen, credentials, launcher);
       resources.register(server::close);
       // In the background: a name server may take longer than the deployer waits for a node
-      Thread check =
-          new Thread(
-              () -> UnknownHosts.warn(ClusterSpec.parse(settings.cluster())), "check of hosts");
-      check.setDaemon(true);
-      check.start();
+      Daemons.start(
+          "check of hosts", () -> UnknownHosts.warn(ClusterSpec.parse(settings.cluster())));
       return new NodeService(server.port(), () -> false, resources);
     }
     PluginRegistry registry = PluginRegistry.load(Kinds.ALL, settings.plugins());

@@ -2,15 +2,14 @@ package dev.garrison.deploy.remote;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.Resources;
 import dev.garrison.core.NativeLibrary;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.deploy.launchers.CommandWords;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -36,7 +35,9 @@ public record Bootstrap(
   /** Prefix of the script's own variables; no variable in the environment may have it. */
   public static final String OWN = "garrison_";
 
-  private static final String SCRIPT = read();
+  private static final String SCRIPT =
+      UncheckedIo.get(
+          () -> Resources.toString(Resources.getResource(Bootstrap.class, "bootstrap.sh"), UTF_8));
   private static final String LOWEST_PRIORITY = "nice -n 19";
 
   /** The system and processor of this machine, as printed by {@code uname -sm}. */
@@ -59,12 +60,9 @@ public record Bootstrap(
     assign(script, OWN + "jars", String.join("\n", jarSums));
     assign(script, OWN + "nice", node.lowestPriority() ? LOWEST_PRIORITY : "");
     assign(script, OWN + "main", node.mainClass());
-    ImmutableList<String> arguments = node.arguments();
-    script
-        .append("garrison ")
-        .append(arguments.stream().map(CommandWords::quote).collect(Collectors.joining(" ")))
-        .append('\n');
-    return script.toString();
+    String arguments =
+        node.arguments().stream().map(CommandWords::quote).collect(Collectors.joining(" "));
+    return script + "garrison " + arguments + "\n";
   }
 
   /** The script's settings and functions for a host, which start nothing. */
@@ -97,13 +95,5 @@ public record Bootstrap(
 
   private static void assign(StringBuilder script, String name, String value) {
     script.append(name).append('=').append(CommandWords.quote(value)).append('\n');
-  }
-
-  private static String read() {
-    try {
-      return Resources.toString(Resources.getResource(Bootstrap.class, "bootstrap.sh"), UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

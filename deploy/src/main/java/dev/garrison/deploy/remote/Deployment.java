@@ -5,7 +5,9 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.core.process.Daemons;
 import dev.garrison.deploy.launchers.Launcher;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,12 +29,7 @@ public final class Deployment implements AutoCloseable {
   private final ImmutableList<NodeSupervisor> keepers;
   private final List<Thread> threads = new ArrayList<>();
   private final ScheduledExecutorService clock =
-      Executors.newSingleThreadScheduledExecutor(
-          task -> {
-            Thread thread = new Thread(task, "clock of connections");
-            thread.setDaemon(true);
-            return thread;
-          });
+      Executors.newSingleThreadScheduledExecutor(Daemons.named("clock of connections"));
 
   /**
    * @param launcher opens shells on the hosts
@@ -73,10 +70,7 @@ public final class Deployment implements AutoCloseable {
    */
   public CompletableFuture<ImmutableSet<TaskId>> start() {
     for (NodeSupervisor keeper : keepers) {
-      Thread thread = new Thread(keeper, "node " + keeper.node());
-      thread.setDaemon(true);
-      threads.add(thread);
-      thread.start();
+      threads.add(Daemons.start("node " + keeper.node(), keeper));
     }
     return all(NodeSupervisor::settled)
         .thenApply(
@@ -119,14 +113,7 @@ public final class Deployment implements AutoCloseable {
   private void join(long seconds) {
     long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     for (Thread thread : threads) {
-      long millis = TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime());
-      try {
-        // 0 would mean no time limit
-        thread.join(Math.max(1, millis));
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        return;
-      }
+      Uninterruptibles.joinUninterruptibly(thread, end - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.deploy.remote;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Reason;
+import dev.garrison.core.process.Daemons;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -55,9 +56,7 @@ final class ErrorLines {
     this.listener = listener;
     this.nanos = nanos;
     this.since = nanos.getAsLong();
-    Thread reader = new Thread(() -> read(stream), "standard error of a host");
-    reader.setDaemon(true);
-    reader.start();
+    Daemons.start("standard error of a host", () -> read(stream));
   }
 
   /** Passes new lines on to the listener from now on. */

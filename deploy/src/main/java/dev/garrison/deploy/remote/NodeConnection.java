@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
+import dev.garrison.core.process.Daemons;
 import dev.garrison.deploy.launchers.Launcher;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -149,9 +150,7 @@ final class NodeConnection {
     // Through the handle: Process.destroy() would also close the output, and block while another
     // thread writes to it
     process.toHandle().destroy();
-    Thread closer = new Thread(this::end, "end of a connection");
-    closer.setDaemon(true);
-    closer.start();
+    Daemons.start("end of a connection", this::end);
     CompletableFuture.delayedExecutor(GRACE_SECONDS, TimeUnit.SECONDS).execute(this::kill);
   }
 

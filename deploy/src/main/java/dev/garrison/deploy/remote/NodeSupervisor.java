@@ -110,14 +110,7 @@ final class NodeSupervisor implements Runnable, NodeConnection.Listener {
       ending.countDown();
       current = session;
     }
-    current.ifPresent(
-        open -> {
-          if (settled.getNow(false)) {
-            open.end();
-          } else {
-            open.cut();
-          }
-        });
+    current.ifPresent(settled.getNow(false) ? NodeConnection::end : NodeConnection::cut);
   }
 
   /** Ends the connection at once if it is still there. */

@@ -2,10 +2,7 @@ package dev.garrison.deploy.task;
 
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.cli.Request;
-import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -56,13 +53,7 @@ public final class EmbeddedRank implements Supplier<byte[]>, Closeable {
       return new byte[0];
     }
     gathered = true;
-    ByteArrayOutputStream credentials = new ByteArrayOutputStream();
-    try {
-      meeting.server().write(credentials);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return credentials.toByteArray();
+    return meeting.server().toBytes();
   }
 
   /** Removes the folder in which the ranks meet. */

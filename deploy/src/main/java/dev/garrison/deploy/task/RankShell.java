@@ -1,6 +1,7 @@
 package dev.garrison.deploy.task;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.garrison.core.process.Daemons;
 import java.time.Duration;
 import java.util.Map;
 
@@ -24,19 +25,16 @@ final class RankShell {
     if (shell == null) {
       return;
     }
-    Thread watcher =
-        new Thread(
-            () -> {
-              while (ProcessHandle.current()
-                  .parent()
-                  .filter(parent -> shell.equals("" + parent.pid()))
-                  .isPresent()) {
-                Uninterruptibles.sleepUninterruptibly(GLANCE);
-              }
-              action.run();
-            },
-            "rank shell");
-    watcher.setDaemon(true);
-    watcher.start();
+    Daemons.start(
+        "rank shell",
+        () -> {
+          while (ProcessHandle.current()
+              .parent()
+              .filter(parent -> shell.equals("" + parent.pid()))
+              .isPresent()) {
+            Uninterruptibles.sleepUninterruptibly(GLANCE);
+          }
+          action.run();
+        });
   }
 }

@@ -10,12 +10,11 @@ import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 
 /** The calls that a server offers to sites; docs/protocol.md describes them. */
 public final class SiteMethods {
@@ -81,11 +80,7 @@ public final class SiteMethods {
 
     @Override
     public byte[] parse(InputStream stream) {
-      try {
-        return stream.readAllBytes();
-      } catch (IOException e) {
-        throw new UncheckedIOException("it is in memory", e);
-      }
+      return UncheckedIo.get(stream::readAllBytes);
     }
   }
 }

@@ -167,11 +167,7 @@ final class DialledCall {
         return;
       }
       if (handler.isEmpty()) {
-        greeting.add(
-            Optional.of(
-                frame instanceof Frame.Control<ToNode> control
-                    ? control.message()
-                    : ToNode.getDefaultInstance()));
+        greeting.add(Optional.of(frame.messageOr(ToNode.getDefaultInstance())));
         return;
       }
       try {

@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Seeded SGD on a site's own training examples. One thread. */
-final class LocalTraining {
+record LocalTraining(Replica replica, Experiment experiment, Seed seed) {
   static final ImmutableList<Double> RATES = ImmutableList.of(0.1, 0.01, 0.001);
   private static final int LEAST_BATCH = 32;
 
@@ -28,16 +28,6 @@ final class LocalTraining {
    * @param loss on the training examples
    */
   record Result(ModelValues model, double rate, double loss) {}
-
-  private final Replica replica;
-  private final Experiment experiment;
-  private final Seed seed;
-
-  LocalTraining(Replica replica, Experiment experiment, Seed seed) {
-    this.replica = replica;
-    this.experiment = experiment;
-    this.seed = seed;
-  }
 
   ModelValues untrained() {
     return new ModelValues(0, replica.initialParameters(seed), replica.initialState());

@@ -45,7 +45,7 @@ public final class ModelOrigin {
       tell(LogSummary.readFile(home.resolve(SiteLog.FILE)).events());
     } catch (IOException | UncheckedIOException | UserException e) {
       log()
-          .warn(
+          .info(
               "the model's run is unknown, since the home's log cannot be read: {}", Reason.of(e));
     }
   }
@@ -54,7 +54,7 @@ public final class ModelOrigin {
     Optional<Event> saved =
         Streams.findLast(events.stream().filter(event -> event.kind().equals("model")));
     if (saved.isEmpty()) {
-      log().warn("the model's run is unknown, since the home's log does not mention the model");
+      log().info("the model's run is unknown, since the home's log does not mention the model");
       return;
     }
     Event model = saved.get();

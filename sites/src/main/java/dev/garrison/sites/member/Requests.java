@@ -51,10 +51,7 @@ final class Requests implements DialledCall.Handler {
 
   @Override
   public void onMessage(Frame<ToNode> frame) {
-    ToNode message =
-        frame instanceof Frame.Control<ToNode> control
-            ? control.message()
-            : ToNode.getDefaultInstance();
+    ToNode message = frame.messageOr(ToNode.getDefaultInstance());
     Preconditions.checkArgument(
         !message.getStep().getSameModel()
             && !message.getEvaluationAsked().getSameModel()

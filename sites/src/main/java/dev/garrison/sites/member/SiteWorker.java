@@ -64,9 +64,8 @@ final class SiteWorker implements DialledCall.Handler, AutoCloseable {
     codec = ChosenCodec.of(policy.registry(), offer.update().codec()).codec();
     open = open(policy, experiment);
     host =
-        offer.isPrivate()
-            ? new NodeHost(policy.registry(), experiment, custody)
-            : new NodeHost(policy.registry(), experiment);
+        new NodeHost(
+            policy.registry(), experiment, offer.isPrivate() ? custody : Custody.SIMULATED);
     node = host.accept(new Answers());
   }
 
@@ -158,10 +157,7 @@ final class SiteWorker implements DialledCall.Handler, AutoCloseable {
 
     @Override
     public void sendMessage(Frame<ToServer> frame) {
-      ToServer message =
-          frame instanceof Frame.Control<ToServer> control
-              ? control.message()
-              : ToServer.getDefaultInstance();
+      ToServer message = frame.messageOr(ToServer.getDefaultInstance());
       if (message.hasStateVector()) {
         withholdsState = message.getStateVector().getName().startsWith(StateKeys.ATTACK);
       }

@@ -19,7 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -51,13 +50,6 @@ final class Handshake {
     spent = new SpentSites(seats, routes.size());
     this.routes = routes;
     this.log = log;
-  }
-
-  /** Adds the run's length to the task. Any thread. */
-  void plan(OptionalLong steps, int localSteps) {
-    Task.Builder task = offer.task().toBuilder().clearPlannedSteps().setLocalSteps(localSteps);
-    steps.ifPresent(task::setPlannedSteps);
-    offer = new TaskOffer(task.build(), offer.files(), offer.frozen());
   }
 
   /** Adds to the task, before any site has it. */

@@ -61,7 +61,7 @@ final class OpenPort implements AutoCloseable {
   private final Multiset<InetAddress> failures = HashMultiset.create();
 
   /**
-   * Listens. All sites may be behind one proxy, and each may be replacing a connection.
+   * Listens.
    *
    * @param download most bytes that are sent to a site before it answers
    */
@@ -74,10 +74,7 @@ final class OpenPort implements AutoCloseable {
       throws IOException {
     this.federation = federation;
     this.registry = registry;
-    ConnectionLimits spare = ConnectionLimits.DEFAULT;
-    limits =
-        new ConnectionLimits(
-            spare.connections() + 2 * seats, spare.perAddress() + 2 * seats, spare.silence());
+    limits = ConnectionLimits.DEFAULT.withRoomFor(seats);
     SslContext tls = TlsContexts.enrolling(federation.serverCredentials());
     listener = Listener.evicting("sites", limits);
     server =

@@ -1,6 +1,6 @@
 package dev.garrison.sites.server;
 
-import com.google.common.util.concurrent.ThreadFactoryBuilder;
+import dev.garrison.core.process.Daemons;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -16,9 +16,7 @@ final class RegistryThread {
 
   private final ScheduledThreadPoolExecutor thread =
       new ScheduledThreadPoolExecutor(
-          1,
-          new ThreadFactoryBuilder().setNameFormat("sites-registry").setDaemon(true).build(),
-          new ThreadPoolExecutor.DiscardPolicy());
+          1, Daemons.named("sites-registry"), new ThreadPoolExecutor.DiscardPolicy());
 
   RegistryThread() {
     thread.setRemoveOnCancelPolicy(true);

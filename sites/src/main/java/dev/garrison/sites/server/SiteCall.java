@@ -28,7 +28,7 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
 
   private final ServerCall<Frame<ToServer>, Frame<ToNode>> call;
   private final SiteRegistry registry;
-  private final ModelSender sender = new ModelSender(new Outbox<>(new Line()));
+  private final ModelSender sender = new ModelSender(new Outbox<>(this, bytes -> {}));
   private final ScoreRequests scores = new ScoreRequests(sender, why -> cancel(why, null));
   private final CompletableFuture<String> receipt = new CompletableFuture<>();
   private final LongAdder moved = new LongAdder();
@@ -87,10 +87,7 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
   }
 
   private void receive(Frame<ToServer> frame) {
-    ToServer message =
-        frame instanceof Frame.Control<ToServer> control
-            ? control.message()
-            : ToServer.getDefaultInstance();
+    ToServer message = frame.messageOr(ToServer.getDefaultInstance());
     if ((message.hasEvaluated() && scores.answered(message.getEvaluated()))
         || (message.hasFinalModelReceived() && confirms(message.getFinalModelReceived()))) {
       request(1);
@@ -220,18 +217,6 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
       registry.traffic().sent().add(frame.size());
       moved.add(frame.size());
       call.sendMessage(frame);
-    }
-  }
-
-  private final class Line implements Outbox.Line<ToNode> {
-    @Override
-    public boolean isReady() {
-      return call.isReady();
-    }
-
-    @Override
-    public void send(Frame<ToNode> frame) {
-      sendMessage(frame);
     }
   }
 }

@@ -16,6 +16,7 @@ import dev.garrison.cluster.pools.RestoringPool;
 import dev.garrison.cluster.pools.RunUpdates;
 import dev.garrison.cluster.pools.SeatedPool;
 import dev.garrison.cluster.pools.TensorSites;
+import dev.garrison.cluster.remote.DataOffer;
 import dev.garrison.cluster.remote.RemotePool;
 import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.core.DataShape;
@@ -132,7 +133,9 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
             patience.longestWait(),
             patience.window(),
             oneDnn,
-            false);
+            false,
+            0,
+            DataOffer.none());
   }
 
   /**
@@ -141,7 +144,8 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
    * @param steps in all, also those made before a resume; empty if the run has no end
    */
   public void plan(OptionalLong steps, int localSteps) {
-    handshake.plan(steps, localSteps);
+    handshake.extend(task -> task.clearPlannedSteps().setLocalSteps(localSteps));
+    steps.ifPresent(all -> handshake.extend(task -> task.setPlannedSteps(all)));
   }
 
   /** Adds the operator's values for the sites' own code to the task, before {@link #listen}. */
@@ -417,10 +421,7 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
 
   @Override
   public TrafficCounts traffic() {
-    return pool.traffic()
-        .plus(
-            new TrafficCounts(
-                registry.traffic().sent().sum(), registry.traffic().received().sum(), 0));
+    return pool.traffic().plus(registry.traffic().counts());
   }
 
   @Override

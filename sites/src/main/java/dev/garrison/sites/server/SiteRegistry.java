@@ -1,5 +1,6 @@
 package dev.garrison.sites.server;
 
+import dev.garrison.cluster.TrafficMeter;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.UserException;
 import dev.garrison.sites.federation.Federation;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.logging.log4j.LogManager;
@@ -37,15 +37,12 @@ final class SiteRegistry {
       Status.UNAUTHENTICATED.withDescription(
           "the server does not know the key of this site, perhaps after a restore from a backup; ask for a new invitation");
 
-  /** Bytes of all sites' frames. */
-  record Traffic(LongAdder sent, LongAdder received) {}
-
   private final Federation federation;
   private final Seats seats;
   private final Handshake handshake;
   private final SiteLog log;
   private final RegistryThread thread = new RegistryThread();
-  private final Traffic traffic = new Traffic(new LongAdder(), new LongAdder());
+  private final TrafficMeter traffic = new TrafficMeter();
   private final Map<SiteCall, SiteSession> sessions = new LinkedHashMap<>();
   private List<Member> members;
   private volatile Object revision = "unread";
@@ -66,7 +63,8 @@ final class SiteRegistry {
     return thread;
   }
 
-  Traffic traffic() {
+  /** Counts the bytes of all sites' frames. */
+  TrafficMeter traffic() {
     return traffic;
   }
 

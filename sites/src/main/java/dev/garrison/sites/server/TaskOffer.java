@@ -86,7 +86,7 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
         .setGraphLength(graph.size())
         .setDisplayedImages(experiment.annotations().displayedImages())
         .putAllUnits(experiment.annotations().units());
-    if (task.build().getSerializedSize() > FrameMarshaller.LONGEST - RESERVE) {
+    if (!fits(task.build())) {
       LogManager.getLogger()
           .warn("the schema's units exceed the limit of 252 KiB, so sites cannot compare theirs");
       task.clearUnits();
@@ -104,7 +104,7 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
   /** The same task with the operator's settings. */
   TaskOffer with(Map<String, String> settings) {
     Task longer = task.toBuilder().putAllSettings(settings).build();
-    if (!settings.isEmpty() && longer.getSerializedSize() > FrameMarshaller.LONGEST - RESERVE) {
+    if (!settings.isEmpty() && !fits(longer)) {
       throw new UserException(
           "the settings and the tensors' names exceed the limit of 252 KiB; give fewer settings");
     }
@@ -125,14 +125,14 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
     model.state(shape).forEach(weight -> task.addTensors(tensor(weight).setState(true)));
     List<KeptTensor> kept = model instanceof Graphless tensors ? tensors.kept() : List.of();
     kept.forEach(tensor -> task.addHeldTensors(held(tensor)));
-    if (task.build().getSerializedSize() > FrameMarshaller.LONGEST - RESERVE) {
+    if (!fits(task.build())) {
       throw new UserException(
           "the tensors' names and shapes exceed the limit of 252 KiB; shorten the names");
     }
-    if (model instanceof Graphless tensors && task.getLabelsCount() == 0) {
-      addLabels(task, tensors);
-    }
     if (model instanceof Graphless tensors) {
+      if (task.getLabelsCount() == 0) {
+        addLabels(task, tensors);
+      }
       addOrder(task, tensors.order());
     }
     return new TaskOffer(
@@ -147,7 +147,7 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
     task.getTensorsList().forEach(tensor -> indices.put(tensor.getName(), indices.size()));
     task.getHeldTensorsList().forEach(tensor -> indices.put(tensor.getName(), indices.size()));
     order.stream().filter(indices::containsKey).map(indices::get).forEach(task::addOrder);
-    if (task.build().getSerializedSize() > FrameMarshaller.LONGEST - RESERVE) {
+    if (!fits(task.build())) {
       LogManager.getLogger()
           .warn("the tensors' names and order exceed the limit of 252 KiB, so sites get no order");
       task.clearOrder();
@@ -156,7 +156,7 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
 
   private static void addLabels(Task.Builder task, Graphless model) {
     task.addAllLabels(model.labels());
-    boolean fit = task.build().getSerializedSize() <= FrameMarshaller.LONGEST - RESERVE;
+    boolean fit = fits(task.build());
     String problem = "the names of the labels and tensors exceed the limit of 252 KiB";
     if (model.requiresLabels()) {
       if (!fit) {
@@ -167,6 +167,10 @@ record TaskOffer(Task task, ByteString files, ByteSource frozen) {
       LogManager.getLogger().warn("{}, so sites cannot compare their labels", problem);
       task.clearLabels();
     }
+  }
+
+  private static boolean fits(Task task) {
+    return task.getSerializedSize() <= FrameMarshaller.LONGEST - RESERVE;
   }
 
   private static HeldTensor.Builder held(KeptTensor tensor) {
