@@ -44,8 +44,6 @@ final class PluginFindings {
 
   volatile boolean changesStatics;
 
-  volatile boolean changesRows;
-
   /** Whether an attack has tried rows on an instance. */
   volatile boolean isTried;
 

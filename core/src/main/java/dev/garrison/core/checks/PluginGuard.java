@@ -192,8 +192,8 @@ public final class PluginGuard {
   private float[][] onCopies(PluginCall call, Object instance, float[][] out) {
     float[][] copies = RowArrays.copy(call.rows);
     float[][] result = call.invoke(instance, call.step, copies, out, true);
-    if (checks.isOn() && !findings.changesRows && !Arrays.deepEquals(copies, call.rows)) {
-      findings.changesRows = true;
+    // A run is right with copies, but a test also stands for callers that make none
+    if (checks.isTest() && !Arrays.deepEquals(copies, call.rows)) {
       warn(
           "changes the rows that it is given, so it gets copies; clone() a row before writing to it");
     }

@@ -68,9 +68,7 @@ class PluginSlipsTest {
         PEERS + "robust --nb-real-byz-workers 2 --attack flip,with:in-place"
       })
   void aPluginThatChangesItsRowsGetsTheResultOfOneThatCopiesThem(String options) {
-    Outcome outcome = run(options);
-    assertSays(0, "changes the rows that it is given", outcome);
-    assertEquals(silentLoss(options.replace("in-place", "copy")), outcome.result("loss"));
+    assertEquals(silentLoss(options.replace("in-place", "copy")), silentLoss(options));
   }
 
   @Test
