@@ -1,5 +1,7 @@
 package dev.garrison.core;
 
+import java.util.Map;
+
 /**
  * One argument of a plugin, as shown to people.
  *
@@ -11,8 +13,9 @@ package dev.garrison.core;
  */
 public record ArgDescription(
     String name, String type, String range, String defaultValue, String help) {
-  /** The same with another default. */
-  ArgDescription withDefault(String value) {
+  /** The same with another default, if the map has one under its name. */
+  ArgDescription withDefault(Map<String, String> defaults) {
+    String value = defaults.getOrDefault(name, defaultValue);
     return new ArgDescription(name, type, range, value, help);
   }
 

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
@@ -21,6 +22,11 @@ import java.util.stream.Collectors;
  * @param optional the {@code Optional…} class around it, or null
  */
 record ArgType(Class<?> value, Class<?> optional) {
+
+  private static final Set<Class<?>> NUMBERS =
+      Set.of(int.class, long.class, float.class, double.class);
+  private static final Set<Class<?>> OTHERS =
+      Set.of(boolean.class, String.class, Path.class, PluginSpec.class);
 
   static ArgType of(Type type, String where) {
     if (type == OptionalInt.class) {
@@ -36,26 +42,14 @@ record ArgType(Class<?> value, Class<?> optional) {
   }
 
   private static Class<?> supported(Type type, String where) {
-    if (type instanceof Class<?> c
-        && (c == int.class
-            || c == long.class
-            || c == float.class
-            || c == double.class
-            || c == boolean.class
-            || c == String.class
-            || c == Path.class
-            || c == PluginSpec.class
-            || c.isEnum())) {
+    if (type instanceof Class<?> c && (NUMBERS.contains(c) || OTHERS.contains(c) || c.isEnum())) {
       return c;
     }
     throw new UserException(where + ": unsupported argument type " + type.getTypeName());
   }
 
   boolean isNumber() {
-    return value == int.class
-        || value == long.class
-        || value == float.class
-        || value == double.class;
+    return NUMBERS.contains(value);
   }
 
   /** What a value looks like, for people. */

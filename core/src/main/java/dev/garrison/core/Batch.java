@@ -1,5 +1,7 @@
 package dev.garrison.core;
 
+import java.util.function.Supplier;
+
 /**
  * Examples on their way to a gradient, in arrays that are reused from step to step.
  *
@@ -23,18 +25,10 @@ public final class Batch {
     }
     this.shape = shape;
     this.size = size;
-    this.inputs =
-        new float
-            [ArrayLength.of(
-                () -> "a batch of %d examples is too large; take a smaller one".formatted(size),
-                size,
-                shape.features())];
-    this.targets =
-        new float
-            [ArrayLength.of(
-                () -> "a batch of %d examples is too large; take a smaller one".formatted(size),
-                size,
-                shape.targets())];
+    Supplier<String> tooLarge =
+        () -> "a batch of %d examples is too large; take a smaller one".formatted(size);
+    this.inputs = new float[ArrayLength.of(tooLarge, size, shape.features())];
+    this.targets = new float[ArrayLength.of(tooLarge, size, shape.targets())];
   }
 
   /** Shape of each example. */

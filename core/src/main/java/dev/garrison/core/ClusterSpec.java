@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
-import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.hash.Hashing;
 import com.google.common.net.HostAndPort;
 import com.google.gson.JsonArray;
@@ -65,13 +64,11 @@ public record ClusterSpec(
     }
     Optional<String> name = json.find(ID).filter(UserJson::isText).map(UserJson::text);
     ImmutableMap.Builder<String, ImmutableList<HostAndPort>> jobs = ImmutableMap.builder();
-    json.members()
-        .forEach(
-            (job, nodes) -> {
-              if (!job.equals(ID) || name.isEmpty()) {
-                jobs.put(job, addresses(nodes));
-              }
-            });
+    for (String job : json.members().keySet()) {
+      if (!job.equals(ID) || name.isEmpty()) {
+        jobs.put(job, addresses(json.get(job)));
+      }
+    }
     return new ClusterSpec(jobs.buildOrThrow(), name);
   }
 
@@ -84,10 +81,8 @@ public record ClusterSpec(
     ImmutableList<HostAndPort> nodes = jobs.get(name);
     if (nodes == null) {
       throw new UserException(
-          "cluster specification: no job \""
-              + name
-              + "\"; jobs: "
-              + String.join(", ", jobs.keySet()));
+          "cluster specification: no job \"%s\"; jobs: %s"
+              .formatted(name, String.join(", ", jobs.keySet())));
     }
     return nodes;
   }
@@ -122,13 +117,11 @@ public record ClusterSpec(
   public String canonical() {
     JsonObject object = new JsonObject();
     name.ifPresent(own -> object.addProperty(ID, own));
-    ImmutableSortedMap.copyOf(jobs)
-        .forEach(
-            (job, nodes) -> {
-              JsonArray array = new JsonArray();
-              nodes.forEach(node -> array.add(node.toString()));
-              object.add(job, array);
-            });
+    for (String job : ImmutableList.sortedCopyOf(jobs.keySet())) {
+      JsonArray array = new JsonArray();
+      jobs.get(job).forEach(node -> array.add(node.toString()));
+      object.add(job, array);
+    }
     return object.toString();
   }
 

@@ -1,7 +1,8 @@
 package dev.garrison.core;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -15,23 +16,19 @@ import java.util.regex.Pattern;
 final class NamePattern {
   private static final Pattern ARGUMENT = Pattern.compile("\\{([^}]+)}");
 
-  private final ImmutableList<String> arguments;
+  private final List<String> arguments = new ArrayList<>();
   private final Pattern names;
 
   /**
    * @param alias text in which {@code {argument}} stands for the value of an argument
    */
   NamePattern(String alias) {
-    arguments =
-        ARGUMENT
-            .matcher(alias)
-            .results()
-            .map(found -> found.group(1))
-            .collect(ImmutableList.toImmutableList());
+
     StringBuilder pattern = new StringBuilder();
     int from = 0;
     for (MatchResult found : ARGUMENT.matcher(alias).results().toList()) {
       pattern.append(Pattern.quote(alias.substring(from, found.start())));
+      arguments.add(found.group(1));
       from = found.end();
       boolean last = alias.indexOf('{', from) < 0;
       pattern.append(last ? "(\\p{Alnum}.*)" : "(\\p{Alnum}[^-]*)");

@@ -90,15 +90,11 @@ public final class NodeAddresses {
 
   private static String problem(String text) {
     int colon = text.lastIndexOf(':');
-    String hint =
-        colon > 0
-                && InetAddresses.isInetAddress(text.substring(0, colon))
-                && text.indexOf(':') < colon
-            ? "; an IPv6 address has brackets: ["
-                + text.substring(0, colon)
-                + "]"
-                + text.substring(colon)
-            : "";
-    return "expected \"host:port\", got \"" + text + "\"" + hint;
+    String problem = "expected \"host:port\", got \"" + text + "\"";
+    String host = text.substring(0, Math.max(0, colon));
+    if (host.contains(":") && InetAddresses.isInetAddress(host)) {
+      return problem + "; an IPv6 address has brackets: [" + host + "]" + text.substring(colon);
+    }
+    return problem;
   }
 }

@@ -1,10 +1,9 @@
 package dev.garrison.core;
 
-import static com.google.common.collect.ImmutableMap.toImmutableMap;
-
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Maps;
 import com.google.common.primitives.Ints;
 import com.google.common.primitives.Longs;
 import com.google.gson.JsonArray;
@@ -65,10 +64,7 @@ public class OptionValues {
 
   /** The same without some options. */
   public OptionValues without(Set<String> options) {
-    return new OptionValues(
-        values.entrySet().stream()
-            .filter(entry -> !options.contains(entry.getKey()))
-            .collect(toImmutableMap(Map.Entry::getKey, Map.Entry::getValue)));
+    return new OptionValues(Maps.filterKeys(values, option -> !options.contains(option)));
   }
 
   /** Full names of the options that were given. */
@@ -189,21 +185,15 @@ public class OptionValues {
   /** As {@link #parse}, once the text is read. */
   public static OptionValues of(JsonObject json) {
     Map<String, ImmutableList<String>> values = new LinkedHashMap<>();
-    json.entrySet()
-        .forEach(
-            entry -> {
-              JsonElement value = entry.getValue();
-              boolean flag = value.isJsonPrimitive() && value.getAsJsonPrimitive().isBoolean();
-              if (!flag) {
-                ImmutableList<String> texts = texts(entry.getKey(), value);
-                // An empty list would otherwise turn a switch on
-                if (!texts.isEmpty()) {
-                  values.put(entry.getKey(), texts);
-                }
-              } else if (value.getAsBoolean()) {
-                values.put(entry.getKey(), ImmutableList.of());
-              }
-            });
+    for (Map.Entry<String, JsonElement> entry : json.entrySet()) {
+      JsonElement value = entry.getValue();
+      boolean flag = value.isJsonPrimitive() && value.getAsJsonPrimitive().isBoolean();
+      ImmutableList<String> texts = flag ? ImmutableList.of() : texts(entry.getKey(), value);
+      // An empty list would otherwise turn a switch on
+      if (flag ? value.getAsBoolean() : !texts.isEmpty()) {
+        values.put(entry.getKey(), texts);
+      }
+    }
     return new OptionValues(values);
   }
 

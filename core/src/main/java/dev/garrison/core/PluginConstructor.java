@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
  * The one public constructor of a plugin (or argument group), read by reflection. Any {@link
  * Shorthand} beside it serves Java callers only.
  */
-final class PluginConstructor {
+record PluginConstructor(Class<?> type, Constructor<?> constructor) {
   /** Kept for each class, since a new {@link Constructor} parses all its annotations again. */
   private static final ClassValue<PluginConstructor> BY_TYPE =
       new ClassValue<>() {
@@ -24,14 +24,6 @@ final class PluginConstructor {
           return find(type);
         }
       };
-
-  private final Class<?> type;
-  private final Constructor<?> constructor;
-
-  private PluginConstructor(Class<?> type, Constructor<?> constructor) {
-    this.type = type;
-    this.constructor = constructor;
-  }
 
   /**
    * @throws UserException if the class cannot be a plugin
@@ -205,20 +197,17 @@ final class PluginConstructor {
     if (arg.auto() && parameter.getType() == double.class && text.equals("auto")) {
       return Double.NaN;
     }
-    Object parsed = parse(name, arg, argType, text);
+    Object parsed;
+    try {
+      parsed = argType.parse(text);
+    } catch (UserException e) {
+      throw new UserException(name + ": " + arg.name() + ": " + e.getMessage(), e);
+    }
     if (parsed == null || !inRange(argType, arg, text)) {
       throw new UserException(
           name + ": argument " + describe(parameter) + ": got \"" + text + "\"");
     }
     return parsed;
-  }
-
-  private static Object parse(String name, Arg arg, ArgType type, String text) {
-    try {
-      return type.parse(text);
-    } catch (UserException e) {
-      throw new UserException(name + ": " + arg.name() + ": " + e.getMessage(), e);
-    }
   }
 
   private static boolean inRange(ArgType argType, Arg arg, String text) {

@@ -1,6 +1,7 @@
 package dev.garrison.core;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Lists;
 import java.util.Map;
 
 /**
@@ -23,7 +24,8 @@ public record PluginDescription(
     ImmutableList<ArgDescription> arguments,
     ImmutableList<Class<?>> provided) {
 
-  static PluginDescription of(Class<?> type) {
+  /** Describes a class, with the defaults that an alias gives to some arguments. */
+  static PluginDescription of(Class<?> type, Map<String, String> defaults) {
     Plugin plugin = type.getAnnotation(Plugin.class);
     PluginConstructor constructor = PluginConstructor.of(type);
     return new PluginDescription(
@@ -32,24 +34,8 @@ public record PluginDescription(
         plugin.summary(),
         plugin.paper(),
         type,
-        constructor.arguments(),
+        ImmutableList.copyOf(
+            Lists.transform(constructor.arguments(), one -> one.withDefault(defaults))),
         constructor.provided());
-  }
-
-  /** The same with other defaults, by argument. */
-  PluginDescription withDefaults(Map<String, String> defaults) {
-    return new PluginDescription(
-        name,
-        aliases,
-        summary,
-        paper,
-        type,
-        arguments.stream()
-            .map(
-                argument ->
-                    argument.withDefault(
-                        defaults.getOrDefault(argument.name(), argument.defaultValue())))
-            .collect(ImmutableList.toImmutableList()),
-        provided);
   }
 }

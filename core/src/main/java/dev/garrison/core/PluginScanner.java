@@ -3,6 +3,7 @@ package dev.garrison.core;
 import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.reflect.ClassPath;
+import dev.garrison.core.files.UncheckedIo;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,9 +16,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -44,34 +46,16 @@ final class PluginScanner {
    */
   static ImmutableList<Class<?>> scan(
       List<URL> places, ClassLoader loader, Consumer<UnlinkedPlugin> unlinked) throws IOException {
-    return places.isEmpty() ? ImmutableList.of() : read(places, loader, unlinked);
-  }
-
-  /**
-   * One scan at a time: the JDK shares an open jar among all who read from it, and the first that
-   * is done closes it.
-   */
-  private static synchronized ImmutableList<Class<?>> read(
-      List<URL> places, ClassLoader loader, Consumer<UnlinkedPlugin> unlinked) throws IOException {
     ImmutableList.Builder<Class<?>> found = ImmutableList.builder();
-    // A loader of the places alone: scanning the whole class path would open every jar on it.
-    try (URLClassLoader only = new URLClassLoader(places.toArray(URL[]::new), null)) {
-      for (ClassPath.ClassInfo info : classes(only)) {
-        byte[] classFile = bytes(info, only);
-        if (!mentionsPlugin(classFile)) {
-          continue;
+    for (Map.Entry<String, String> file : classFiles(places, ANNOTATION).entrySet()) {
+      try {
+        Class<?> type = Class.forName(file.getKey(), false, loader);
+        if (type.isAnnotationPresent(Plugin.class)) {
+          check(type);
+          found.add(type);
         }
-        try {
-          Class<?> type = Class.forName(info.getName(), false, loader);
-          if (type.isAnnotationPresent(Plugin.class)) {
-            check(type);
-            found.add(type);
-          }
-        } catch (ClassNotFoundException | LinkageError | TypeNotPresentException e) {
-          unlinked.accept(
-              new UnlinkedPlugin(
-                  info.getName(), new String(classFile, StandardCharsets.ISO_8859_1), e));
-        }
+      } catch (ClassNotFoundException | LinkageError | TypeNotPresentException e) {
+        unlinked.accept(new UnlinkedPlugin(file.getKey(), file.getValue(), e));
       }
     }
     return found.build();
@@ -89,41 +73,64 @@ final class PluginScanner {
         folders.add(Path.of(place).toUri().toURL());
       }
     }
-    try (URLClassLoader only = new URLClassLoader(folders.toArray(URL[]::new), null)) {
-      for (ClassPath.ClassInfo info : classes(only)) {
-        String text = new String(bytes(info, only), StandardCharsets.ISO_8859_1);
-        if (!text.contains(ANNOTATION) || !text.contains(name)) {
-          continue;
-        }
-        Class<?> type = load(info.getName(), loader);
-        Plugin plugin = type.getAnnotation(Plugin.class);
-        if (plugin != null
-            && kind.type().isAssignableFrom(type)
-            && (plugin.name().equals(name) || List.of(plugin.aliases()).contains(name))) {
-          return Optional.of(type);
-        }
+    for (String className : classFiles(folders, ANNOTATION, name).keySet()) {
+      Class<?> type = load(className, loader);
+      Plugin plugin = type.getAnnotation(Plugin.class);
+      if (plugin != null
+          && kind.type().isAssignableFrom(type)
+          && (plugin.name().equals(name) || List.of(plugin.aliases()).contains(name))) {
+        return Optional.of(type);
       }
     }
     return Optional.empty();
   }
 
-  /** The names of the classes in a loader's own places that mention a type of Garrison's. */
-  static synchronized List<String> usersOfGarrison(URLClassLoader loader) throws IOException {
-    ImmutableList.Builder<String> names = ImmutableList.builder();
-    try (URLClassLoader only = new URLClassLoader(loader.getURLs(), null)) {
-      for (ClassPath.ClassInfo info : classes(only)) {
-        if (new String(bytes(info, only), StandardCharsets.ISO_8859_1).contains("dev/garrison/")) {
-          names.add(info.getName());
+  /**
+   * Returns the cause and the remedy if a loader's own places have a class that would be a plugin
+   * of this kind if it had the annotation. Initializes no class.
+   */
+  static Optional<String> missingAnnotation(PluginKind<?> kind, URLClassLoader loader) {
+    List<URL> places = List.of(loader.getURLs());
+    return UncheckedIo.get(() -> classFiles(places, "dev/garrison/")).keySet().stream()
+        .filter(name -> lacksAnnotation(name, kind, loader))
+        .findFirst()
+        .map(name -> "the class " + name + " needs the annotation @Plugin to be found");
+  }
+
+  private static boolean lacksAnnotation(String name, PluginKind<?> kind, ClassLoader loader) {
+    try {
+      Class<?> type = Class.forName(name, false, loader);
+      return kind.type().isAssignableFrom(type)
+          && Modifier.isPublic(type.getModifiers())
+          && !Modifier.isAbstract(type.getModifiers())
+          && !type.isAnnotationPresent(Plugin.class);
+    } catch (ClassNotFoundException | LinkageError e) {
+      // The annotation would not make this one a plugin
+      return false;
+    }
+  }
+
+  /**
+   * Returns the class files in some places that contain all these texts, by their classes' names
+   * and with a character for each byte. One scan at a time: the JDK shares an open jar among all
+   * who read from it, and the first that is done closes it.
+   */
+  private static synchronized Map<String, String> classFiles(List<URL> places, String... texts)
+      throws IOException {
+    Map<String, String> found = new TreeMap<>();
+    if (places.isEmpty()) {
+      return found;
+    }
+    // A loader of the places alone: scanning the whole class path would open every jar on it.
+    try (URLClassLoader only = new URLClassLoader(places.toArray(URL[]::new), null)) {
+      for (ClassPath.ClassInfo info : ClassPath.from(only).getTopLevelClasses()) {
+        String file = new String(bytes(info, only), StandardCharsets.ISO_8859_1);
+        if (Stream.of(texts).allMatch(file::contains)) {
+          found.put(info.getName(), file);
         }
       }
     }
-    return names.build();
-  }
-
-  private static List<ClassPath.ClassInfo> classes(ClassLoader places) throws IOException {
-    return ClassPath.from(places).getTopLevelClasses().stream()
-        .sorted(Comparator.comparing(ClassPath.ClassInfo::getName))
-        .toList();
+    return found;
   }
 
   /**

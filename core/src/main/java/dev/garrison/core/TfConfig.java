@@ -42,28 +42,26 @@ public record TfConfig(ClusterSpec cluster, String job, int index) {
         ImmutableMap.of(
             "ps", "ps", "worker", "workers", "chief", chief, "master", chief, "evaluator", "eval");
     UserJson own = json.get("task");
-    Task task =
-        new Task(own.get("type").text(), own.find("index").map(UserJson::integer).orElse(0));
+    String ownType = own.get("type").text();
+    int index = own.find("index").map(UserJson::integer).orElse(0);
     if (!names.keySet().containsAll(given.keySet())
-        || !given.containsKey(task.type())
-        || task.index() < 0
-        || task.index() >= given.get(task.type()).size()) {
+        || !given.containsKey(ownType)
+        || index < 0
+        || index >= given.get(ownType).size()) {
       throw unreadable(text);
     }
     Map<String, List<HostAndPort>> jobs = new LinkedHashMap<>();
-    int index = task.index();
+
     for (String type : Sets.intersection(names.keySet(), given.keySet())) {
       List<HostAndPort> nodes = jobs.computeIfAbsent(names.get(type), name -> new ArrayList<>());
-      index += type.equals(task.type()) ? nodes.size() : 0;
+      index += type.equals(ownType) ? nodes.size() : 0;
       nodes.addAll(given.get(type));
     }
     return new TfConfig(
         new ClusterSpec(ImmutableMap.copyOf(Maps.transformValues(jobs, ImmutableList::copyOf))),
-        names.get(task.type()),
+        names.get(ownType),
         index);
   }
-
-  private record Task(String type, int index) {}
 
   private static UserException unreadable(String text) {
     return new UserException(

@@ -1,13 +1,14 @@
 package dev.garrison.experiments;
 
+import com.google.common.base.Preconditions;
 import com.google.common.hash.HashCode;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import dev.garrison.core.Batch;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * What tells one dataset from another: equal for the same examples in the same order, wherever they
@@ -40,9 +41,8 @@ public record DatasetFingerprint(
     input = List.copyOf(input);
     classNames = List.copyOf(classNames.subList(0, kept(classNames)));
     classSizes = List.copyOf(classSizes);
-    if (targets == null || contents == null) {
-      throw new IllegalArgumentException("targets, contents: expected two hashes, got none");
-    }
+    Preconditions.checkArgument(
+        targets != null && contents != null, "targets, contents: expected two hashes, got none");
   }
 
   private static int kept(List<String> names) {
@@ -114,14 +114,22 @@ public record DatasetFingerprint(
    * @param kind of examples, "training" or "test"
    */
   List<String> differences(DatasetFingerprint other, String kind, String here, String there) {
-    List<String> found =
-        Stream.of(
-                className(other, here, there),
-                shape(other, here, there),
-                number(other, kind, here, there),
-                classSize(other, kind, here, there))
-            .flatMap(Optional::stream)
-            .toList();
+    List<String> found = new ArrayList<>();
+    className(other, here, there).ifPresent(found::add);
+    if (!shape().equals(other.shape())) {
+      found.add("examples are %s %s, %s %s".formatted(shape(), here, other.shape(), there));
+    }
+    if (examples != other.examples) {
+      found.add("%s %s examples %s, %s %s".formatted(examples, kind, here, other.examples, there));
+    }
+    for (int k = 0; k < Math.min(classSizes.size(), other.classSizes.size()); k++) {
+      if (!classSizes.get(k).equals(other.classSizes.get(k))) {
+        found.add(
+            "class %s has %s %s examples %s, %s %s"
+                .formatted(k, classSizes.get(k), kind, here, other.classSizes.get(k), there));
+        break;
+      }
+    }
     return found.isEmpty() && !equals(other) ? List.of(rest(other, kind)) : found;
   }
 
@@ -147,45 +155,9 @@ public record DatasetFingerprint(
                 more ? there : here));
   }
 
-  private Optional<String> shape(DatasetFingerprint other, String here, String there) {
-    String own = shape();
-    return own.equals(other.shape())
-        ? Optional.empty()
-        : Optional.of("examples are " + own + " " + here + ", " + other.shape() + " " + there);
-  }
-
   private String shape() {
     String sizes = String.join("x", input.stream().map(String::valueOf).toList());
     return sizes + (classes == 0 ? " with a real target" : " of " + classes + " classes");
-  }
-
-  private Optional<String> number(
-      DatasetFingerprint other, String kind, String here, String there) {
-    return examples == other.examples
-        ? Optional.empty()
-        : Optional.of(
-            examples + " " + kind + " examples " + here + ", " + other.examples + " " + there);
-  }
-
-  private Optional<String> classSize(
-      DatasetFingerprint other, String kind, String here, String there) {
-    return IntStream.range(0, Math.min(classSizes.size(), other.classSizes.size()))
-        .filter(k -> !classSizes.get(k).equals(other.classSizes.get(k)))
-        .mapToObj(
-            k ->
-                "class "
-                    + k
-                    + " has "
-                    + classSizes.get(k)
-                    + " "
-                    + kind
-                    + " examples "
-                    + here
-                    + ", "
-                    + other.classSizes.get(k)
-                    + " "
-                    + there)
-        .findFirst();
   }
 
   private String rest(DatasetFingerprint other, String kind) {

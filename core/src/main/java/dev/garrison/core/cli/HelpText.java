@@ -29,13 +29,11 @@ public final class HelpText {
     formatter.printUsage(out, width, usage);
     formatter.printWrapped(out, width, header);
     Map<String, Options> groups = new LinkedHashMap<>();
-    options
-        .getOptions()
-        .forEach(
-            option ->
-                groups
-                    .computeIfAbsent(PlacedOption.group(option), heading -> new Options())
-                    .addOption(option));
+    for (org.apache.commons.cli.Option option : options.getOptions()) {
+      groups
+          .computeIfAbsent(PlacedOption.group(option), heading -> new Options())
+          .addOption(option);
+    }
     groups.remove(PlacedOption.UNLISTED);
     groups.forEach(
         (heading, some) -> {

@@ -17,30 +17,15 @@ import java.util.Optional;
  * version of its format. A file that is unreadable, damaged or of a later format is refused with a
  * {@link UserException} that names it. Immutable.
  *
+ * @param type may have a component {@code format}, which then is the version that is written
+ * @param format null if another file of the folder has the version
+ * @param remedy tells the owner of a damaged file what to do
  * @param <T> the record
  */
-public final class StoredJson<T extends Record> {
+public record StoredJson<T extends Record>(
+    Class<T> type, StoredFormat format, Json layout, String remedy) {
   /** The version alone, which is checked first, since a later format may have other keys. */
   private record Mark(Optional<JsonElement> format) {}
-
-  private final Class<T> type;
-  private final StoredFormat format;
-  private final Json layout;
-  private final String remedy;
-
-  /**
-   * Describes a kind of file.
-   *
-   * @param type may have a component {@code format}, which then is the version that is written
-   * @param format null if another file of the folder has the version
-   * @param remedy tells the owner of a damaged file what to do
-   */
-  public StoredJson(Class<T> type, StoredFormat format, Json layout, String remedy) {
-    this.type = type;
-    this.format = format;
-    this.layout = layout;
-    this.remedy = remedy;
-  }
 
   /** Reads a file that must exist. */
   public T read(Path file) {

@@ -70,6 +70,11 @@ public final class Escape {
     return CONTROL.matcher(text).replaceAll(" ");
   }
 
+  /** An {@link #excerpt} in quotation marks. */
+  public static String quoted(String text) {
+    return '"' + excerpt(text) + '"';
+  }
+
   /** The beginning of a text on one line, for a message. */
   public static String excerpt(String text) {
     return oneLine(Ascii.truncate(text, EXCERPT, "..."));

@@ -117,18 +117,15 @@ public final class UserJson {
   /** Refuses an object with any other key. */
   public void allowOnly(String... keys) {
     List<String> known = List.of(keys);
-    members()
-        .forEach(
-            (key, member) -> {
-              if (!known.contains(key)) {
-                throw member
-                    .error("unknown key")
-                    .withRemedy(
-                        NearestName.of(key, known)
-                            .map(name -> "did you mean \"" + name + "\"?")
-                            .orElse("known: " + String.join(", ", known)));
-              }
-            });
+    for (String key : members().keySet()) {
+      if (!known.contains(key)) {
+        Optional<String> nearest =
+            NearestName.of(key, known).map(name -> "did you mean \"" + name + "\"?");
+        throw get(key)
+            .error("unknown key")
+            .withRemedy(nearest.orElse("known: " + String.join(", ", known)));
+      }
+    }
   }
 
   /** A string. */

@@ -45,17 +45,7 @@ public record DurationCell(Number amount, DurationUnit unit, Source source) {
     } else if (!cell.isEmpty() && parts.matches()) {
       length = Duration.ofDays(parts.group(1) == null ? 0 : Long.parseLong(parts.group(1)));
       if (parts.group(3) != null) {
-        length =
-            length.plus(
-                Duration.parse(
-                    parts.group(2)
-                        + "PT"
-                        + parts.group(3)
-                        + "H"
-                        + parts.group(4)
-                        + "M"
-                        + parts.group(5)
-                        + "S"));
+        length = length.plus(Duration.parse(parts.replaceFirst("$2PT$3H$4M$5S")));
       }
     } else {
       return Optional.empty();

@@ -37,15 +37,11 @@ public final class RowNames {
 
   /** Whole parts that count the rows are no measurement, so the first cell is then exempt. */
   private static boolean mayHaveDecimalComma(List<List<String>> rows) {
+    int first = rows.get(0).get(0).equals("0") ? 0 : 1;
     boolean counts =
         rows.size() > 2
             && IntStream.range(0, rows.size())
-                .allMatch(
-                    k ->
-                        rows.get(k)
-                            .get(0)
-                            .equals(
-                                Integer.toString(k + (rows.get(0).get(0).equals("0") ? 0 : 1))));
+                .allMatch(k -> rows.get(k).get(0).equals(Integer.toString(k + first)));
     return rows.stream().flatMap(List::stream).noneMatch(FRACTION.asMatchPredicate())
         && IntStream.range(counts ? 1 : 0, rows.get(0).size() - 1)
             .anyMatch(k -> all(rows, k, WHOLE) && all(rows, k + 1, DIGITS));

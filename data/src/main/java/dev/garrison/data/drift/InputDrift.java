@@ -79,25 +79,23 @@ public final class InputDrift {
   /** A phrase for each column that is far off the schema's scale, by its name. */
   public Map<String, String> farOff() {
     Map<String, String> found = new LinkedHashMap<>();
-    numbers.forEach(
-        (k, column) ->
-            column
-                .farOff()
-                .filter(how -> isUnlikeAllRows(k))
-                .ifPresent(how -> found.put(name(k), how)));
+    for (int k : numbers.keySet()) {
+      if (isUnlikeAllRows(k)) {
+        numbers.get(k).farOff().ifPresent(how -> found.put(name(k), how));
+      }
+    }
     return found;
   }
 
   /** The same for the other columns that have shifted, shrunk, spread or become constant. */
   public Map<String, String> changed() {
     Map<String, String> found = new LinkedHashMap<>();
-    numbers.forEach(
-        (k, column) ->
-            column
-                .change()
-                .filter(how -> column.farOff().isEmpty())
-                .flatMap(how -> unvoted.getOrDefault(k, column).change())
-                .ifPresent(how -> found.put(name(k), how)));
+    for (int k : numbers.keySet()) {
+      NumberDrift column = numbers.get(k);
+      if (column.change().isPresent() && column.farOff().isEmpty()) {
+        unvoted.getOrDefault(k, column).change().ifPresent(how -> found.put(name(k), how));
+      }
+    }
     only.forEach(
         (k, category) -> {
           List<String> all = ((Column.Categorical) columns.get(k)).categories();

@@ -1,10 +1,9 @@
 package dev.garrison.data.drift;
 
 import com.google.common.math.StatsAccumulator;
+import dev.garrison.core.text.Phrases;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
-import java.math.BigDecimal;
-import java.math.MathContext;
 import java.util.Optional;
 
 /**
@@ -180,12 +179,7 @@ public final class NumberDrift {
   /** Like {@code 45 ± 16}, with six significant digits. */
   public static String moments(double mean, double deviation) {
     return Double.isFinite(mean) && Double.isFinite(deviation)
-        ? rounded(mean) + " ± " + rounded(deviation)
+        ? Phrases.rounded(mean, 6) + " ± " + Phrases.rounded(deviation, 6)
         : "numbers too large to compute with";
-  }
-
-  private static String rounded(double value) {
-    BigDecimal digits = new BigDecimal(value, new MathContext(6)).stripTrailingZeros();
-    return Math.abs(digits.scale()) < 20 ? digits.toPlainString() : digits.toString();
   }
 }

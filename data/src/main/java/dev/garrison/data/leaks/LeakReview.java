@@ -50,7 +50,7 @@ public final class LeakReview {
    * @param hasKey whether the reader has warned of a person's key, which explains similar rows
    */
   public void checkSplit(RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey) {
-    replacedByGroups = split.inPlaceOfGroups();
+    replacedByGroups = TestSplit.inPlaceOfGroups(split.method(), split.column());
     int[] train = split.division().kept();
     int[] test = split.division().held();
     RepeatedRows.in(table).ifPresent(repeats -> checkCopies(table, split, repeats));
@@ -82,7 +82,8 @@ public final class LeakReview {
                   test.length,
                   split.isLatest()
                       ? "delete the copies"
-                      : "keep copies together with split:inputs" + split.inPlaceOf(false)));
+                      : "keep copies together with split:inputs"
+                          + TestSplit.inPlaceOf(split.method(), Optional.empty())));
     }
   }
 
@@ -126,7 +127,7 @@ public final class LeakReview {
                     finding,
                     condition,
                     column.map(name -> " and " + ReaderArgument.of("split-by", name)).orElse(""),
-                    split.inPlaceOf(true)));
+                    TestSplit.inPlaceOf(split.method(), split.column())));
     doubts.add(doubt);
     timeOrder = Optional.of(new TimeOrder(column, finding));
   }
@@ -144,18 +145,14 @@ public final class LeakReview {
             train.lines(),
             train.inputs(),
             train.label());
-    RepeatedRows.in(both)
-        .map(
-            repeats ->
-                repeats.leaked(
-                    IntStream.range(0, train.size()).toArray(),
-                    IntStream.range(train.size(), both.size()).toArray()))
-        .filter(leaked -> leaked > 0)
-        .ifPresent(
-            leaked ->
-                doubts.add(
-                    "%d of the test file's %d rows repeat a training row's inputs and label, so the scores are too good; delete them from one of the files"
-                        .formatted(leaked, test.size())));
+    int[] trained = IntStream.range(0, train.size()).toArray();
+    int[] tested = IntStream.range(train.size(), both.size()).toArray();
+    int leaked = RepeatedRows.in(both).map(repeats -> repeats.leaked(trained, tested)).orElse(0);
+    if (leaked > 0) {
+      doubts.add(
+          "%d of the test file's %d rows repeat a training row's inputs and label, so the scores are too good; delete them from one of the files"
+              .formatted(leaked, test.size()));
+    }
   }
 
   /**

@@ -13,8 +13,11 @@ import java.util.stream.LongStream;
  *
  * <p>Rows of a few categories repeat by chance, and so will new ones. Such rows have common values,
  * or many neighbours that differ from them in one column, and a copied row has neither. Immutable.
+ *
+ * @param count the rows that repeat an earlier one
  */
-final class RepeatedRows {
+@SuppressWarnings("ArrayRecordComponent")
+record RepeatedRows(long[] hashes, int count) {
   private static final int LEAST_REPEATS = 5;
   private static final double LEAST_SHARE = 0.02;
 
@@ -25,14 +28,6 @@ final class RepeatedRows {
 
   /** The estimate of chance is rough, since columns depend on each other. */
   private static final double MARGIN = 2;
-
-  private final long[] hashes;
-  private final int count;
-
-  private RepeatedRows(long[] hashes, int count) {
-    this.hashes = hashes;
-    this.count = count;
-  }
 
   static Optional<RepeatedRows> in(RawTable table) {
     return in(table, table.columns());
@@ -63,9 +58,9 @@ final class RepeatedRows {
     return hashes;
   }
 
-  /** SplitMix64's finalizer. Adding zero makes −0.0 equal to 0.0. */
+  /** SplitMix64's finalizer. */
   private static long hash(RawTable table, int row, RawColumn column) {
-    long bits = Double.doubleToLongBits(table.value(row, column) + 0.0);
+    long bits = RepeatedItems.bits(table, row, column);
     bits += 0x9e3779b97f4a7c15L * (column.index() + 1);
     bits = (bits ^ (bits >>> 30)) * 0xbf58476d1ce4e5b9L;
     bits = (bits ^ (bits >>> 27)) * 0x94d049bb133111ebL;
@@ -121,11 +116,6 @@ final class RepeatedRows {
     return IntStream.of(probes)
         .map(row -> counts[Arrays.binarySearch(wanted, key.applyAsLong(row))] - 1)
         .toArray();
-  }
-
-  /** The rows that repeat an earlier one. */
-  int count() {
-    return count;
   }
 
   /** How many of the test rows have a copy among the training rows; 0 if too few to matter. */

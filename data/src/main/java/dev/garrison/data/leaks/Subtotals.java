@@ -1,13 +1,13 @@
 package dev.garrison.data.leaks;
 
 import com.google.common.primitives.Ints;
+import dev.garrison.core.text.Phrases;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -88,17 +88,11 @@ public final class Subtotals {
   }
 
   private String describe(RawColumn column, BitSet rows) {
-    int count = rows.cardinality();
-    return "%s %s%s %s the sums of other rows, as in %s"
-        .formatted(
-            count == 1 ? "line" : "lines",
-            rows.stream()
-                .limit(LISTED)
-                .mapToObj(row -> Long.toString(table.lines().get(row)))
-                .collect(Collectors.joining(", ")),
-            count > LISTED ? " and " + (count - LISTED) + " more" : "",
-            count == 1 ? "holds" : "hold",
-            column);
+    List<Long> lines = rows.stream().mapToObj(table.lines()::get).toList();
+    String subject = lines.size() == 1 ? "line %s holds" : "lines %s hold";
+    return subject.formatted(Phrases.firstFew(lines, LISTED, String::valueOf))
+        + " the sums of other rows, as in "
+        + column;
   }
 
   /** The rows that have a word for a total. */

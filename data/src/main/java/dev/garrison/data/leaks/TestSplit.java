@@ -22,19 +22,16 @@ public record TestSplit(
   }
 
   /** Ends a remedy that gives {@code split-by} a column of groups. */
-  String inPlaceOfGroups() {
-    return isLatest() || method.equals(Optional.of("random")) ? inPlaceOf(true) : "";
+  public static String inPlaceOfGroups(Optional<String> method, Optional<String> column) {
+    return method.orElse("").matches("latest|random") ? inPlaceOf(method, column) : "";
   }
 
   /** Ends a remedy that replaces the method, and perhaps the column. */
-  String inPlaceOf(boolean ofColumn) {
+  static String inPlaceOf(Optional<String> method, Optional<String> column) {
     String given =
         Stream.concat(
                 method.map(name -> "split:" + name).stream(),
-                column
-                    .filter(name -> ofColumn)
-                    .map(name -> ReaderArgument.of("split-by", name))
-                    .stream())
+                column.map(name -> ReaderArgument.of("split-by", name)).stream())
             .collect(Collectors.joining(" and "));
     return given.isEmpty() ? "" : ", in place of " + given;
   }

@@ -1,6 +1,7 @@
 package dev.garrison.data.notes;
 
 import dev.garrison.core.text.Escape;
+import dev.garrison.core.text.Phrases;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -75,14 +76,9 @@ public record NoteGroup(List<TableNote> notes) {
     if (others.isEmpty()) {
       return "";
     }
-    int unlisted = others.size() - MAX_LISTED_COLUMNS;
-    return " (likewise %s %s%s)"
+    return " (likewise %s %s)"
         .formatted(
             others.size() == 1 ? "column" : "columns",
-            others.stream()
-                .limit(MAX_LISTED_COLUMNS)
-                .map(Escape::excerpt)
-                .collect(Collectors.joining(", ")),
-            unlisted > 0 ? " and " + unlisted + " more" : "");
+            Phrases.firstFew(others, MAX_LISTED_COLUMNS, Escape::excerpt));
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.data.parquet;
 import com.google.common.io.ByteStreams;
 import com.google.common.io.CountingInputStream;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.core.text.Escape;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -72,12 +73,9 @@ final class Pages implements PageReader {
 
   @Override
   public DataPage readPage() {
-    try {
-      byte[] packed = next();
-      return header.isSetData_page_header_v2() ? secondVersion(packed) : firstVersion(packed);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    byte[] packed = UncheckedIo.get(this::next);
+    return UncheckedIo.get(
+        () -> header.isSetData_page_header_v2() ? secondVersion(packed) : firstVersion(packed));
   }
 
   private DataPage firstVersion(byte[] packed) throws IOException {

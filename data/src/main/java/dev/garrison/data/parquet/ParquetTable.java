@@ -6,9 +6,9 @@ import com.google.common.collect.SetMultimap;
 import com.google.common.collect.Sets;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.core.text.Escape;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -217,12 +217,8 @@ public final class ParquetTable implements AutoCloseable {
   @Override
   public void close() {
     if (file != null) {
-      try {
-        file.close();
-        file = null;
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
+      UncheckedIo.run(file::close);
+      file = null;
     }
   }
 }

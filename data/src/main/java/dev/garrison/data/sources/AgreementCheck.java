@@ -1,6 +1,7 @@
 package dev.garrison.data.sources;
 
 import com.google.common.primitives.Doubles;
+import dev.garrison.data.statistics.Medians;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Predicate;
@@ -42,12 +43,10 @@ final class AgreementCheck {
     labelVariance = median(voters, LabelStatistics::labelVariance);
     between =
         Spread.of(
-                voters.stream()
-                    .map(
-                        own ->
-                            new Spread.Estimate(
-                                fisher(own.agreement()) - fisher(expected(own)), error(own)))
-                    .toList())
+                voters,
+                own ->
+                    new Spread.Estimate(
+                        fisher(own.agreement()) - fisher(expected(own)), error(own)))
             .deviation();
     threshold = Spread.threshold(tests);
   }
@@ -67,7 +66,7 @@ final class AgreementCheck {
 
   private static double median(
       List<LabelStatistics> voters, ToDoubleFunction<LabelStatistics> value) {
-    return Spread.median(
+    return Medians.of(
         voters.stream()
             .flatMapToDouble(
                 own ->

@@ -3,6 +3,7 @@ package dev.garrison.data.sources;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
+import dev.garrison.core.text.Escape;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +50,7 @@ final class ClassCheck {
             recoded ? Math.sqrt(alone.size()) : 0,
             "%d of its rows have classes that no other source has, like %s; compare the spelling",
             alone.size(),
-            Evidence.quoted(classes.get(alone.iterator().next()))));
+            Escape.quoted(classes.get(alone.iterator().next()))));
   }
 
   /**
@@ -115,8 +116,8 @@ final class ClassCheck {
                 clear ? Diagnosis.SWAPPED_LABELS : Diagnosis.DIFFERS,
                 strength,
                 "its labels %s and %s look swapped: %.0f of %.0f such rows contradict the other sources, where %.0f%% are usual",
-                Evidence.quoted(classes.get(a)),
-                Evidence.quoted(classes.get(b)),
+                Escape.quoted(classes.get(a)),
+                Escape.quoted(classes.get(b)),
                 crossed(own, a, b),
                 rows,
                 100 * confused))

@@ -4,6 +4,8 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Multisets;
 import com.google.common.primitives.Ints;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.statistics.Medians;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.MissingMarks;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoublePredicate;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
@@ -65,7 +68,7 @@ final class ColumnFacts {
     compare(name, "is empty", values, counting(Double::isNaN));
     // A column that is constant within most sources describes them, as a school's sector does
     boolean varies =
-        Spread.median(values.stream().mapToDouble(own -> present(own).elementSet().size())) > 1;
+        Medians.of(values.stream().mapToDouble(own -> present(own).elementSet().size())) > 1;
     if (varies && column instanceof Column.Categorical) {
       Multiset<Double> users = HashMultiset.create();
       values.forEach(own -> users.addAll(present(own).elementSet()));
@@ -76,7 +79,7 @@ final class ColumnFacts {
       compare(name, "has one value", values, ColumnFacts::modeCount);
     }
     if (column instanceof Column.Numeric) {
-      double usual = Spread.median(values.stream().mapToDouble(own -> Spread.median(finite(own))));
+      double usual = Medians.of(values.stream().mapToDouble(own -> Medians.of(finite(own))));
       compare(name, "is negative", values, counting(value -> varies && usual >= 0 && value < 0));
       compare(name, "is positive", values, counting(value -> varies && usual <= 0 && value > 0));
       List<double[]> known =
@@ -131,30 +134,27 @@ final class ColumnFacts {
             new Spread.Estimate(StrictMath.asin(Math.sqrt(share)), 0.5 / Math.sqrt(own.length)));
       }
     }
-    Spread spread = Spread.of(List.copyOf(angles.values()));
+    Spread spread = Spread.of(angles.values(), angle -> angle);
     double usual = Spread.square(StrictMath.sin(spread.centre()));
-    angles.forEach(
-        (source, angle) -> {
-          double share = Spread.square(StrictMath.sin(angle.value()));
-          double strength =
-              (angle.value() - spread.centre())
-                  / StrictMath.hypot(
-                      angle.error(), Math.max(ClassCheck.MIN_ANGLE_DEVIATION, spread.deviation()));
-          if (share > (1 + usual) / 2 && strength > Spread.threshold(angles.size())) {
-            facts
-                .get(source)
-                .putIfAbsent(
-                    column,
-                    Evidence.of(
-                        Diagnosis.DIFFERS,
-                        strength,
-                        "its column %s %s in %.0f%% of its rows, against %.0f%% at the median source",
-                        Evidence.quoted(column),
-                        fact,
-                        100 * share,
-                        100 * usual));
-          }
-        });
+    double between = Math.max(ClassCheck.MIN_ANGLE_DEVIATION, spread.deviation());
+    for (int source : angles.keySet()) {
+      Spread.Estimate angle = angles.get(source);
+      double share = Spread.square(StrictMath.sin(angle.value()));
+      double strength =
+          (angle.value() - spread.centre()) / StrictMath.hypot(angle.error(), between);
+      if (share > (1 + usual) / 2 && strength > Spread.threshold(angles.size())) {
+        Evidence found =
+            Evidence.of(
+                Diagnosis.DIFFERS,
+                strength,
+                "its column %s %s in %.0f%% of its rows, against %.0f%% at the median source",
+                Escape.quoted(column),
+                fact,
+                100 * share,
+                100 * usual);
+        facts.get(source).putIfAbsent(column, found);
+      }
+    }
   }
 
   /** Returns the facts about a source, by their columns. */
@@ -167,16 +167,10 @@ final class ColumnFacts {
    * runs from the second least to the second greatest of their extremes, widened by half each way.
    */
   int[] withinRange(int[] rows, int[] ignoredCells) {
-    return IntStream.of(rows)
-        .filter(
-            row -> {
-              double[] cells = numbers.cells(row);
-              return ranges.stream()
-                  .noneMatch(
-                      range ->
-                          range.excludes(cells[range.cell()])
-                              && !Ints.contains(ignoredCells, range.cell()));
-            })
-        .toArray();
+    List<Range> used =
+        ranges.stream().filter(range -> !Ints.contains(ignoredCells, range.cell())).toList();
+    Predicate<double[]> within =
+        cells -> used.stream().noneMatch(range -> range.excludes(cells[range.cell()]));
+    return IntStream.of(rows).filter(row -> within.test(numbers.cells(row))).toArray();
   }
 }

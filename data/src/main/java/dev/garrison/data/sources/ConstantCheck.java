@@ -4,7 +4,8 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Multiset;
 import com.google.common.primitives.Doubles;
-import java.util.ArrayList;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.statistics.Medians;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ final class ConstantCheck {
     confusion.forEachEntry((pair, count) -> predicted.add(pair.predicted(), count));
     voters = sources.stream().filter(own -> own.rows() >= AgreementCheck.MIN_ROWS).toList();
     usualOthers =
-        Spread.median(voters.stream().mapToDouble(own -> 1 - (double) own.modeRows() / own.rows()));
+        Medians.of(voters.stream().mapToDouble(own -> 1 - (double) own.modeRows() / own.rows()));
     widespread = 2 * voters.stream().filter(ConstantCheck::isConstant).count() >= voters.size();
   }
 
@@ -56,16 +57,15 @@ final class ConstantCheck {
   }
 
   private Spread baseRate(int label) {
-    List<Spread.Estimate> offsets = new ArrayList<>();
-    for (LabelStatistics own : voters) {
-      double same = 0.5 + (classes.isEmpty() ? own.modeRows() : own.labels().count(label));
-      double others = own.rows() + 1 - same;
-      offsets.add(
-          new Spread.Estimate(
-              StrictMath.log(others / same) - logOdds(expectedOthers(own, label)),
-              Math.sqrt(1 / same + 1 / others)));
-    }
-    return Spread.of(offsets);
+    return Spread.of(voters, own -> offset(own, label));
+  }
+
+  private Spread.Estimate offset(LabelStatistics own, int label) {
+    double same = 0.5 + (classes.isEmpty() ? own.modeRows() : own.labels().count(label));
+    double others = own.rows() + 1 - same;
+    return new Spread.Estimate(
+        StrictMath.log(others / same) - logOdds(expectedOthers(own, label)),
+        Math.sqrt(1 / same + 1 / others));
   }
 
   /** Takes the lower of two estimates, since a ridge regression's probabilities are too even. */
@@ -117,7 +117,7 @@ final class ConstantCheck {
                     : Diagnosis.DIFFERS,
                 strength,
                 "its labels are constant%s, where other sources would give %.0f%% of these rows another one",
-                classes.isEmpty() ? "" : ", always " + Evidence.quoted(classes.get(label)),
+                classes.isEmpty() ? "" : ", always " + Escape.quoted(classes.get(label)),
                 100 * others))
         .filter(evidence -> strength > 2.5 || others * own.rows() >= 2 * AgreementCheck.MIN_ROWS);
   }

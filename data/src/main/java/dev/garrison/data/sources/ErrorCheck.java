@@ -2,6 +2,8 @@ package dev.garrison.data.sources;
 
 import com.google.common.math.Stats;
 import com.google.common.primitives.Longs;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.statistics.Medians;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Column;
 import java.time.LocalDate;
@@ -47,12 +49,8 @@ final class ErrorCheck {
             .toList();
     List<Stats> large = all.stream().filter(own -> own.count() >= AgreementCheck.MIN_ROWS).toList();
     List<Stats> voters = large.size() < AgreementCheck.MIN_VOTERS ? all : large;
-    rowDeviation = Spread.median(voters.stream().mapToDouble(Stats::sampleStandardDeviation));
-    usual =
-        Spread.of(
-            voters.stream()
-                .map(own -> new Spread.Estimate(own.mean(), error(own.count())))
-                .toList());
+    rowDeviation = Medians.of(voters.stream().mapToDouble(Stats::sampleStandardDeviation));
+    usual = Spread.of(voters, own -> new Spread.Estimate(own.mean(), error(own.count())));
     IntToDoubleFunction line =
         row -> data.source(row).map(Longs::tryParse).orElse((long) row).doubleValue();
     orders.add(new Order(line, row -> "line " + (long) line.applyAsDouble(row)));
@@ -65,7 +63,7 @@ final class ErrorCheck {
             new Order(
                 day,
                 row ->
-                    Evidence.quoted(column.name())
+                    Escape.quoted(column.name())
                         + " "
                         + LocalDate.ofEpochDay((long) Math.floor(day.applyAsDouble(row)))));
       }

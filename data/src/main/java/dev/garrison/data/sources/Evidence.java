@@ -34,8 +34,4 @@ record Evidence(Diagnosis diagnosis, double strength, String text) {
     return Escape.excerpt(
         new BigDecimal(finite, new MathContext(2)).stripTrailingZeros().toPlainString());
   }
-
-  static String quoted(String name) {
-    return '"' + Escape.excerpt(name) + '"';
-  }
 }

@@ -2,6 +2,7 @@ package dev.garrison.data.sources;
 
 import com.google.common.base.Suppliers;
 import com.google.common.math.Stats;
+import dev.garrison.data.statistics.Medians;
 import dev.garrison.experiments.Dataset;
 import java.util.Comparator;
 import java.util.function.IntPredicate;
@@ -51,7 +52,7 @@ final class OwnPatterns {
     medianError =
         Suppliers.memoize(
             () ->
-                Spread.median(
+                Medians.of(
                     IntStream.of(voters).mapToDouble(voter -> error(voter, ownAgreement(voter)))));
   }
 
@@ -73,7 +74,7 @@ final class OwnPatterns {
     }
     // A large hotel has larger errors than the median one, however clear its own season is
     double usualAgreement =
-        Spread.median(IntStream.of(voters).mapToDouble(voter -> judge.labels(voter).agreement()));
+        Medians.of(IntStream.of(voters).mapToDouble(voter -> judge.labels(voter).agreement()));
     boolean hasOwnPattern = !poorRater && ownAgreement > Math.max(0, usualAgreement / 2);
     if (!hasOwnPattern && !isAsLowAsUsual(error(source, ownAgreement))) {
       return found;
@@ -86,7 +87,7 @@ final class OwnPatterns {
 
   private boolean isAsLowAsUsual(double error) {
     // The voters' own fits can only lower the median, so most random labels need none of them
-    double bound = Spread.median(IntStream.of(voters).mapToDouble(voter -> error(voter, 0)));
+    double bound = Medians.of(IntStream.of(voters).mapToDouble(voter -> error(voter, 0)));
     return error <= bound && error <= medianError.get();
   }
 

@@ -3,6 +3,7 @@ package dev.garrison.data.sources;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
+import dev.garrison.data.statistics.Medians;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import java.util.BitSet;
@@ -62,7 +63,7 @@ public final class SourceAudit {
       SourceJudge judge =
           new SourceJudge(data, model.predict(trusted, maxWeight), numbers, trusted);
       List<SourceFinding> latest = judge.findings(judge::screen, source -> false);
-      double typical = Spread.median(latest.stream().mapToDouble(SourceFinding::agreement));
+      double typical = Medians.of(latest.stream().mapToDouble(SourceFinding::agreement));
       boolean changed = false;
       for (int source = 0; source < rows.length; source++) {
         SourceFinding found = latest.get(source);
@@ -103,7 +104,7 @@ public final class SourceAudit {
   private static double typicalSize(int[][] rows) {
     double[] all = Stream.of(rows).mapToDouble(own -> own.length).toArray();
     double[] large = DoubleStream.of(all).filter(size -> size >= AgreementCheck.MIN_ROWS).toArray();
-    return Spread.median(DoubleStream.of(large.length < AgreementCheck.MIN_VOTERS ? all : large));
+    return Medians.of(DoubleStream.of(large.length < AgreementCheck.MIN_VOTERS ? all : large));
   }
 
   /** Returns whether training rows have sources, be they in memory or in shards. */
@@ -130,7 +131,7 @@ public final class SourceAudit {
             .sorted(Comparator.comparingDouble(source -> labels.get(source).covariance()))
             .toList();
     double typical =
-        Spread.median(ranked.stream().mapToDouble(source -> labels.get(source).covariance()));
+        Medians.of(ranked.stream().mapToDouble(source -> labels.get(source).covariance()));
     BitSet contrary = new BitSet();
     ranked.stream()
         .limit(Math.max(0, ranked.size() - 1) / 2)

@@ -1,6 +1,7 @@
 package dev.garrison.data.sources;
 
 import com.google.common.primitives.Ints;
+import dev.garrison.core.text.Escape;
 import dev.garrison.data.sources.NumericColumns.Quantity;
 import dev.garrison.experiments.Dataset;
 import java.util.ArrayList;
@@ -77,15 +78,10 @@ final class SourceChecks {
         unit.orElseGet(
             () -> patterns.explain(aboutLabels(source, facts.keySet()), source, coRaters));
     List<Evidence> all = new ArrayList<>(facts.values());
-    jump.filter(part -> unit.isEmpty())
-        .ifPresent(
-            part ->
-                all.add(
-                    Evidence.of(
-                        Diagnosis.DIFFERS,
-                        part.strength(),
-                        "its errors are over twice as large %s",
-                        part.where())));
+    if (jump.isPresent() && unit.isEmpty()) {
+      String text = "its errors are over twice as large " + jump.get().where();
+      all.add(new Evidence(Diagnosis.DIFFERS, jump.get().strength(), text));
+    }
     if (all.isEmpty() || labels.standsOut()) {
       all.add(labels.diagnosis().isFault() ? 0 : all.size(), labels);
     }
@@ -113,7 +109,7 @@ final class SourceChecks {
                 Diagnosis.OTHER_UNIT,
                 found.strength(),
                 "its column %s looks like another unit%s: dividing it by %s repairs the fit",
-                Evidence.quoted(found.column()),
+                Escape.quoted(found.column()),
                 where,
                 Evidence.rounded(found.factor())));
   }

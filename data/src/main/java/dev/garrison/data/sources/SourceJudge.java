@@ -2,6 +2,8 @@ package dev.garrison.data.sources;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import dev.garrison.core.text.Escape;
+import dev.garrison.data.statistics.Medians;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.schema.Label;
@@ -40,7 +42,7 @@ final class SourceJudge {
         IntStream.range(0, all.size()).filter(trusted).mapToObj(all::get).toList();
     Multiset<LabelStatistics.Pair> confusion = HashMultiset.create();
     // No source counts for more rows than the median one, or than a few dozen
-    double maxVote = Math.max(50, Spread.median(sound.stream().mapToDouble(LabelStatistics::rows)));
+    double maxVote = Math.max(50, Medians.of(sound.stream().mapToDouble(LabelStatistics::rows)));
     for (LabelStatistics own : sound) {
       own.confusion()
           .forEachEntry(
@@ -52,24 +54,16 @@ final class SourceJudge {
     agreement = new AgreementCheck(sound, !regression, large.size());
     constants = new ConstantCheck(all, confusion, classNames);
     classes = new ClassCheck(all, confusion, classNames);
-    noise =
-        Math.sqrt(
-            Math.max(
-                1e-4,
-                Spread.median(
-                    large.stream()
-                        .mapToDouble(
-                            own ->
-                                own.labelVariance()
-                                    + own.predictionVariance()
-                                    - 2 * own.covariance()))));
+    double squaredError =
+        Medians.of(
+            large.stream()
+                .mapToDouble(
+                    own -> own.labelVariance() + own.predictionVariance() - 2 * own.covariance()));
+    noise = Math.sqrt(Math.max(1e-4, squaredError));
     offsets =
         Spread.of(
-            large.stream()
-                .map(
-                    own ->
-                        new Spread.Estimate(own.offset(), noise / Math.sqrt((double) own.rows())))
-                .toList());
+            large,
+            own -> new Spread.Estimate(own.offset(), noise / Math.sqrt((double) own.rows())));
   }
 
   /** Returns a finding for each source, in their order. Fewer than half of them are faults. */
@@ -135,7 +129,7 @@ final class SourceJudge {
                 Diagnosis.DIFFERS,
                 check.evidence(own),
                 "its column %s has other cases, or another unit: the values are about %s times the median source's",
-                Evidence.quoted(name),
+                Escape.quoted(name),
                 Evidence.rounded(check.factor(own))));
       }
     }

@@ -90,7 +90,7 @@ public final class SourcePacking {
     return Math.floorMod(hash(name), workers);
   }
 
-  /** Hashes a name as it is written, so that 007 and 7 are different sources. */
+  /** Hashes a name as it is written, so that 007 and 7 differ. Stored splits depend on it. */
   public static long hash(String name) {
     return Hashing.murmur3_128().hashUnencodedChars(name).asLong();
   }

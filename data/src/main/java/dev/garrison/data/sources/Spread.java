@@ -2,8 +2,9 @@ package dev.garrison.data.sources;
 
 import com.google.common.math.Stats;
 import dev.garrison.data.statistics.Medians;
+import java.util.Collection;
 import java.util.List;
-import java.util.stream.DoubleStream;
+import java.util.function.Function;
 
 /**
  * Says where the sources' true values lie, and how far they differ beyond their sampling errors. A
@@ -19,20 +20,16 @@ record Spread(double centre, double deviation) {
   /** One source's value, with its standard error. */
   record Estimate(double value, double error) {}
 
-  /** Returns zeros if there is no estimate. */
-  static Spread of(List<Estimate> estimates) {
-    double centre = median(estimates.stream().mapToDouble(Estimate::value));
+  /** Takes an estimate from each source. Returns zeros if there is none. */
+  static <T> Spread of(Collection<T> sources, Function<T, Estimate> estimate) {
+    List<Estimate> estimates = sources.stream().map(estimate).toList();
+    double centre = Medians.of(estimates.stream().mapToDouble(Estimate::value));
     double variance =
-        median(
+        Medians.of(
             estimates.stream()
                 .mapToDouble(
                     own -> square((own.value() - centre) / QUARTILE) - square(own.error())));
     return new Spread(centre, Math.sqrt(Math.max(0, variance)));
-  }
-
-  /** Returns 0 if there is no value. */
-  static double median(DoubleStream values) {
-    return Medians.of(values);
   }
 
   /** Returns the mean of two or more standardized values, in its standard errors. */

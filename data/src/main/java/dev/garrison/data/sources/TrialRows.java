@@ -1,6 +1,7 @@
 package dev.garrison.data.sources;
 
 import dev.garrison.core.Batch;
+import dev.garrison.data.statistics.Medians;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;
 import java.util.Arrays;
@@ -34,15 +35,9 @@ public final class TrialRows {
         source -> audit.isSuspect(source) || (!knowsSource && audit.misleadsTrials(source));
     Arrays.setAll(sizes, source -> leftOut.test(source) ? 0 : sizes[source]);
     int[][] groups = sources.rowsByGroup(SourcePacking.bySize(sizes, MAX_GROUPS), MAX_GROUPS);
-    long limit =
-        Math.max(
-            100,
-            Math.round(
-                2
-                    * Spread.median(
-                        Stream.of(groups)
-                            .mapToDouble(rows -> rows.length)
-                            .filter(size -> size > 0))));
+    double usualSize =
+        Medians.of(Stream.of(groups).mapToDouble(rows -> rows.length).filter(size -> size > 0));
+    long limit = Math.max(100, Math.round(2 * usualSize));
     int[] sample =
         Stream.of(groups)
             .flatMapToInt(rows -> IntStream.of(ReferenceModel.sample(rows, limit)))

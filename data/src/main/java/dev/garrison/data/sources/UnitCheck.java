@@ -1,5 +1,6 @@
 package dev.garrison.data.sources;
 
+import dev.garrison.data.statistics.Medians;
 import java.util.List;
 import java.util.stream.DoubleStream;
 
@@ -30,9 +31,8 @@ public final class UnitCheck {
   /** Takes each source's magnitude in the column. */
   public UnitCheck(List<Magnitude> sources) {
     List<Magnitude> voters = sources.stream().filter(own -> own.count() >= MIN_CELLS).toList();
-    within = Spread.median(voters.stream().mapToDouble(Magnitude::deviation));
-    between =
-        Spread.of(voters.stream().map(own -> new Spread.Estimate(own.mean(), error(own))).toList());
+    within = Medians.of(voters.stream().mapToDouble(Magnitude::deviation));
+    between = Spread.of(voters, own -> new Spread.Estimate(own.mean(), error(own)));
     threshold = Spread.threshold(voters.size());
     // A column that is constant within most sources describes them, as a town's population does
     comparable = voters.size() >= 3 && within > 0;

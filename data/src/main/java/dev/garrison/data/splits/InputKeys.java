@@ -2,6 +2,7 @@ package dev.garrison.data.splits;
 
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.data.sources.SourcePacking;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,8 @@ public final class InputKeys {
    * @param words that its values number; empty if they are quantities
    */
   public void add(String name, int index, List<String> words) {
-    long column = hash(name);
-    long[] codes = words.stream().mapToLong(InputKeys::hash).toArray();
+    long column = SourcePacking.hash(name);
+    long[] codes = words.stream().mapToLong(SourcePacking::hash).toArray();
     for (int row = 0; row < keys.length; row++) {
       // Adding zero makes −0.0 equal to 0.0
       double value = rows.get(row)[index] + 0.0;
@@ -39,10 +40,6 @@ public final class InputKeys {
               : codes[(int) value];
       keys[row] += Hashing.murmur3_128().hashLong(column ^ cell).asLong();
     }
-  }
-
-  private static long hash(String text) {
-    return Hashing.murmur3_128().hashUnencodedChars(text).asLong();
   }
 
   /**

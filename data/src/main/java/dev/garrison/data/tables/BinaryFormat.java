@@ -1,18 +1,20 @@
 package dev.garrison.data.tables;
 
+import com.google.common.collect.AbstractIterator;
+import com.google.common.collect.Iterators;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.data.folders.PartFiles;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.Iterator;
 import java.util.Set;
 
 /**
@@ -34,84 +36,50 @@ final class BinaryFormat implements FileFormat {
 
   @Override
   public RowSource open(Path path, TableFormat given, Expectation expected, Notes notes) {
+    DataInputStream in;
     try {
-      return new Source(
-          new DataInputStream(new BufferedInputStream(Files.newInputStream(path), 1 << 16)), notes);
+      in = new DataInputStream(new BufferedInputStream(Files.newInputStream(path), 1 << 16));
     } catch (IOException e) {
       throw notes.refusal("cannot be read: " + Reason.of(e)).because(e);
     }
+    try {
+      return rows(in, notes).source(() -> UncheckedIo.run(in::close));
+    } catch (IOException | IllegalArgumentException | BufferUnderflowException e) {
+      UncheckedIo.run(in::close);
+      throw damaged(notes, e);
+    }
   }
 
-  /** One pass over a file. Not thread-safe. */
-  private static final class Source implements RowSource {
-    private final DataInputStream in;
-    private final Notes notes;
-    private final RowSource rows;
-    private boolean ended;
+  private static TypedRows rows(DataInputStream in, Notes notes) throws IOException {
+    in.skipNBytes(SIGNATURE.length());
+    TypedRows table = BinaryCells.table("", readBlock(in), () -> null);
+    Iterator<Object[]> rows =
+        new AbstractIterator<>() {
+          @Override
+          protected Object[] computeNext() {
+            try {
+              ByteBuffer row = readBlock(in);
+              return row.hasRemaining() ? BinaryCells.decode(row) : endOfData();
+            } catch (IOException | IllegalArgumentException | BufferUnderflowException e) {
+              throw damaged(notes, e);
+            }
+          }
+        };
+    return new TypedRows("", table.columns(), table.types(), () -> Iterators.getNext(rows, null));
+  }
 
-    Source(DataInputStream in, Notes notes) {
-      this.in = in;
-      this.notes = notes;
-      try {
-        in.skipNBytes(SIGNATURE.length());
-        rows = BinaryCells.table("", ByteBuffer.wrap(readBlock()), this::readRow).source();
-      } catch (IOException | IllegalArgumentException | BufferUnderflowException e) {
-        close();
-        throw damaged(e);
-      }
+  private static ByteBuffer readBlock(DataInputStream in) throws IOException {
+    int length = in.readInt();
+    byte[] block = in.readNBytes(length);
+    if (block.length < length) {
+      throw new EOFException();
     }
+    return ByteBuffer.wrap(block);
+  }
 
-    private byte[] readBlock() throws IOException {
-      int length = in.readInt();
-      byte[] block = in.readNBytes(length);
-      if (block.length < length) {
-        throw new EOFException();
-      }
-      return block;
-    }
-
-    private ByteBuffer readRow() {
-      try {
-        byte[] row = ended ? new byte[0] : readBlock();
-        ended = row.length == 0;
-        return ended ? null : ByteBuffer.wrap(row);
-      } catch (IOException e) {
-        throw damaged(e);
-      }
-    }
-
-    private UserException damaged(Exception cause) {
-      return notes
-          .refusal("is damaged or cut off; check the disk's free space, and fit again")
-          .because(cause);
-    }
-
-    @Override
-    public Row next() {
-      try {
-        return rows.next();
-      } catch (IllegalArgumentException | BufferUnderflowException e) {
-        throw damaged(e);
-      }
-    }
-
-    @Override
-    public Optional<Row> header() {
-      return rows.header();
-    }
-
-    @Override
-    public Optional<Kind> kind(int position) {
-      return rows.kind(position);
-    }
-
-    @Override
-    public void close() {
-      try {
-        in.close();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
+  private static UserException damaged(Notes notes, Exception cause) {
+    return notes
+        .refusal("is damaged or cut off; check the disk's free space, and fit again")
+        .because(cause);
   }
 }

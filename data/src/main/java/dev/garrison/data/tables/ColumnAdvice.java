@@ -1,16 +1,20 @@
 package dev.garrison.data.tables;
 
 import com.google.common.base.CharMatcher;
+import com.google.common.collect.ImmutableList;
+import dev.garrison.core.text.Escape;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.sparse.Tokenizer;
 import dev.garrison.experiments.schema.TableLimits;
 import java.text.Normalizer;
+import java.text.Normalizer.Form;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -34,7 +38,7 @@ final class ColumnAdvice {
         "%s: has %s different words, such as %s, and at most %d can be inputs; leave it out with %s (several: drop:a+b), or group its words%s",
         field,
         count,
-        Notes.quoted(field.vocabulary().words().get(0)),
+        Escape.quoted(field.vocabulary().words().get(0)),
         TableLimits.CATEGORIES,
         field.argument(Kind.DROP),
         textRemedy(field));
@@ -86,7 +90,7 @@ final class ColumnAdvice {
           field,
           words.size(),
           noun,
-          Notes.quoted(odd.get()),
+          Escape.quoted(odd.get()),
           Measures.commonUnit(words).isPresent()
               ? field.argument(Kind.NUMBER).within("write them without units, or say %s")
               : "write them without units and list other words in missing-values",
@@ -106,20 +110,15 @@ final class ColumnAdvice {
               .within("; %s keeps upper and lower case apart")
               .onlyIf(field.vocabulary().mergedCases()));
     }
+    Map<String, List<String>> spellings = new LinkedHashMap<>();
+    for (String word : ImmutableList.sortedCopyOf(words)) {
+      String bare = CharMatcher.is('.').trimTrailingFrom(Normalizer.normalize(word, Form.NFKC));
+      spellings
+          .computeIfAbsent(Words.alike(bare), key -> new ArrayList<>())
+          .add(Escape.quoted(word));
+    }
     List<String> pairs =
-        words.stream()
-            .sorted()
-            .collect(
-                Collectors.groupingBy(
-                    word ->
-                        Words.alike(
-                            CharMatcher.is('.')
-                                .trimTrailingFrom(
-                                    Normalizer.normalize(word, Normalizer.Form.NFKC))),
-                    LinkedHashMap::new,
-                    Collectors.mapping(Notes::quoted, Collectors.toList())))
-            .values()
-            .stream()
+        spellings.values().stream()
             .filter(group -> group.size() > 1)
             .map(group -> String.join(" and ", group))
             .toList();
@@ -140,7 +139,7 @@ final class ColumnAdvice {
                     field.name(),
                     "%s: %s is one of the %s; if it stands for a missing value, say %s and missing:mean",
                     field,
-                    Notes.quoted(word),
+                    Escape.quoted(word),
                     noun,
                     fields.missingValuesWith(word)));
   }

@@ -41,23 +41,16 @@ public record ColumnLine(String name, String kind, String inputs, String details
   }
 
   private static ColumnLine line(Column column) {
+    String name = column.name();
+    String width = Integer.toString(column.width());
     if (ConstantColumns.includes(column)) {
-      return new ColumnLine(column.name(), "left out", "1", "constant; the model always gets 0");
+      return new ColumnLine(name, "left out", width, "constant; the model always gets 0");
     } else if (column instanceof Column.SparseVector vector) {
-      return new ColumnLine(
-          column.name(),
-          "vector",
-          Integer.toString(column.width()),
-          "of " + vector.size() + " elements");
+      return new ColumnLine(name, "vector", width, "of " + vector.size() + " elements");
     } else if (column instanceof Column.Text) {
-      return new ColumnLine(
-          column.name(), "text", Integer.toString(column.width()), "hashed words");
+      return new ColumnLine(name, "text", width, "hashed words");
     } else if (column instanceof Column.Categorical words) {
-      return new ColumnLine(
-          column.name(),
-          "category",
-          Integer.toString(column.width()),
-          String.join(", ", words.categories()));
+      return new ColumnLine(name, "category", width, String.join(", ", words.categories()));
     }
     Column.Numeric numeric = (Column.Numeric) column;
     Scaling scaling = numeric.scaling();

@@ -48,20 +48,15 @@ sealed class ColumnMerge permits ShardColumnMerge {
 
   /** The column; empty if too few reports agree on its kind and its values. */
   Optional<Column> column() {
-    if (kind().equals(Optional.of(Kind.TEXT))) {
-      return Optional.of(
-          new Column.Text(name(), TextHashing.DEFAULT_BUCKETS, TextHashing.REVISION));
-    }
-    return kind()
-        .flatMap(
-            kind ->
-                kind == Kind.CATEGORY
-                    ? categorical()
-                    : scaling(kind)
-                        .map(
-                            scaling ->
-                                new Column.Numeric(
-                                    name(), kind == Kind.DATE, scaling, scaling.mean())));
+    Kind kind = kind().orElse(Kind.DROP);
+    return switch (kind) {
+      case DROP -> Optional.empty();
+      case TEXT ->
+          Optional.of(new Column.Text(name(), TextHashing.DEFAULT_BUCKETS, TextHashing.REVISION));
+      case CATEGORY -> categorical();
+      case NUMBER, DATE ->
+          scaling(kind).map(own -> new Column.Numeric(name(), kind == Kind.DATE, own, own.mean()));
+    };
   }
 
   Optional<Kind> kind() {

@@ -10,7 +10,6 @@ import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -76,27 +75,22 @@ final class ColumnMisfits {
   void warnExceptOf(Set<String> columns) {
     Set<String> settled = new HashSet<>(columns);
     for (Notes notes : warnings.keySet()) {
-      notes.holdDuring(
-          () -> {
-            for (TableNote note : warnings.get(notes)) {
-              if (settled.add(note.column().orElseThrow())) {
-                notes.add(note);
-              }
-            }
-          });
+      notes.hold();
+      for (TableNote note : warnings.get(notes)) {
+        if (settled.add(note.column().orElseThrow())) {
+          notes.add(note);
+        }
+      }
+      notes.release();
     }
   }
 
   /** The check for the raw values of a table's rows, which may end with the label. */
   static InputDrift drift(Schema schema, SchemaAnnotations annotations, boolean labelled) {
     TableInputs table = (TableInputs) schema.inputs();
-    List<Column> columns = new ArrayList<>(table.columns());
-    if (labelled && schema.label() instanceof Label.Value) {
-      columns.add(asColumn(schema.label()));
-    }
     Set<String> computed = DatePart.sources(table).keySet();
     return new InputDrift(
-        columns,
+        labelled ? Rescaling.columnsAndLabel(schema) : table.columns(),
         column ->
             column instanceof Column.Numeric numeric
                 ? hasScale(numeric)

@@ -5,6 +5,7 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.NearestName;
+import dev.garrison.core.text.Escape;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -69,6 +70,11 @@ final class ColumnNames {
     return names.get(position);
   }
 
+  /** Returns the names without the suffixes that tell repeated ones apart. */
+  List<String> asWritten() {
+    return IntStream.range(0, size()).mapToObj(k -> get(repeats.getOrDefault(k, k))).toList();
+  }
+
   boolean isNameless(int position) {
     return !hasHeader() || get(position).startsWith(UNNAMED);
   }
@@ -92,22 +98,25 @@ final class ColumnNames {
     if (wanted.equals(LAST) && !exact.containsKey(LAST)) {
       return last;
     }
-    return find(wanted)
-        .or(() -> Optional.ofNullable(Ints.tryParse(wanted)).filter(k -> k >= 0 && k < size()))
-        .orElseThrow(
-            () ->
-                notes.refusal(
-                    "has no column %s; give %s a number from 0 to %d, last%s"
-                        .formatted(
-                            Notes.quoted(wanted),
-                            argument,
-                            size() - 1,
-                            hasHeader()
-                                ? ", or a name: "
-                                    + NearestName.of(wanted, names)
-                                        .map(near -> "did you mean " + Notes.quoted(near) + "?")
-                                        .orElse(Notes.some(names) + reshaping(argument, wanted))
-                                : " (the first row holds no names, or say header:true)")));
+    Optional<Integer> found =
+        find(wanted)
+            .or(() -> Optional.ofNullable(Ints.tryParse(wanted)).filter(k -> k >= 0 && k < size()));
+    if (found.isPresent()) {
+      return found.get();
+    }
+    String byName =
+        NearestName.of(wanted, names)
+            .map(near -> ", or a name: did you mean " + Escape.quoted(near) + "?")
+            .orElse(", or a name: " + Notes.some(names) + reshaping(argument, wanted));
+    String others = hasHeader() ? byName : " (the first row holds no names, or say header:true)";
+    throw notes.refusal(
+        "has no column %s; give %s a number from 0 to %d, last%s"
+            .formatted(Escape.quoted(wanted), argument, size() - 1, others));
+  }
+
+  /** The same where the last column is the file's last. */
+  int resolve(String argument, String wanted) {
+    return resolve(argument, wanted, size() - 1);
   }
 
   /** Ends a refusal of a column that a table with one column for each rater would lack. */

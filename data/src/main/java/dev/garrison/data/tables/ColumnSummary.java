@@ -8,6 +8,7 @@ import dev.garrison.core.text.UserJson;
 import dev.garrison.data.cells.DurationUnit;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What a site or a shard tells about one column.
@@ -37,6 +38,10 @@ public record ColumnSummary(
     return new ColumnSummary(name, Kind.TEXT, count, 0, 0, "", ImmutableMap.of());
   }
 
+  static ColumnSummary ofWords(String name, int count, Map<String, Integer> words) {
+    return new ColumnSummary(name, Kind.CATEGORY, count, 0, 0, "", ImmutableMap.copyOf(words));
+  }
+
   /** Of a column of numbers, which may be empty. */
   public static ColumnSummary of(String name, Stats values) {
     return values.count() == 0
@@ -62,15 +67,10 @@ public record ColumnSummary(
       }
       case "category" -> {
         json.allowOnly("name", "kind", "count", "categories");
-        yield new ColumnSummary(
+        yield ofWords(
             name,
-            Kind.CATEGORY,
             count(json.get("count")),
-            0,
-            0,
-            "",
-            ImmutableMap.copyOf(
-                Maps.transformValues(json.get("categories").members(), ColumnSummary::count)));
+            Maps.transformValues(json.get("categories").members(), ColumnSummary::count));
       }
       case "number", "date" -> {
         json.allowOnly("name", "kind", "count", "mean", "deviation", "unit");
@@ -103,20 +103,13 @@ public record ColumnSummary(
 
   /** The same in another unit of time, if it is a summary of durations. */
   ColumnSummary in(DurationUnit wanted) {
-    return DurationUnit.named(unit)
-        .filter(own -> kind == Kind.NUMBER)
-        .map(own -> own.in(wanted))
-        .map(
-            factor ->
-                new ColumnSummary(
-                    name,
-                    kind,
-                    count,
-                    factor * mean,
-                    factor * deviation,
-                    wanted.inSchema(),
-                    categories))
-        .orElse(this);
+    Optional<DurationUnit> own = DurationUnit.named(unit);
+    if (own.isEmpty() || kind != Kind.NUMBER) {
+      return this;
+    }
+    double factor = own.get().in(wanted);
+    return new ColumnSummary(
+        name, kind, count, factor * mean, factor * deviation, wanted.inSchema(), categories);
   }
 
   /** Equal for the names that a site takes for the same. */

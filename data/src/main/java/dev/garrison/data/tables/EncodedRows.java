@@ -106,9 +106,7 @@ final class EncodedRows implements Dataset {
             examples.sparse().stream()
                 .<List<SparseCell>>map(cells -> cell < 0 ? cells : without(cells, cell))
                 .toList());
-    TableInputs inputs =
-        new TableInputs(
-            without(table.columns(), position), table.ignored(), table.missing(), table.notation());
+    TableInputs inputs = table.withColumns(without(table.columns(), position));
     return new EncodedRows(narrow, new Schema(inputs, label), annotations, notes);
   }
 
@@ -134,10 +132,6 @@ final class EncodedRows implements Dataset {
 
   Schema tableSchema() {
     return schema;
-  }
-
-  TableFindings findings() {
-    return notes.findings();
   }
 
   @Override
@@ -174,9 +168,7 @@ final class EncodedRows implements Dataset {
 
   @Override
   public float target(int index) {
-    return label instanceof Label.Value value
-        ? value.scaling().apply(rawTarget(index))
-        : (float) rawTarget(index);
+    return RowEncoder.target(rows.get(index), label);
   }
 
   @Override
@@ -206,11 +198,6 @@ final class EncodedRows implements Dataset {
   @Override
   public Optional<RowSources> rowSources() {
     return sources.get();
-  }
-
-  private double rawTarget(int index) {
-    double[] row = rows.get(index);
-    return row[row.length - 1];
   }
 
   private void hashInputs(Hasher contents) {

@@ -1,6 +1,5 @@
 package dev.garrison.data.tables;
 
-import com.google.common.collect.Iterables;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.data.notes.Harm;
@@ -10,7 +9,6 @@ import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.data.sparse.TextHashing;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.MissingMarks;
-import java.time.LocalDate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -28,8 +26,8 @@ final class Field {
   private final String name;
   private final Kind kind;
   private final Predicate<String> missing;
-  private final Optional<ValueParser> parser;
-  private final Vocabulary vocabulary;
+  private Optional<ValueParser> parser = Optional.empty();
+  private Vocabulary vocabulary = new Vocabulary(true);
 
   /** Whether the kind and the words come from this file, rather than from a schema. */
   private final boolean learns;
@@ -53,65 +51,40 @@ final class Field {
   private String firstUnknown = "";
   private String firstRespelt = "";
 
-  private Field(
-      int position,
-      String name,
-      Kind kind,
-      Predicate<String> missing,
-      Optional<ValueParser> parser,
-      Vocabulary vocabulary,
-      boolean learns) {
+  private Field(int position, String name, Kind kind, Predicate<String> missing, boolean learns) {
     this.position = position;
     this.name = name;
     this.kind = kind;
     this.missing = missing;
-    this.parser = parser;
-    this.vocabulary = vocabulary;
     this.learns = learns;
   }
 
-  static Field ofValues(
-      int position,
-      String name,
-      Kind kind,
-      Predicate<String> missing,
-      ValueParser parser,
-      boolean learns) {
-    return new Field(
-        position, name, kind, missing, Optional.of(parser), new Vocabulary(true), learns);
+  static Field ofValues(ValueParser parser, Predicate<String> missing, boolean learns) {
+    Field field =
+        new Field(
+            parser.position, parser.column, parser.date ? Kind.DATE : Kind.NUMBER, missing, learns);
+    field.parser = Optional.of(parser);
+    return field;
   }
 
   static Field ofWords(
       int position, String name, Predicate<String> missing, Vocabulary words, boolean learns) {
-    return new Field(position, name, Kind.CATEGORY, missing, Optional.empty(), words, learns);
+    Field field = new Field(position, name, Kind.CATEGORY, missing, learns);
+    field.vocabulary = words;
+    return field;
   }
 
   /** A text is never missing. The vocabulary only hides spellings, under a privacy budget. */
   static Field ofText(TableFile file, int position, Column.Text column, boolean learns) {
-    Field field =
-        new Field(
-            position,
-            column.name(),
-            Kind.TEXT,
-            cell -> false,
-            Optional.empty(),
-            file.vocabulary(List.of()),
-            learns);
+    Field field = new Field(position, column.name(), Kind.TEXT, cell -> false, learns);
+    field.vocabulary = file.vocabulary(List.of());
     field.textColumn = Optional.of(column);
     return field;
   }
 
   /** Sparse vectors are stored and trained on as texts are. */
   static Field ofVectors(int position, Column.SparseVector column) {
-    Field field =
-        new Field(
-            position,
-            column.name(),
-            Kind.TEXT,
-            cell -> false,
-            Optional.empty(),
-            new Vocabulary(true),
-            false);
+    Field field = new Field(position, column.name(), Kind.TEXT, cell -> false, false);
     field.vectors = Optional.of(new VectorEncoder(column));
     return field;
   }
@@ -127,21 +100,16 @@ final class Field {
 
   /** A column of categories that is computed from this column of dates. */
   Field part(DatePart wanted, Vocabulary words) {
-    Field field =
-        new Field(position, wanted.column(name), Kind.CATEGORY, missing, parser, words, learns);
+    Field field = ofWords(position, wanted.column(name), missing, words, learns);
+    field.parser = parser;
     field.part = Optional.of(wanted);
     return field;
   }
 
   /** A column that has its one category where this column's cell is missing. */
   Field mark() {
-    Field field =
-        ofWords(
-            position,
-            MissingMarks.name(name),
-            missing,
-            new Vocabulary(List.of(MissingMarks.CATEGORY), true),
-            learns);
+    Vocabulary words = new Vocabulary(List.of(MissingMarks.CATEGORY), true);
+    Field field = ofWords(position, MissingMarks.name(name), missing, words, learns);
     field.marksGaps = true;
     return field;
   }
@@ -239,7 +207,7 @@ final class Field {
                     "%s: expected %s, got %s; correct it" + otherRemedy(row),
                     this,
                     parser.get().expected(),
-                    Notes.quoted(cell(row)),
+                    Escape.quoted(cell(row)),
                     argument(Kind.CATEGORY),
                     argument(Kind.DROP)));
       }
@@ -260,9 +228,9 @@ final class Field {
   private double number(Row row, String cell) {
     int number = learns ? vocabulary.learn(cell) : vocabulary.find(cell);
     if (number == Vocabulary.UNKNOWN && unknown++ == 0) {
-      firstUnknown = Notes.quoted(cell) + " in " + row.place();
+      firstUnknown = Escape.quoted(cell) + " in " + row.place();
     } else if (number != Vocabulary.UNKNOWN && firstRespelt.isEmpty() && !vocabulary.has(cell)) {
-      firstRespelt = Notes.quoted(cell) + " as " + Notes.quoted(vocabulary.words().get(number));
+      firstRespelt = Escape.quoted(cell) + " as " + Escape.quoted(vocabulary.words().get(number));
     }
     return number == Vocabulary.UNKNOWN ? Double.NaN : number;
   }
@@ -280,8 +248,8 @@ final class Field {
         name,
         "%s: %s is read as the class %s, which differs only by a final point",
         this,
-        Notes.quoted(cell),
-        Notes.quoted(vocabulary.words().get(number)));
+        Escape.quoted(cell),
+        Escape.quoted(vocabulary.words().get(number)));
     return number;
   }
 
@@ -300,10 +268,8 @@ final class Field {
 
   /** How many cells were missing, if any: {@code 3 in age ("NA")}. */
   Optional<String> gaps() {
-    return gaps == 0
-        ? Optional.empty()
-        : Optional.of(
-            gaps + " in " + name + (markers.isEmpty() ? "" : " (" + Notes.quoted(marker()) + ")"));
+    String marker = markers.isEmpty() ? "" : " (" + Escape.quoted(markers.iterator().next()) + ")";
+    return gaps == 0 ? Optional.empty() : Optional.of(gaps + " in " + name + marker);
   }
 
   /** The first word that the schema lacks, with its line; empty if there was none. */
@@ -334,11 +300,6 @@ final class Field {
     }
   }
 
-  /** The first word that stood for a missing value; empty if none did. */
-  String marker() {
-    return Iterables.getFirst(markers, "");
-  }
-
   /** All words that stood for a missing value. */
   Set<String> markers() {
     return markers;
@@ -346,9 +307,7 @@ final class Field {
 
   /** One of its numbers or dates, for a message. */
   String show(double value) {
-    return kind == Kind.DATE
-        ? LocalDate.ofEpochDay((long) Math.floor(value)).toString()
-        : Notes.rounded(value);
+    return kind == Kind.DATE ? ValueParser.show(true, value) : Phrases.rounded(value, 6);
   }
 
   Extremes extremes() {

@@ -7,12 +7,14 @@ import dev.garrison.data.notes.ListArgument;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +33,12 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
     return all.subList(0, all.size() - 1);
   }
 
+  /** Returns the indices of the inputs that are neither computed nor the rows' source. */
+  IntStream ownInputs(TableFindings findings) {
+    return IntStream.range(0, all.size() - 1)
+        .filter(k -> !all.get(k).isComputed() && !findings.isSourceInput(all.get(k)));
+  }
+
   private Stream<Field> written() {
     return all.stream().filter(field -> !field.isComputed());
   }
@@ -44,6 +52,15 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
       }
     }
     return List.copyOf(cells);
+  }
+
+  private List<ValueParser> writtenParsers() {
+    return written().flatMap(field -> field.parser().stream()).toList();
+  }
+
+  /** Returns whether any field reads the column at a position. */
+  boolean uses(int position) {
+    return all.stream().anyMatch(field -> field.position() == position);
   }
 
   List<ValueParser> parsers() {
@@ -72,27 +89,19 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
   /** The units of the cells so far, by column. */
   Map<String, String> units() {
     Map<String, String> units = new LinkedHashMap<>();
-    written()
-        .forEach(
-            field ->
-                field
-                    .parser()
-                    .map(ValueParser::unit)
-                    .filter(unit -> !unit.isEmpty())
-                    .ifPresent(unit -> units.put(field.name(), unit)));
+    for (ValueParser parser : writtenParsers()) {
+      if (!parser.unit().isEmpty()) {
+        units.put(parser.column, parser.unit());
+      }
+    }
     return units;
   }
 
   /** Warns of the columns whose cells so far have another unit than in training. */
   void compareUnits(SchemaAnnotations trained) {
-    written()
-        .forEach(
-            field ->
-                field
-                    .parser()
-                    .ifPresent(
-                        parser ->
-                            parser.compareUnit(trained.units().getOrDefault(field.name(), ""))));
+    for (ValueParser parser : writtenParsers()) {
+      parser.compareUnit(trained.units().getOrDefault(parser.column, ""));
+    }
   }
 
   /**
@@ -112,6 +121,11 @@ record Fields(List<Field> all, ImmutableList<String> ignored) {
   /** How many cells were missing in which columns; empty if none was. */
   String gaps() {
     return Notes.some(all.stream().flatMap(field -> field.gaps().stream()).toList());
+  }
+
+  /** Like {@link #tell}, but leaves the label out. */
+  void tellOfInputs(Notes notes, TableInputs.Missing missing) {
+    new Fields(inputs(), ignored).tell(notes, missing == TableInputs.Missing.MEAN);
   }
 
   /** Says which cells were filled in, and which were unknown. */

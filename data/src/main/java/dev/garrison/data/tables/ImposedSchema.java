@@ -21,30 +21,17 @@ final class ImposedSchema {
     Schema schema = request.schema().orElseThrow();
     TableInputs table = Matching.table(schema, notes);
     boolean classes = schema.label() instanceof Label.Classes;
-    boolean scaled =
-        table.columns().stream()
-            .anyMatch(
-                column ->
-                    column instanceof Column.Numeric numeric
-                        && !numeric.scaling().equals(Scaling.NONE));
+
     check(request.classes().orElse(classes) == classes, "task", notes);
     check(!options.calendar() || !DatePart.sources(table).isEmpty(), "calendar:true", notes);
     if (options.identifiers() == TableOptions.Identifiers.DROP) {
       notes.info("the schema chooses the columns, so identifiers:drop is ignored");
     }
-    options
-        .textBuckets()
-        .ifPresent(
-            buckets ->
-                check(
-                    table.textColumns().stream()
-                        .map(Column::width)
-                        .distinct()
-                        .toList()
-                        .equals(List.of(buckets)),
-                    "text-buckets",
-                    notes));
-    check(request.scale() || !scaled, "scale:false", notes);
+    if (options.textBuckets().isPresent()) {
+      List<Integer> widths = table.textColumns().stream().map(Column::width).distinct().toList();
+      check(widths.equals(List.of(options.textBuckets().getAsInt())), "text-buckets", notes);
+    }
+    check(request.scale() || !isScaled(table.columns()), "scale:false", notes);
     check(
         request.missingValues().isEmpty()
             || request.missingValues().equals(table.notation().missingValues()),
@@ -55,6 +42,11 @@ final class ImposedSchema {
         : new Schema(
             new TableInputs(table.columns(), table.ignored(), request.missing(), table.notation()),
             schema.label());
+  }
+
+  static boolean isScaled(List<Column> columns) {
+    return columns.stream()
+        .anyMatch(one -> one instanceof Column.Numeric x && !x.scaling().equals(Scaling.NONE));
   }
 
   /** Checks the arguments that name columns. */
@@ -79,18 +71,15 @@ final class ImposedSchema {
             || names.resolve("label", label, last) == fields.label().position(),
         "label:" + label,
         file.notes());
-    request
-        .kinds()
-        .forEach(
-            (kind, list) -> {
-              for (String name : names.split(list)) {
-                Kind actual =
-                    fields.ignored().contains(name)
-                        ? Kind.DROP
-                        : kinds.getOrDefault(names.resolve(kind.argument(), name, last), Kind.DROP);
-                check(actual == kind, kind.argument() + ":" + name, file.notes());
-              }
-            });
+    for (Kind kind : request.kinds().keySet()) {
+      for (String name : request.named(kind, names)) {
+        Kind actual =
+            fields.ignored().contains(name)
+                ? Kind.DROP
+                : kinds.getOrDefault(names.resolve(kind.argument(), name, last), Kind.DROP);
+        check(actual == kind, kind.argument() + ":" + name, file.notes());
+      }
+    }
   }
 
   private static void check(boolean agrees, String argument, Notes notes) {

@@ -3,11 +3,11 @@ package dev.garrison.data.tables;
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.SetMultimap;
+import dev.garrison.core.text.Escape;
 import dev.garrison.data.cells.DurationCell;
 import dev.garrison.data.cells.DurationUnit;
-import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.ListArgument;
-import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.sparse.TextHashing;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Notation;
@@ -79,7 +79,10 @@ final class Inference {
     notes = file.notes();
     source = SourceColumn.of(file, options, row -> false);
     missing =
-        new MissingValues(request.missingValues(), file.format().literal(), !options.isolated());
+        new MissingValues(
+            request.missingValues().map(file::vocabulary),
+            file.format().literal(),
+            !options.isolated());
     surveys =
         IntStream.range(0, names.size())
             .mapToObj(k -> new ColumnSurvey(file, k, missing.inNumbers()))
@@ -118,7 +121,7 @@ final class Inference {
     vote = source.map(column -> new SourceVote(column.position(), likelyLabel));
     survey(search);
     int label = resolve(IntStream.range(0, names.size()).filter(k -> !isSpare(k)).max().orElse(0));
-    checkRepeats(label);
+    names.repeats().forEach((second, first) -> checkRepeat(first, second, label));
     vote.ifPresent(votes -> follow(votes, label));
     floods.remove(label);
     floods.forEach(this::outvoteFlood);
@@ -303,11 +306,8 @@ final class Inference {
     if (summarizes) {
       return;
     } else if (options.groupedBy().isPresent()) {
-      notes
-          .findings()
-          .leaveOut(
-              names.get(names.resolve("split-by", options.splitBy().get(), names.size() - 1)),
-              "the key by which the rows are split");
+      String key = names.get(names.resolve("split-by", options.splitBy().get()));
+      notes.findings().leaveOut(key, "the key by which the rows are split");
     } else if (request.testFile().isEmpty()) {
       search.tell(keys, options);
     }
@@ -321,8 +321,7 @@ final class Inference {
     int k = key.position();
     String name = names.get(k);
     boolean isTime =
-        options.splitBy().isPresent()
-            && names.resolve("split-by", options.splitBy().get(), names.size() - 1) == k;
+        options.splitBy().isPresent() && names.resolve("split-by", options.splitBy().get()) == k;
     if (!isUndecided(k) || isTime) {
       return;
     }
@@ -336,14 +335,12 @@ final class Inference {
       declared.put(k, Kind.DROP);
       tellOfKey(k);
     } else if (summarizes) {
-      notes.add(
-          TableNote.ofColumn(
-              Harm.PRIVACY,
-              name,
-              "column %s is in the summary, but may be the key of a person or device; if it is, do not send this summary, and give %s both here and when you join; if not, say %s",
-              name,
-              Notes.argument("split-by", name),
-              ListArgument.of(kind(k).argument(), name)));
+      notes.warnOfPrivacy(
+          name,
+          "column %s is in the summary, but may be the key of a person or device; if it is, do not send this summary, and give %s both here and when you join; if not, say %s",
+          name,
+          ReaderArgument.of("split-by", name),
+          ListArgument.of(kind(k).argument(), name));
     }
   }
 
@@ -354,7 +351,7 @@ final class Inference {
           name,
           "column %s looks like the key of a person or device, and stays out of the summary; if one has several rows, join with %s%s",
           name,
-          Notes.argument("split-by", name),
+          ReaderArgument.of("split-by", name),
           keeping(k));
       return;
     }
@@ -414,19 +411,16 @@ final class Inference {
   /** Looks up the columns in the arguments, and returns the label's position. */
   private int resolve(int last) {
     declared.clear();
-    request
-        .kinds()
-        .forEach(
-            (kind, list) -> {
-              for (String name : names.split(list)) {
-                Kind earlier = declared.put(names.resolve(kind.argument(), name, last), kind);
-                if (earlier != null && earlier != kind) {
-                  throw notes.refusal(
-                      "column %s is given to both %s and %s; choose one"
-                          .formatted(name, earlier.argument(), kind.argument()));
-                }
-              }
-            });
+    for (Kind kind : request.kinds().keySet()) {
+      for (String name : request.named(kind, names)) {
+        Kind earlier = declared.put(names.resolve(kind.argument(), name, last), kind);
+        if (earlier != null && earlier != kind) {
+          throw notes.refusal(
+              "column %s is given to both %s and %s; choose one"
+                  .formatted(name, earlier.argument(), kind.argument()));
+        }
+      }
+    }
     if (request.label().equals(TableRequest.SCHEMAS_LABEL)) {
       throw notes.refusal(
           "argument label is missing; name the column to predict with label:NAME or label:last (%s)"
@@ -490,24 +484,18 @@ final class Inference {
   }
 
   /** A second column with the label's name would give the answer away. */
-  private void checkRepeats(int label) {
-    names
-        .repeats()
-        .forEach(
-            (second, first) -> {
-              String twice =
-                  "the name %s occurs twice, in columns %d and %d"
-                      .formatted(Notes.quoted(names.get(first)), first, second);
-              int input = second == label ? first : second;
-              if (declared.containsKey(input)) {
-                return;
-              }
-              if ((first == label || second == label) && !file.format().literal()) {
-                throw notes.refusal("%s; rename one, or say drop:%d".formatted(twice, input));
-              }
-              notes.infoOnColumn(
-                  names.get(second), "%s; the second is called %s", twice, names.get(second));
-            });
+  private void checkRepeat(int first, int second, int label) {
+    String twice =
+        "the name %s occurs twice, in columns %d and %d"
+            .formatted(Escape.quoted(names.get(first)), first, second);
+    int input = second == label ? first : second;
+    if (declared.containsKey(input)) {
+      return;
+    }
+    if ((first == label || second == label) && !file.format().literal()) {
+      throw notes.refusal("%s; rename one, or say drop:%d".formatted(twice, input));
+    }
+    notes.infoOnColumn(names.get(second), "%s; the second is called %s", twice, names.get(second));
   }
 
   private Kind guess(int k) {
@@ -572,7 +560,7 @@ final class Inference {
           names.get(k),
           "column %s is read as words; if it holds durations, %ssay %s",
           names.get(k),
-          stray.map(cell -> "correct cells like " + Notes.quoted(cell) + " and ").orElse(""),
+          stray.map(cell -> "correct cells like " + Escape.quoted(cell) + " and ").orElse(""),
           ListArgument.of("number", names.get(k)));
     }
   }
@@ -586,7 +574,7 @@ final class Inference {
           name,
           "column %s is left out, since cells like %s have units; if it holds quantities, %s",
           name,
-          Notes.quoted(cells.get(0)),
+          Escape.quoted(cells.get(0)),
           Measures.commonUnit(cells).isPresent()
               ? ListArgument.of("number", name).within("say %s")
               : "write them all in one unit and list other words in missing-values");
@@ -619,7 +607,7 @@ final class Inference {
       return different > TableLimits.CATEGORIES || ColumnAdvice.identifies(different, rows);
     } else if (kind(k) == Kind.CATEGORY) {
       // Only the words among mixed codes have been counted
-      long different = file.sample().stream().map(row -> row.cell(k)).distinct().count();
+      long different = file.sampled(k).distinct().count();
       return different >= ENOUGH && 2 * different > file.sample().size();
     } else if (!surveys.get(k).holdsIntegers()) {
       return false;
@@ -645,8 +633,7 @@ final class Inference {
     }
     boolean rowNames =
         survey.kind() == Kind.CATEGORY
-            && file.sample().stream().map(row -> row.cell(k)).distinct().count()
-                == file.sample().size();
+            && file.sampled(k).distinct().count() == file.sample().size();
     return survey.countsRows()
         || (names.get(k).startsWith("Unnamed: 0") && (survey.holdsIntegers() || rowNames));
   }
@@ -665,13 +652,6 @@ final class Inference {
           "column %s is the label; take it out of %s".formatted(names.get(label), kind.argument()));
     }
     return kind;
-  }
-
-  /**
-   * Whether a column's strings all count as they are, since its file has nulls for missing ones.
-   */
-  private boolean hasOwnNulls(int k) {
-    return isTypedText(k) && !options.isolated();
   }
 
   private boolean isTypedText(int k) {
@@ -694,15 +674,11 @@ final class Inference {
         }
       }
       return Field.ofValues(
-          k,
-          names.get(k),
-          kind,
-          kind == Kind.DATE ? missing.inDates() : missing.inNumbers(),
-          survey.parser(kind),
-          true);
+          survey.parser(kind), kind == Kind.DATE ? missing.inDates() : missing.inNumbers(), true);
     }
     Predicate<String> usual;
-    if (!markers || hasOwnNulls(k)) {
+    // A typed file has nulls for missing strings, so the others count as they are
+    if (!markers || (isTypedText(k) && !options.isolated())) {
       usual = String::isEmpty;
     } else if (kind(k) == Kind.NUMBER && !declared.containsKey(k)) {
       usual = MissingValues::amongNumbers;
@@ -713,17 +689,15 @@ final class Inference {
                   && !(cell.equals("NA") && survey.holdsTwoLetterCodes());
     }
     if (isTypedText(k) && request.missingValues().isEmpty()) {
-      file.sample().stream()
-          .map(row -> row.cell(k))
-          .filter(cell -> !cell.isEmpty() && usual.test(cell))
-          .findFirst()
-          .ifPresent(
-              cell ->
-                  notes.warnOfColumn(
-                      names.get(k),
-                      "column %s: the string %s counts as missing; if it is a real value, say 'missing-values:()'",
-                      names.get(k),
-                      Notes.quoted(cell)));
+      Optional<String> marker =
+          file.sampled(k).filter(cell -> !cell.isEmpty() && usual.test(cell)).findFirst();
+      if (marker.isPresent()) {
+        notes.warnOfColumn(
+            names.get(k),
+            "column %s: the string %s counts as missing; if it is a real value, say 'missing-values:()'",
+            names.get(k),
+            Escape.quoted(marker.get()));
+      }
     }
     boolean ignoresCase =
         isLabel && options.acts() && !request.listed(Kind.CATEGORY, names).contains(k);

@@ -27,7 +27,7 @@ final class KeptColumns implements AutoCloseable {
     positions =
         columns.stream()
             .flatMap(list -> names.split(list).stream())
-            .map(name -> names.resolve("--keep", name, names.size() - 1))
+            .map(name -> names.resolve("--keep", name))
             .distinct()
             .toList();
     positions.forEach(file::checkFlat);

@@ -48,10 +48,7 @@ final class KeyColumn {
   static Optional<KeyColumn> of(TableFile file, int position) {
     KeyName name = KeyName.of(file.names().get(position));
     List<String> cells =
-        file.sample().stream()
-            .map(row -> row.cell(position))
-            .filter(cell -> !MissingValues.amongNumbers(cell))
-            .toList();
+        file.sampled(position).filter(cell -> !MissingValues.amongNumbers(cell)).toList();
     List<String> different = cells.stream().distinct().toList();
     if (2 * different.stream().filter(EMAIL.asMatchPredicate()).count() > different.size()) {
       // Addresses name persons as plainly as a column's name can, also beside a stray "unknown".

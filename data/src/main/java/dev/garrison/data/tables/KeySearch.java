@@ -4,6 +4,8 @@ import com.google.common.base.Suppliers;
 import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.leaks.Dependence;
+import dev.garrison.data.leaks.TestSplit;
+import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.experiments.schema.Treatment;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -93,17 +95,10 @@ final class KeySearch {
                     key.rows(),
                     key.name() == KeyName.NONE
                         ? "if it holds ordinary codes, say %s, and if it is a key, "
-                            .formatted(Notes.argument("category", name))
+                            .formatted(ReaderArgument.of("category", name))
                         : "",
-                    Notes.argument("split-by", name),
-                    replaced(options)));
-  }
-
-  private static String replaced(TableOptions options) {
-    if (options.is(Treatment.Method.LATEST)) {
-      return ", in place of split:latest"
-          + options.splitBy().map(name -> " and " + Notes.argument("split-by", name)).orElse("");
-    }
-    return options.is(Treatment.Method.RANDOM) ? ", in place of split:random" : "";
+                    ReaderArgument.of("split-by", name),
+                    TestSplit.inPlaceOfGroups(
+                        options.split().map(Treatment.Method::argument), options.splitBy())));
   }
 }

@@ -58,7 +58,7 @@ final class KindVote {
   /** Counts a shard's cells while it is added to a sample. */
   void add(Path path, TableFile file, RowSample sample) {
     sample.checkColumns(file);
-    Predicate<String> missing = new MissingValues(request.missingValues(), false).inNumbers();
+    Predicate<String> missing = MissingValues.inNumbersOf(request);
     Map<Integer, ShardCells> cells =
         Maps.toMap(
             columns.keySet(),
@@ -101,20 +101,16 @@ final class KindVote {
 
   /** Numbers among words are just further words, so only the other kinds outvote a shard. */
   private void onKind(List<Ballot> ballots) {
-    ColumnMerge.elected(ballots.stream().map(Ballot::kind), Math.max(f, ballots.size() - f - 1))
-        .filter(kind -> kind != Kind.CATEGORY)
-        .ifPresent(
-            kind -> {
-              for (Ballot one : ballots) {
-                if (one.kind() != kind) {
-                  outvoted.add(one.file());
-                  vote.disagrees(
-                      one.file(),
-                      one.words().name(),
-                      "does not hold " + kind.argument() + "s, as it does in the others");
-                }
-              }
-            });
+    int needed = Math.max(f, ballots.size() - f - 1);
+    Kind kind =
+        ColumnMerge.elected(ballots.stream().map(Ballot::kind), needed).orElse(Kind.CATEGORY);
+    for (Ballot one : ballots) {
+      if (kind != Kind.CATEGORY && one.kind() != kind) {
+        outvoted.add(one.file());
+        String how = "does not hold " + kind.argument() + "s, as it does in the others";
+        vote.disagrees(one.file(), one.words().name(), how);
+      }
+    }
   }
 
   private void onWords(List<Ballot> ballots, ShardColumnMerge merge, boolean ofLabel) {

@@ -104,13 +104,7 @@ final class Layout {
     long[] found =
         top()
             .takeWhile(k -> !wanted.isEmpty() && !hasDataAbove(k))
-            .mapToLong(
-                k ->
-                    rows.get(k).cells().stream()
-                        .map(ColumnNames::key)
-                        .filter(wanted::contains)
-                        .distinct()
-                        .count())
+            .mapToLong(k -> rows.get(k).countNames(wanted))
             .toArray();
     return IntStream.range(0, found.length)
         .filter(k -> found[k] > 1 || (found[k] == 1 && isWide(rows.get(k))))

@@ -2,6 +2,7 @@ package dev.garrison.data.tables;
 
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.experiments.schema.Schema;
@@ -19,7 +20,7 @@ import java.util.stream.Collectors;
 /**
  * Renames a table's columns, replaces cells and converts units, as a user's file says. Immutable.
  */
-final class Mapping {
+record Mapping(List<String> header, List<Entry> entries, Optional<Schema> predicted) {
   static final Mapping NONE = new Mapping(List.of(), List.of(), Optional.empty());
 
   /** What becomes of the file's column {@code from}. */
@@ -38,6 +39,11 @@ final class Mapping {
       return (cells.has(cell) ? cells : otherwise.orElse(cells)).find(cell);
     }
 
+    private Entry comparing(UnaryOperator<String> key) {
+      Optional<Vocabulary> byKey = Optional.of(Vocabulary.byKey(cells.words(), key));
+      return new Entry(name, from, cells, byKey, replacements, numbers, conversion);
+    }
+
     boolean replaces(String cell) {
       return find(cell) != Vocabulary.UNKNOWN;
     }
@@ -51,17 +57,6 @@ final class Mapping {
       int found = find(cell);
       return found == Vocabulary.UNKNOWN ? cell : replacements.get(found);
     }
-  }
-
-  private final List<String> header;
-  private final List<Entry> entries;
-
-  private final Optional<Schema> predicted;
-
-  private Mapping(List<String> header, List<Entry> entries, Optional<Schema> predicted) {
-    this.predicted = predicted;
-    this.header = header;
-    this.entries = entries;
   }
 
   static Mapping of(Optional<Path> file) {
@@ -92,21 +87,7 @@ final class Mapping {
 
   /** The same, but a cell that is not listed as it is written goes by its key. */
   Mapping comparing(UnaryOperator<String> key) {
-    return new Mapping(
-        header,
-        entries.stream()
-            .map(
-                one ->
-                    new Entry(
-                        one.name(),
-                        one.from(),
-                        one.cells(),
-                        Optional.of(Vocabulary.byKey(one.cells().words(), key)),
-                        one.replacements(),
-                        one.numbers(),
-                        one.conversion()))
-            .toList(),
-        predicted);
+    return new Mapping(header, entries.stream().map(one -> one.comparing(key)).toList(), predicted);
   }
 
   private static Entry entry(String name, UserJson json) {
@@ -160,16 +141,7 @@ final class Mapping {
   boolean suppliesHeader(List<Row> first) {
     Set<String> keys = header.stream().map(ColumnNames::key).collect(Collectors.toSet());
     return !header.isEmpty()
-        && first.stream()
-            .noneMatch(
-                row ->
-                    2
-                            * row.cells().stream()
-                                .map(ColumnNames::key)
-                                .filter(keys::contains)
-                                .distinct()
-                                .count()
-                        > row.width());
+        && first.stream().noneMatch(row -> 2 * row.countNames(keys) > row.width());
   }
 
   /** The header for a file of some width. New examples may lack the label. */
@@ -199,18 +171,18 @@ final class Mapping {
       if (position.isEmpty() && isNeeded(entry, notes)) {
         throw notes.refusal(
             "lacks the mapping's column %s (%s); correct one of them"
-                .formatted(Notes.quoted(entry.from()), written.describe()));
+                .formatted(Escape.quoted(entry.from()), written.describe()));
       } else if (position.isPresent() && found.put(position.get(), entry) != null) {
         throw notes.refusal(
             "the mapping uses the column %s twice; keep one entry"
-                .formatted(Notes.quoted(entry.from())));
+                .formatted(Escape.quoted(entry.from())));
       }
     }
     for (Entry entry : found.values()) {
       if (written.find(entry.name()).filter(position -> !found.containsKey(position)).isPresent()) {
         throw notes.refusal(
             "the mapping renames %s to %s, which is another column's name; rename that one too"
-                .formatted(Notes.quoted(entry.from()), Notes.quoted(entry.name())));
+                .formatted(Escape.quoted(entry.from()), Escape.quoted(entry.name())));
       }
     }
     return found;

@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
+import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
@@ -57,7 +58,7 @@ final class Matching {
     table = table(schema, notes);
     missing =
         new MissingValues(
-            table.notation().missingValues(), file::vocabulary, file.format().literal());
+            table.notation().missingValues().map(file::vocabulary), file.format().literal(), false);
     computed = DatePart.sources(table);
     computed.keySet().removeIf(name -> names.find(name).isPresent());
     marks = MissingMarks.sources(table);
@@ -77,21 +78,15 @@ final class Matching {
       Path path, TableFormat format, Schema schema, Mapping mapping, Notes notes) {
     TableInputs table = table(schema, notes);
     boolean header = table.notation().header();
+    List<String> expected = header ? known(table, schema.label()) : List.of();
     Function<Notes, TableFile> opener =
-        own ->
-            TableFile.open(
-                path,
-                format.orHeader(header),
-                header ? known(table, schema.label()) : List.of(),
-                false,
-                mapping,
-                own);
+        own -> TableFile.open(path, format.orHeader(header), expected, false, mapping, own);
     TableFile file = opener.apply(notes);
     // On some systems, all readers of a descriptor share one position
     if (notes.isAboutStoredFile()
         && !path.startsWith("/dev/stdin")
         && !path.startsWith("/dev/fd")) {
-      file.sources().reopenWith(() -> opener.apply(new Notes(path, unlogged -> {})));
+      file.sources().reopenWith(() -> opener.apply(Notes.unlogged(path)));
     }
     return file;
   }
@@ -103,7 +98,8 @@ final class Matching {
     throw notes.refusal("the schema is one of images or arrays; give one of a table");
   }
 
-  private static List<String> known(TableInputs table, Label label) {
+  /** Returns the names of a schema's columns, and then its label's. */
+  static List<String> known(TableInputs table, Label label) {
     return Stream.concat(table.names().stream(), Stream.of(label.name())).toList();
   }
 
@@ -137,33 +133,11 @@ final class Matching {
     checkOthers(needed.stream().map(positions::get).collect(Collectors.toSet()));
     List<Field> all = new ArrayList<>();
     boolean markers = !labelled || table.missing() != TableInputs.Missing.REFUSE;
-    for (Column column : table.columns()) {
-      DatePart.Source source = computed.get(column.name());
-      if (marks.containsKey(column.name())) {
-        all.add(values(marks.get(column.name()), false).mark());
-        continue;
-      } else if (column instanceof Column.SparseVector vector) {
-        all.add(Field.ofVectors(positions.get(vector.name()), vector));
-        continue;
-      } else if (column instanceof Column.Text text) {
-        all.add(Field.ofText(file, positions.get(text.name()), text, false));
-        continue;
-      } else if (source != null) {
-        all.add(
-            values(source.date(), true)
-                .part(
-                    source.part(),
-                    new Vocabulary(((Column.Categorical) column).categories(), true)));
-        continue;
-      }
-      all.add(
-          column instanceof Column.Categorical words
-              ? words(
-                  column.name(),
-                  words.categories(),
-                  markers ? MissingValues::amongWords : String::isEmpty)
-              : values(column.name(), ((Column.Numeric) column).date()));
-    }
+    table
+        .columns()
+        .forEach(
+            column ->
+                all.add(field(column, markers ? MissingValues::amongWords : String::isEmpty)));
     if (labelled) {
       all.add(labelField());
     }
@@ -177,6 +151,24 @@ final class Matching {
     Fields fields = new Fields(all, table.ignored());
     confer(fields);
     return fields;
+  }
+
+  private Field field(Column column, Predicate<String> missingWords) {
+    String name = column.name();
+    if (marks.containsKey(name)) {
+      return values(marks.get(name), false).mark();
+    } else if (column instanceof Column.SparseVector vector) {
+      return Field.ofVectors(positions.get(name), vector);
+    } else if (column instanceof Column.Text text) {
+      return Field.ofText(file, positions.get(name), text, false);
+    } else if (column instanceof Column.Numeric numeric) {
+      return values(name, numeric.date());
+    }
+    List<String> categories = ((Column.Categorical) column).categories();
+    DatePart.Source source = computed.get(name);
+    return source == null
+        ? words(name, categories, missingWords)
+        : values(source.date(), true).part(source.part(), new Vocabulary(categories, true));
   }
 
   /** Lets the columns decide for each other. A source's rows can lie anywhere in the file. */
@@ -233,16 +225,14 @@ final class Matching {
 
   private void checkOthers(Set<Integer> needed) {
     Set<Integer> matched = new HashSet<>(positions.values());
-    names
-        .repeats()
-        .forEach(
-            (second, first) -> {
-              if (needed.contains(first) && !matched.contains(second)) {
-                throw notes.refusal(
-                    "the name %s occurs twice, in columns %d and %d; rename one"
-                        .formatted(Notes.quoted(names.get(first)), first, second));
-              }
-            });
+    for (int second : names.repeats().keySet()) {
+      int first = names.repeats().get(second);
+      if (needed.contains(first) && !matched.contains(second)) {
+        throw notes.refusal(
+            "the name %s occurs twice, in columns %d and %d; rename one"
+                .formatted(Escape.quoted(names.get(first)), first, second));
+      }
+    }
     List<String> others =
         IntStream.range(0, names.size())
             .filter(k -> !matched.contains(k))
@@ -319,8 +309,7 @@ final class Matching {
           .filter(row -> !lacks.test(row.cell(position)))
           .forEach(parser::observe);
     }
-    Field field =
-        Field.ofValues(position, name, date ? Kind.DATE : Kind.NUMBER, lacks, parser, false);
+    Field field = Field.ofValues(parser, lacks, false);
     field.addPlaceholders(annotations.treatment().placeholdersOf(name));
     return field;
   }
@@ -328,17 +317,18 @@ final class Matching {
   private Field words(String name, List<String> known, Predicate<String> usual) {
     Vocabulary vocabulary = file.vocabulary(known);
     if (file.isPrivate()) {
-      known.stream()
-          .filter(word -> !known.get(vocabulary.find(word)).equals(word))
-          .findFirst()
-          .ifPresent(
-              word ->
-                  notes.warnOfColumn(
-                      name,
-                      "column %s: under a privacy budget, %s counts as %s, since one row can change how a column is spelt; if they differ, rename one in the schema and with a mapping",
-                      name,
-                      Notes.quoted(word),
-                      Notes.quoted(known.get(vocabulary.find(word)))));
+      for (String word : known) {
+        String taken = known.get(vocabulary.find(word));
+        if (!taken.equals(word)) {
+          notes.warnOfColumn(
+              name,
+              "column %s: under a privacy budget, %s counts as %s, since one row can change how a column is spelt; if they differ, rename one in the schema and with a mapping",
+              name,
+              Escape.quoted(word),
+              Escape.quoted(taken));
+          break;
+        }
+      }
     }
     return Field.ofWords(
         positions.get(name),

@@ -7,12 +7,17 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Says which cells stand for a missing value. An empty one always does. */
-final class MissingValues {
+/**
+ * Says which cells stand for a missing value. An empty one always does.
+ *
+ * @param given the user's spellings, in place of the usual ones
+ * @param placeholderDates whether the usual ones include the {@linkplain #isPlaceholderDate ends of
+ *     the calendar}
+ */
+record MissingValues(Optional<Vocabulary> given, boolean literal, boolean placeholderDates) {
   private static final ImmutableSet<String> LITERAL = ImmutableSet.of("", "?", "NA", "NaN", "nan");
 
   /** None, - and unknown are not here, since they are often real categories. */
@@ -70,34 +75,10 @@ final class MissingValues {
   /** The usual test among numbers, which no number passes. */
   static final Predicate<String> NO_NUMBER = MissingValues::amongNumbers;
 
-  private final Optional<Vocabulary> given;
-  private final boolean literal;
-  private final boolean placeholderDates;
-
-  /**
-   * @param given the user's spellings, in place of the usual ones
-   */
-  MissingValues(Optional<ImmutableList<String>> given, boolean literal) {
-    this(given, literal, false);
-  }
-
-  /**
-   * The same, but the usual spellings may include the {@linkplain #isPlaceholderDate ends of the
-   * calendar}.
-   */
-  MissingValues(Optional<ImmutableList<String>> given, boolean literal, boolean placeholderDates) {
-    this.given = given.map(all -> new Vocabulary(all, literal));
-    this.literal = literal;
-    this.placeholderDates = placeholderDates;
-  }
-
-  MissingValues(
-      Optional<ImmutableList<String>> given,
-      Function<List<String>, Vocabulary> lookup,
-      boolean literal) {
-    this.given = given.map(lookup);
-    placeholderDates = false;
-    this.literal = literal;
+  /** Returns the test for a request's numbers, outside the literal reading. */
+  static Predicate<String> inNumbersOf(TableRequest request) {
+    Optional<Vocabulary> given = request.missingValues().map(all -> new Vocabulary(all, false));
+    return new MissingValues(given, false, false).inNumbers();
   }
 
   static boolean amongNumbers(String cell) {

@@ -8,10 +8,8 @@ import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.NoteGroup;
-import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.notes.TableNote;
 import java.math.BigDecimal;
-import java.math.MathContext;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,6 +72,11 @@ final class Notes {
     this.log = log;
   }
 
+  /** Returns notes that nobody hears, for a pass whose findings another pass reports. */
+  static Notes unlogged(Path file) {
+    return new Notes(file, call -> {});
+  }
+
   /** Informs about the whole file. */
   void info(String text) {
     add(TableNote.ofText(Harm.NONE, text));
@@ -92,6 +95,16 @@ final class Notes {
   /** Warns that a column may be misread. The notes with one template share a line. */
   void warnOfColumn(String column, String template, Object... values) {
     add(TableNote.ofColumn(Harm.MISREAD, column, template, values));
+  }
+
+  /** Warns that a column may reveal more than its owner expects. */
+  void warnOfPrivacy(String column, String template, Object... values) {
+    add(TableNote.ofColumn(Harm.PRIVACY, column, template, values));
+  }
+
+  /** Warns that rows are lost. */
+  void warnOfLoss(String template, Object... values) {
+    add(TableNote.of(Harm.LOST_ROWS, template, values));
   }
 
   /** Warns that the scores may be too good. */
@@ -190,34 +203,20 @@ final class Notes {
     return ImmutableList.copyOf(said);
   }
 
-  /** An argument as it has to be typed in a shell. */
-  static String argument(String key, String value) {
-    return ReaderArgument.of(key, value);
-  }
-
-  static String quoted(String cell) {
-    return '"' + Escape.excerpt(cell) + '"';
-  }
-
   /** Names a line, with its source unless that is blank. */
   static String place(long line, String source) {
-    return "line " + line + (source.isBlank() ? "" : " (source " + quoted(source) + ")");
+    return "line " + line + (source.isBlank() ? "" : " (source " + Escape.quoted(source) + ")");
   }
 
   /** Names the first few of some sources, in sorted order. */
   static String sources(Collection<String> names) {
     return (names.size() == 1 ? "source " : "sources ")
-        + Phrases.firstFew(names.stream().sorted().toList(), LISTED, Notes::quoted);
+        + Phrases.firstFew(names.stream().sorted().toList(), LISTED, Escape::quoted);
   }
 
   static String number(double value) {
     BigDecimal exact = BigDecimal.valueOf(value).stripTrailingZeros();
     return Math.abs(exact.scale()) < 20 ? exact.toPlainString() : exact.toString();
-  }
-
-  /** With six significant digits. */
-  static String rounded(double value) {
-    return number(new BigDecimal(value, new MathContext(6)).doubleValue());
   }
 
   /** The first few, between commas. */

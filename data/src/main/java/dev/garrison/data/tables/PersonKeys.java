@@ -22,7 +22,7 @@ final class PersonKeys {
 
   PersonKeys(ColumnNames names, Optional<String> splitBy) {
     this.names = names;
-    this.splitBy = splitBy.map(name -> names.resolve("split-by", name, names.size() - 1));
+    this.splitBy = splitBy.map(name -> names.resolve("split-by", name));
     for (int k = 0; k < names.size(); k++) {
       KeyName name = KeyName.of(names.get(k));
       if (isSplitBy(k) || name == KeyName.CERTAIN || name == KeyName.OWNER) {

@@ -1,8 +1,7 @@
 package dev.garrison.data.tables;
 
+import dev.garrison.core.text.Escape;
 import dev.garrison.data.drift.InputDrift;
-import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.TableNote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
@@ -36,12 +35,7 @@ final class PredictionAdvice {
     this.fields = fields;
     columns = Matching.table(schema, file.notes()).columns();
     drift = ColumnMisfits.drift(schema, annotations, false);
-    standardized =
-        columns.stream()
-            .anyMatch(
-                column ->
-                    column instanceof Column.Numeric numeric
-                        && !numeric.scaling().equals(Scaling.NONE));
+    standardized = ImposedSchema.isScaled(columns);
     previousLine = file.headerLine();
   }
 
@@ -50,27 +44,19 @@ final class PredictionAdvice {
     checkGap(row);
     drift.add(raw);
     for (int k = 0; k < raw.length; k++) {
-      if (isFar(columns.get(k), raw[k]) && !warnedOfRange.get(k)) {
+      boolean far = isFar(columns.get(k), raw[k]);
+      if ((far || leavesConstant(columns.get(k), raw[k])) && !warnedOfRange.get(k)) {
         warnedOfRange.set(k);
         Field field = fields.all().get(k);
+        String template =
+            far
+                ? "line %d: %s: %s is more than "
+                    + FAR
+                    + " deviations from the training mean; check the column's units and notation"
+                : "line %d: %s has a deviation of exactly 1 in the schema; if it was constant in training, %s spoils the prediction, so train again";
         file.notes()
             .warnOfColumn(
-                field.name(),
-                "line %d: %s: %s is more than %d deviations from the training mean; check the column's units and notation",
-                row.line(),
-                field,
-                Notes.quoted(field.cell(row)),
-                FAR);
-      } else if (leavesConstant(columns.get(k), raw[k]) && !warnedOfRange.get(k)) {
-        warnedOfRange.set(k);
-        Field field = fields.all().get(k);
-        file.notes()
-            .warnOfColumn(
-                field.name(),
-                "line %d: %s has a deviation of exactly 1 in the schema; if it was constant in training, %s spoils the prediction, so train again",
-                row.line(),
-                field,
-                Notes.quoted(field.cell(row)));
+                field.name(), template, row.line(), field, Escape.quoted(field.cell(row)));
       }
     }
   }
@@ -105,11 +91,9 @@ final class PredictionAdvice {
     if (!warnedOfGap && row.line() - row.lineBreaks() > previousLine + 1) {
       warnedOfGap = true;
       file.notes()
-          .add(
-              TableNote.of(
-                  Harm.LOST_ROWS,
-                  "line %d holds no example and gets no prediction, so later predictions move up; delete such lines before you join the two files",
-                  previousLine + 1));
+          .warnOfLoss(
+              "line %d holds no example and gets no prediction, so later predictions move up; delete such lines before you join the two files",
+              previousLine + 1);
     }
     previousLine = row.line();
   }

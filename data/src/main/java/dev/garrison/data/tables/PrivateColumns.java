@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.primitives.Ints;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.ListArgument;
+import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.experiments.schema.Notation;
 import java.util.BitSet;
@@ -34,16 +35,11 @@ final class PrivateColumns {
 
   PrivateColumns(TableRequest request, TableFile file) {
     this.file = file;
-    request
-        .kinds()
-        .forEach(
-            (kind, list) ->
-                file.names()
-                    .split(list)
-                    .forEach(
-                        name ->
-                            position(name)
-                                .ifPresent((kind == Kind.DROP ? dropped : declared)::add)));
+    for (Kind kind : request.kinds().keySet()) {
+      for (String name : request.named(kind, file.names())) {
+        position(name).ifPresent((kind == Kind.DROP ? dropped : declared)::add);
+      }
+    }
     position(request.label()).ifPresent(declared::add);
   }
 
@@ -77,7 +73,7 @@ final class PrivateColumns {
     int rows = read(columns, row -> {});
     findUnclearMarks(columns, Optional.empty());
     for (Survey column : columns) {
-      if (uses(fields, column.position)) {
+      if (fields.uses(column.position)) {
         column.refuseUnclearMarks();
         if (!column.isMeasurement(rows)) {
           checkName(column.position);
@@ -86,13 +82,9 @@ final class PrivateColumns {
     }
   }
 
-  private static boolean uses(Fields fields, int position) {
-    return fields.all().stream().anyMatch(field -> field.position() == position);
-  }
-
   private List<Survey> surveys(Optional<Fields> own) {
     return IntStream.range(0, file.names().size())
-        .filter(k -> !dropped.contains(k) && (own.isEmpty() || uses(own.get(), k)))
+        .filter(k -> !dropped.contains(k) && (own.isEmpty() || own.get().uses(k)))
         .mapToObj(Survey::new)
         .toList();
   }
@@ -108,7 +100,9 @@ final class PrivateColumns {
           .refusal(
               "column %s: the schema uses it, but the privacy budget does not cover row numbers, which one row can all change; take it out of the schema, or say %s or %s if it holds something else"
                   .formatted(
-                      name, Notes.argument("number", name), Notes.argument("category", name)));
+                      name,
+                      ReaderArgument.of("number", name),
+                      ReaderArgument.of("category", name)));
     }
   }
 
@@ -295,13 +289,11 @@ final class PrivateColumns {
       } else if (mayBeNumber && hasCommas()) {
         warnings.add(aboutCommas());
       } else if (comma ? unclearPoints > commas : unclearCommas > points) {
-        warnings.add(
-            TableNote.ofColumn(
-                Harm.PRIVACY,
-                name,
-                "column %s: cells like %s are read as 1234; if the mark is a decimal one, they are misread and the privacy budget may not hold, so export all numbers with the mark that decimal: names",
-                name,
-                comma ? "1.234" : "1,234"));
+        warnings.warnOfPrivacy(
+            name,
+            "column %s: cells like %s are read as 1234; if the mark is a decimal one, they are misread and the privacy budget may not hold, so export all numbers with the mark that decimal: names",
+            name,
+            comma ? "1.234" : "1,234");
       }
     }
 
@@ -320,13 +312,11 @@ final class PrivateColumns {
           ? admitted && fractions <= rows / 10
           : counts && !declared.contains(position)) {
         String name = file.names().get(position);
-        warnings.add(
-            TableNote.ofColumn(
-                Harm.PRIVACY,
-                name,
-                "column %s: may number the rows; if each export numbers them anew, the privacy budget does not hold for a schema that uses it, which %s rules out",
-                name,
-                ListArgument.of("drop", name)));
+        warnings.warnOfPrivacy(
+            name,
+            "column %s: may number the rows; if each export numbers them anew, the privacy budget does not hold for a schema that uses it, which %s rules out",
+            name,
+            ListArgument.of("drop", name));
       }
     }
   }

@@ -64,8 +64,7 @@ final class PrivateRows {
     persons = new PersonKeys(file.names(), splitBy);
     SplitKeys keys = new SplitKeys(file, fields, splitBy);
     Optional<UnitColumn> groups = unit.map(name -> new UnitColumn(file, name, file.notes()));
-    if (groups.isPresent()
-        && fields.all().stream().anyMatch(field -> field.position() == groups.get().position())) {
+    if (groups.isPresent() && fields.uses(groups.get().position())) {
       file.notes()
           .add(
               TableNote.of(
@@ -77,7 +76,7 @@ final class PrivateRows {
     cells = new CanonicalCells(file.format());
     splitColumn =
         splitBy
-            .map(name -> file.names().resolve("split-by", name, file.names().size() - 1))
+            .map(name -> file.names().resolve("split-by", name))
             .filter(k -> groups.isEmpty() || groups.get().position() != k);
     for (Row row = file.next(); row != null; row = file.next()) {
       try {
@@ -100,18 +99,14 @@ final class PrivateRows {
     }
     if (unusable > 0) {
       file.notes()
-          .add(
-              TableNote.of(
-                  Harm.LOST_ROWS,
-                  "%s cannot be used, and under a privacy budget such rows count as zero; the first is %s",
-                  Phrases.count(unusable, "row"),
-                  firstProblem));
+          .warnOfLoss(
+              "%s cannot be used, and under a privacy budget such rows count as zero; the first is %s",
+              Phrases.count(unusable, "row"), firstProblem);
     }
     if (entries.isEmpty()) {
       throw noneUsable();
     }
-    new Fields(fields.inputs(), fields.ignored())
-        .tell(file.notes(), inputs.missing() == TableInputs.Missing.MEAN);
+    fields.tellOfInputs(file.notes(), inputs.missing());
   }
 
   private Optional<double[]> values(Row row) {
@@ -121,10 +116,7 @@ final class PrivateRows {
               .values(cells.of(row, file, fields))
               .orElseThrow(() -> new Mistake(row, () -> "a cell is missing"));
       CanonicalCells.roundLarge(values, fields);
-      Optional<String> overflow = encoder.overflow(values, schema.label());
-      if (overflow.isPresent()) {
-        throw new Mistake(row, overflow::get);
-      }
+      encoder.check(row, values, schema.label());
       return Optional.of(values);
     } catch (Mistake e) {
       note(row, e);

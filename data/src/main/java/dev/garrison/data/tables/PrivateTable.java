@@ -88,7 +88,7 @@ public final class PrivateTable {
    */
   public static void check(TableRequest request, TableOptions options, Terms terms, Executor log) {
     // The reading for a task logs the notes on the layout
-    Notes notes = new Notes(request.file(), unlogged -> {});
+    Notes notes = Notes.unlogged(request.file());
     TableLoader.checkRequest(request, options, notes);
     try (TableFile file = open(request.file(), request, options, terms, notes)) {
       PrivateColumns columns = new PrivateColumns(request, file);
@@ -96,7 +96,7 @@ public final class PrivateTable {
       options
           .splitBy()
           .filter(name -> !terms.unit().equals(Optional.of(name)))
-          .ifPresent(name -> columns.checkSplit(names.resolve("split-by", name, names.size() - 1)));
+          .ifPresent(name -> columns.checkSplit(names.resolve("split-by", name)));
       Optional<Fields> fields =
           request.schema().map(own -> new Matching(file, own, SchemaAnnotations.NONE).fields(true));
       Notes warnings = new Notes(request.file(), log);
@@ -104,7 +104,7 @@ public final class PrivateTable {
     }
     if (request.testFile().isPresent()) {
       Path path = request.testFile().get();
-      try (TableFile file = open(path, request, options, terms, new Notes(path, unlogged -> {}))) {
+      try (TableFile file = open(path, request, options, terms, Notes.unlogged(path))) {
         Stream.generate(file::next).takeWhile(Objects::nonNull).forEach(wellFormed -> {});
       }
     }
@@ -140,8 +140,7 @@ public final class PrivateTable {
               "the schema takes the columns by position, so the privacy budget holds only if every export has them in the same order");
         }
         if (!terms.ownSchema()) {
-          try (TableFile again =
-              open(path, request, options, terms, new Notes(path, unlogged -> {}))) {
+          try (TableFile again = open(path, request, options, terms, Notes.unlogged(path))) {
             new PrivateColumns(request, again).checkUse(fields);
           }
         }

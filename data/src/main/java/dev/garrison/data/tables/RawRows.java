@@ -5,6 +5,7 @@ import com.google.common.collect.Multiset;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.UserException;
+import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.NoteGroup;
@@ -115,18 +116,14 @@ final class RawRows {
       notes.add(TableNote.ofText(Harm.LOST_ROWS, dropped > rows.size() ? loss + remedy : loss));
     }
     if (unlabelled > 0) {
-      notes.add(
-          TableNote.of(
-              Harm.LOST_ROWS,
-              "%d of %d rows are dropped for a missing label: %s",
-              unlabelled,
-              unlabelled + rows.size(),
-              fields.label().gaps().orElseThrow()));
+      notes.warnOfLoss(
+          "%d of %d rows are dropped for a missing label: %s",
+          unlabelled, unlabelled + rows.size(), fields.label().gaps().orElseThrow());
     }
     if (rows.isEmpty()) {
       throw none(notes);
     }
-    new Fields(fields.inputs(), fields.ignored()).tell(notes, missing == TableInputs.Missing.MEAN);
+    fields.tellOfInputs(notes, missing);
     fields.label().tellUnknown(notes);
     warnOfSkippedCells();
     return new Rows(
@@ -273,7 +270,7 @@ final class RawRows {
                 "%s: %s%s; fill it in, or say missing:mean or missing:drop%s%s",
                 field,
                 label ? "the label " : "",
-                cell.isEmpty() ? "is empty" : Notes.quoted(cell) + " stands for a missing value",
+                cell.isEmpty() ? "is empty" : Escape.quoted(cell) + " stands for a missing value",
                 label ? " to drop such rows" : "",
                 label
                     ? (mayBeReal ? ", or 'missing-values:()' if it is a real value" : "")
@@ -297,7 +294,7 @@ final class RawRows {
                   field.name(),
                   "%s: class %s is not among the schema's classes, %s; correct it, or add the class to the training rows or the schema",
                   field,
-                  Notes.quoted(field.cell(row)),
+                  Escape.quoted(field.cell(row)),
                   Notes.some(field.vocabulary().words())));
     }
     // An input's limit is on the training rows, which are at least a hundredth of all

@@ -1,6 +1,5 @@
 package dev.garrison.data.tables;
 
-import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Maps;
 import dev.garrison.data.cells.DurationUnit;
 import dev.garrison.data.drift.NumberDrift;
@@ -63,11 +62,7 @@ public record Rescaling(Schema schema, SchemaAnnotations annotations, List<Strin
     int inputs = table.columns().size();
     return new Rescaling(
         new Schema(
-            new TableInputs(
-                ImmutableList.copyOf(columns.subList(0, inputs)),
-                table.ignored(),
-                table.missing(),
-                table.notation()),
+            table.withColumns(columns.subList(0, inputs)),
             columns.size() > inputs && columns.get(inputs) instanceof Column.Numeric label
                 ? new Label.Value(label.name(), label.scaling())
                 : model.label()),
@@ -76,7 +71,7 @@ public record Rescaling(Schema schema, SchemaAnnotations annotations, List<Strin
   }
 
   /** Returns the inputs, and then a regression's label, in the order of a row's cells. */
-  private static List<Column> columnsAndLabel(Schema schema) {
+  static List<Column> columnsAndLabel(Schema schema) {
     List<Column> columns = new ArrayList<>(((TableInputs) schema.inputs()).columns());
     if (schema.label() instanceof Label.Value label) {
       columns.add(ColumnMisfits.asColumn(label));

@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import dev.garrison.data.cells.DurationCell;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 
 /**
  * A row of a file.
@@ -68,6 +69,11 @@ record Row(long line, List<String> cells, List<String> written, int lineBreaks, 
             && duration.source() == DurationCell.Source.INTERVAL
         ? ""
         : written.get(position);
+  }
+
+  /** Counts the different cells that have one of some {@linkplain ColumnNames#key keys}. */
+  long countNames(Set<String> keys) {
+    return cells.stream().map(ColumnNames::key).filter(keys::contains).distinct().count();
   }
 
   int filled() {

@@ -56,8 +56,22 @@ final class RowEncoder {
     }
   }
 
+  /** Returns what a model is to predict for a row that ends with its label. */
+  static float target(double[] raw, Label label) {
+    double target = raw[raw.length - 1];
+    return label instanceof Label.Value value ? value.scaling().apply(target) : (float) target;
+  }
+
+  /** Refuses a row with a value that would become infinite. It may end with its label. */
+  void check(Row row, double[] raw, Label label) throws Mistake {
+    Optional<String> overflow = raw.length > columns.length ? overflow(raw, label) : overflow(raw);
+    if (overflow.isPresent()) {
+      throw new Mistake(row, overflow::get);
+    }
+  }
+
   /** Names a value that would become an infinite input. */
-  Optional<String> overflow(double[] raw) {
+  private Optional<String> overflow(double[] raw) {
     for (int k = 0; k < columns.length; k++) {
       if (columns[k] instanceof Column.Numeric numeric
           && Float.isInfinite(numeric.scaling().apply(raw[k]))) {

@@ -4,9 +4,10 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.ImmutableLongArray;
-import java.util.ArrayList;
+import dev.garrison.data.sources.SourcePacking;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 /**
  * The keys of the default split, on which stored runs depend. A row's key follows from its source
@@ -15,20 +16,15 @@ import java.util.Locale;
  * set. Not thread-safe.
  */
 final class RowKeys {
-  private final List<Field> inputs = new ArrayList<>();
-  private final List<Integer> indices = new ArrayList<>();
+  private final List<Field> inputs;
+  private final int[] indices;
 
   /** The words' share of each key. It comes from the cells, since a schema lacks some words. */
   private final ImmutableLongArray.Builder words = ImmutableLongArray.builder();
 
   RowKeys(Fields fields, TableFindings findings) {
-    for (int k = 0; k < fields.inputs().size(); k++) {
-      Field input = fields.inputs().get(k);
-      if (!input.isComputed() && !findings.isSourceInput(input)) {
-        inputs.add(input);
-        indices.add(k);
-      }
-    }
+    indices = fields.ownInputs(findings).toArray();
+    inputs = IntStream.of(indices).mapToObj(fields.all()::get).toList();
   }
 
   /** Is to see each row that becomes an example. */
@@ -52,10 +48,10 @@ final class RowKeys {
     Multiset<Long> copies = HashMultiset.create();
     long[] keys = new long[rows.size()];
     for (int row = 0; row < keys.length; row++) {
-      long sum = ofWords.get(seen[row]) + hash(rows.source(row));
+      long sum = ofWords.get(seen[row]) + SourcePacking.hash(rows.source(row));
       for (int k = 0; k < inputs.size(); k++) {
         if (inputs.get(k).kind().isQuantity()) {
-          sum += mix(k, bits(rows.values().get(row)[indices.get(k)]));
+          sum += mix(k, bits(rows.values().get(row)[indices[k]]));
         }
       }
       keys[row] = sum + copies.add(sum, 1);
@@ -70,16 +66,12 @@ final class RowKeys {
     }
     Readings number = Numbers.read(cell);
     Readings value = number.isValid() ? number : Dates.read(cell);
-    return value.isValid() ? bits(value.any()) : hash(cell.toLowerCase(Locale.ROOT));
+    return value.isValid() ? bits(value.any()) : SourcePacking.hash(cell.toLowerCase(Locale.ROOT));
   }
 
   /** Adding zero makes −0.0 equal to 0.0. */
   private static long bits(double value) {
     return Double.doubleToLongBits(value + 0.0);
-  }
-
-  private static long hash(String text) {
-    return Hashing.murmur3_128().hashUnencodedChars(text).asLong();
   }
 
   private static long mix(int column, long cell) {

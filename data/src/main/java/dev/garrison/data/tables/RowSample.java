@@ -51,7 +51,7 @@ final class RowSample {
     names = names(first);
     size = Math.max(FEWEST_ROWS, Math.min(ROWS, CELLS / names.size()));
     names.forEach(name -> seen.add(new HashSet<>()));
-    label = first.names().resolve("label", request.label(), names.size() - 1);
+    label = first.names().resolve("label", request.label());
     codes.set(label);
     request.listed(Kind.CATEGORY, first.names()).forEach(codes::set);
   }
@@ -62,9 +62,7 @@ final class RowSample {
       throw file.notes()
           .refusal("has no header; say header:true if it has one, or give schema:FILE");
     }
-    return IntStream.range(0, all.size())
-        .mapToObj(k -> all.get(all.repeats().getOrDefault(k, k)))
-        .toList();
+    return all.asWritten();
   }
 
   /** Names the source of the rows that are added next. */
@@ -126,34 +124,12 @@ final class RowSample {
   /** A new pass over the sample. */
   RowSource rows() {
     Iterator<Row> all = Iterators.concat(novel.iterator(), drawn.iterator());
-    return new RowSource() {
-      @Override
-      public Row next() {
-        return Iterators.getNext(all, null);
-      }
-
-      @Override
-      public Optional<Row> header() {
-        return Optional.of(new Row(1, names));
-      }
-
-      @Override
-      public Optional<Kind> kind(int position) {
-        return Optional.ofNullable(kinds.get(position));
-      }
-
-      @Override
-      public boolean isNested(int position) {
-        return first.isNested(position);
-      }
-
-      @Override
-      public char separator() {
-        return first.separator();
-      }
-
-      @Override
-      public void close() {}
-    };
+    return new StatedRows(
+        new Row(1, names),
+        () -> Iterators.getNext(all, null),
+        k -> Optional.ofNullable(kinds.get(k)),
+        first::isNested,
+        first.separator(),
+        () -> {});
   }
 }

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Makes the schema of a table that does not fit in memory. */
 public final class SampledSchema {
@@ -36,7 +37,7 @@ public final class SampledSchema {
     Notes notes = new Notes(request.file());
     if (request.schema().isPresent()) {
       Schema schema = ImposedSchema.of(request, options, notes);
-      Notes quiet = new Notes(files.get(0), unlogged -> {});
+      Notes quiet = Notes.unlogged(files.get(0));
       try (TableFile file =
           StreamedTable.open(root, files.get(0), request.format(), schema, quiet)) {
         ImposedSchema.checkColumns(
@@ -79,10 +80,6 @@ public final class SampledSchema {
         (file, cleaned) -> Summarizer.of(file, cleaned, request, 1));
   }
 
-  private interface Fit<T> {
-    T of(TableFile file, Cleaning cleaned);
-  }
-
   private static <T> T fromSample(
       TableRequest request,
       TableOptions options,
@@ -91,7 +88,7 @@ public final class SampledSchema {
       Vote vote,
       ShardOrigin origin,
       boolean summarizes,
-      Fit<T> fit) {
+      BiFunction<TableFile, Cleaning, T> fit) {
     Notes notes = new Notes(request.file());
     if (request.label().equals(TableRequest.SCHEMAS_LABEL)) {
       throw notes.refusal(
@@ -134,7 +131,7 @@ public final class SampledSchema {
       review.ofLabel(cleaned.rows(), request);
       review.ofColumns(cleaned.rows());
       Outliers.check(fields, cleaned.rows(), notes);
-      return fit.of(file, cleaned);
+      return fit.apply(file, cleaned);
     }
   }
 
@@ -160,7 +157,7 @@ public final class SampledSchema {
   }
 
   private static TableFile open(TableRequest request, Path root, Path path) {
-    Notes quiet = new Notes(path, unlogged -> {});
+    Notes quiet = Notes.unlogged(path);
     return StreamedTable.part(root, path, request.format(), quiet)
         .orElseGet(
             () ->

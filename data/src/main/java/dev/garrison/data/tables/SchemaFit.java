@@ -5,6 +5,7 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 import com.google.common.collect.ImmutableList;
 import com.google.common.math.DoubleMath;
 import com.google.common.math.Stats;
+import dev.garrison.core.text.Escape;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.schema.Column;
@@ -205,7 +206,7 @@ final class SchemaFit {
     if (words.size() < 2) {
       throw notes.refusal(
           "%s: all rows are of class %s, at least 2 classes are needed; name another column as label, or add rows of another class"
-              .formatted(field, Notes.quoted(words.get(0))));
+              .formatted(field, Escape.quoted(words.get(0))));
     }
     ColumnAdvice.onWords(fields, field, all.size(), notes);
     ToDoubleFunction<String> value = word -> Numbers.literal(word, file.separator());
@@ -238,7 +239,7 @@ final class SchemaFit {
           field.name(),
           "%s: test rows have words that no training row has, such as %s; they count as none",
           field,
-          Notes.quoted(unseen.get()));
+          Escape.quoted(unseen.get()));
     }
   }
 

@@ -3,7 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.LinkedHashMultiset;
 import com.google.common.collect.Multiset;
-import java.io.IOException;
+import dev.garrison.core.files.UncheckedIo;
 import java.io.Reader;
 import java.io.StringReader;
 import java.io.UncheckedIOException;
@@ -109,11 +109,7 @@ final class Separators {
   static CSVParser parser(Reader text, char separator) {
     CSVFormat format =
         CSVFormat.DEFAULT.builder().setDelimiter(separator).setIgnoreSurroundingSpaces(true).get();
-    try {
-      return CSVParser.builder().setFormat(format).setReader(text).get();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return UncheckedIo.get(CSVParser.builder().setFormat(format).setReader(text)::get);
   }
 
   /** A list whose cells can be replaced. */

@@ -80,13 +80,6 @@ final class ShardCells {
   ColumnSummary summary() {
     return words.isEmpty()
         ? ColumnSummary.withheld(name)
-        : new ColumnSummary(
-            name,
-            Kind.CATEGORY,
-            words.size(),
-            0,
-            0,
-            "",
-            Maps.toMap(words.elementSet(), words::count));
+        : ColumnSummary.ofWords(name, words.size(), Maps.toMap(words.elementSet(), words::count));
   }
 }

@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import com.google.common.math.Quantiles;
+import dev.garrison.core.text.Escape;
 import dev.garrison.data.drift.NumberDrift;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
@@ -156,7 +157,7 @@ public final class ShardColumnMerge extends ColumnMerge {
     if (floods(own)) {
       return Optional.of(
           "has far more different values than the others, like %s"
-              .formatted(Notes.quoted(values.get(0))));
+              .formatted(Escape.quoted(values.get(0))));
     }
     // Where shards are sorted by this column, each lacks most of the common values
     boolean shared = common > 1 && usualValues <= common && usualValues > 1;

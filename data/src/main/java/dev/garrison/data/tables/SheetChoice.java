@@ -1,6 +1,7 @@
 package dev.garrison.data.tables;
 
 import com.google.common.collect.Maps;
+import dev.garrison.core.text.Escape;
 import dev.garrison.data.workbooks.SheetMarkup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -44,7 +45,7 @@ final class SheetChoice {
             () ->
                 notes.refusal(
                     "has no sheet %s; give a position from 0 on, or one of %s"
-                        .formatted(Notes.quoted(name), names(sheets))));
+                        .formatted(Escape.quoted(name), names(sheets))));
   }
 
   /** The first of the visible sheets that fit best. */
@@ -73,7 +74,7 @@ final class SheetChoice {
     fits.remove(chosen);
     String text =
         "reads the sheet %s, and not %s; sheet:NAME chooses another"
-            .formatted(Notes.quoted(chosen.getName()), names(fits.keySet()));
+            .formatted(Escape.quoted(chosen.getName()), names(fits.keySet()));
     if (fits.values().stream().anyMatch(other -> other.wide() && other.names() == best.names())) {
       notes.warn(text);
     } else {
@@ -97,7 +98,7 @@ final class SheetChoice {
   }
 
   private static Fit fit(Sheet sheet, Set<String> wanted) throws IOException {
-    SheetCells cells = new SheetCells(new Notes(Path.of(""), unlogged -> {}));
+    SheetCells cells = new SheetCells(Notes.unlogged(Path.of("")));
     try (Stream<org.dhatim.fastexcel.reader.Row> all = sheet.openStream()) {
       List<Row> rows =
           all.limit(ROWS)
@@ -105,16 +106,7 @@ final class SheetChoice {
               .toList();
       List<Row> wide = rows.stream().filter(row -> row.filled() > 1).toList();
       return new Fit(
-          rows.stream()
-              .mapToLong(
-                  row ->
-                      row.cells().stream()
-                          .map(ColumnNames::key)
-                          .filter(wanted::contains)
-                          .distinct()
-                          .count())
-              .max()
-              .orElse(0),
+          rows.stream().mapToLong(row -> row.countNames(wanted)).max().orElse(0),
           wide.size() > 1,
           2 * wide.stream().filter(Layout::hasValues).count() > wide.size(),
           rows.stream().anyMatch(row -> row.filled() > 0));

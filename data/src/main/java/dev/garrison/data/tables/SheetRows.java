@@ -2,12 +2,12 @@ package dev.garrison.data.tables;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterators;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.data.workbooks.MergedCells;
 import dev.garrison.data.workbooks.SheetMarkup;
 import dev.garrison.data.workbooks.UncomputedFormulas;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -142,10 +142,6 @@ final class SheetRows implements RowSource {
 
   @Override
   public void close() {
-    try {
-      workbook.close();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    UncheckedIo.run(workbook::close);
   }
 }

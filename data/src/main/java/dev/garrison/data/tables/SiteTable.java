@@ -5,6 +5,7 @@ import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
+import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -19,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -95,7 +95,7 @@ public final class SiteTable {
     boolean isDefault =
         request.testFile().isEmpty() && options.split().isEmpty() && !options.hashes();
     memory = remembered.filter(file -> isDefault).map(file -> new SplitMemory(file, request));
-    loader = new TableLoader(request, options, memory);
+    loader = new TableLoader(request, options, memory, true);
     return loader.unlogged(annotations);
   }
 
@@ -117,7 +117,7 @@ public final class SiteTable {
             "%s; convert with mapping:FILE, or add %s if the cells are right"
                 .formatted(
                     String.join("; ", open.values()),
-                    Notes.argument("accept", String.join("+", misfits.keySet())))));
+                    ReaderArgument.of("accept", String.join("+", misfits.keySet())))));
   }
 
   /**
@@ -141,28 +141,22 @@ public final class SiteTable {
     if (accepted.size() < names.size()) {
       throw notes.refusal(
           "the schema trains on the free text in %s, so updates can tell the server which words occur; add %s to --data to accept that, or ask for a schema without it"
-              .formatted(Notes.some(names), Notes.argument("text", String.join("+", names))));
+              .formatted(Notes.some(names), ReaderArgument.of("text", String.join("+", names))));
     }
   }
 
   private static Set<String> columns(String list, Schema schema, Notes notes) {
-    List<String> all =
-        Stream.concat(
-                Matching.table(schema, notes).names().stream(), Stream.of(schema.label().name()))
-            .toList();
+    List<String> all = Matching.known(Matching.table(schema, notes), schema.label());
     ColumnNames names = new ColumnNames(Optional.of(new Row(1, all)), all.size(), notes);
     Set<String> found = new HashSet<>();
     notes.hold();
     for (String name : names.split(list)) {
       // The next run's schema may lack a column that an earlier one had
-      names
-          .find(name)
-          .map(names::get)
-          .ifPresentOrElse(
-              found::add,
-              () ->
-                  notes.infoOnColumn(
-                      name, "accept:%s is ignored, since the schema has no such column", name));
+      Optional<String> column = names.find(name).map(names::get);
+      column.ifPresent(found::add);
+      if (column.isEmpty()) {
+        notes.infoOnColumn(name, "accept:%s is ignored, since the schema has no such column", name);
+      }
     }
     notes.release();
     return found;
@@ -170,7 +164,7 @@ public final class SiteTable {
 
   /** Summarizes a table, leaving out what fewer than {@code minCount} rows have. */
   public static TableSummary summarize(TableRequest request, TableOptions options, int minCount) {
-    TableLoader loader = new TableLoader(request, options);
+    TableLoader loader = new TableLoader(request, options, Optional.empty(), false);
     try {
       return loader.summary(minCount);
     } finally {

@@ -103,9 +103,7 @@ public final class SourceColumn {
   }
 
   private static Optional<Integer> position(TableFile file, TableOptions options) {
-    return options
-        .source()
-        .map(name -> file.names().resolve("source", name, file.names().size() - 1));
+    return options.source().map(name -> file.names().resolve("source", name));
   }
 
   /** Refuses any use of the column but as a category. */
@@ -174,7 +172,7 @@ public final class SourceColumn {
         throw refusal(
             "has no source %s; give exclude-sources names like %s"
                 .formatted(
-                    Notes.quoted(source),
+                    Escape.quoted(source),
                     Escape.excerpt(SourceList.format(known.keySet().stream().limit(2).toList()))));
       }
     }
@@ -197,7 +195,7 @@ public final class SourceColumn {
         file.notes()
             .warn(
                 "%s and %s count as two sources; if they are one, spell them alike"
-                    .formatted(Notes.quoted(other), Notes.quoted(source)));
+                    .formatted(Escape.quoted(other), Escape.quoted(source)));
         return;
       }
     }

@@ -190,7 +190,7 @@ final class SourceNotation {
             .formatted(
                 row.place(),
                 Escape.excerpt(column),
-                Notes.quoted(cell),
+                Escape.quoted(cell),
                 ValueParser.show(date, chosen.pick(readings)));
     String otherValue = ValueParser.show(date, other.pick(readings));
 
@@ -216,7 +216,7 @@ final class SourceNotation {
             "column %s: cells like %s are read as %s where their source shows no notation, although the other notation is seen in %s; if they mean %s, say "
                 + other.argument(date),
             Escape.excerpt(column),
-            Notes.quoted(cell),
+            Escape.quoted(cell),
             ValueParser.show(date, chosen.pick(readings)),
             named(k -> proven(k) == other),
             otherValue);

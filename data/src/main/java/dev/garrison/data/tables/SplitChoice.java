@@ -9,6 +9,7 @@ import com.google.common.collect.SetMultimap;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.leaks.LeakReview;
+import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Treatment;
 import dev.garrison.experiments.schema.Treatment.Method;
@@ -241,7 +242,7 @@ final class SplitChoice {
     }
     return byItems.because(
         "no split by the key %s, since it would part the rows of one item; it is no input, and %s undoes this choice"
-            .formatted(key, Notes.argument("split-by", key)));
+            .formatted(key, ReaderArgument.of("split-by", key)));
   }
 
   /** Returns whether the rows of each item are in one group of a split. */

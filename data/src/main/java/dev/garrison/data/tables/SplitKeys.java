@@ -18,7 +18,7 @@ final class SplitKeys {
 
   /** Of the column that {@code split-by} names. */
   static int position(TableFile file, Fields fields, String column) {
-    int position = file.names().resolve("split-by", column, file.names().size() - 1);
+    int position = file.names().resolve("split-by", column);
     if (position == fields.label().position()) {
       throw file.notes().refusal(fields.label() + " is the label; give split-by another column");
     }

@@ -3,12 +3,9 @@ package dev.garrison.data.tables;
 import dev.garrison.core.Batch;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.data.drift.InputDrift;
-import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.parquet.PartNames;
 import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.experiments.Dataset;
-import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
@@ -74,26 +71,21 @@ public final class StreamedTable {
         garbage.after(row);
         try {
           Optional<double[]> values = reader.values(row);
-          Optional<String> overflow = values.flatMap(raw -> encoder.overflow(raw, schema.label()));
-          if (overflow.isPresent()) {
-            throw new Mistake(row, overflow::get);
+          if (values.isPresent()) {
+            encoder.check(row, values.get(), schema.label());
+            sink.accept(values.get(), fields.lastSparseCells());
+          } else {
+            dropped++;
           }
-          values.ifPresent(raw -> sink.accept(raw, fields.lastSparseCells()));
-          dropped += values.isEmpty() ? 1 : 0;
         } catch (Mistake e) {
           throw reader.mistakes().refusalFrom(row, e, reader::values);
         }
       }
       if (dropped > 0) {
-        notes.add(
-            TableNote.of(
-                Harm.LOST_ROWS,
-                "drops %s for missing cells: %s",
-                Phrases.count(dropped, "row"),
-                fields.gaps()));
+        notes.warnOfLoss(
+            "drops %s for missing cells: %s", Phrases.count(dropped, "row"), fields.gaps());
       }
-      new Fields(fields.inputs(), fields.ignored())
-          .tell(notes, inputs.missing() == TableInputs.Missing.MEAN);
+      fields.tellOfInputs(notes, inputs.missing());
       fields.compareUnits(annotations);
     }
   }
@@ -117,11 +109,7 @@ public final class StreamedTable {
   /** Writes raw values into a batch as an example. */
   public void encode(double[] raw, List<SparseCell> sparse, Batch batch, int slot) {
     encoder.write(raw, sparse, batch.inputs(), slot * encoder.width());
-    double target = raw[raw.length - 1];
-    batch.targets()[slot] =
-        schema.label() instanceof Label.Value value
-            ? value.scaling().apply(target)
-            : (float) target;
+    batch.targets()[slot] = RowEncoder.target(raw, schema.label());
   }
 
   /** Reads a whole table into memory, with its rows' sources if it has their column. */

@@ -53,12 +53,8 @@ final class Summarizer {
         columns.add(words(field, values, minCount, notes));
       } else {
         ColumnAdvice.onNumbers(field, values, notes);
-        columns.add(
-            numbers(
-                field,
-                values,
-                field.kind() == Kind.DATE ? "" : units.getOrDefault(field.name(), ""),
-                notes));
+        String unit = field.kind() == Kind.DATE ? "" : units.getOrDefault(field.name(), "");
+        columns.add(numbers(field, values, unit, notes));
       }
     }
     ColumnSummary label = columns.remove(columns.size() - 1);
@@ -82,11 +78,11 @@ final class Summarizer {
   private static Stream<String> empty(TableFile file, Fields fields, TableRequest request) {
     ColumnNames names = file.names();
     Set<Integer> dropped = request.listed(Kind.DROP, names);
-    Predicate<String> missing = new MissingValues(request.missingValues(), false).inNumbers();
+    Predicate<String> missing = MissingValues.inNumbersOf(request);
     return fields.ignored().stream()
         .flatMap(name -> names.find(name).stream())
         .filter(k -> !dropped.contains(k) && !names.isNameless(k))
-        .filter(k -> file.sample().stream().map(row -> row.cell(k)).allMatch(missing))
+        .filter(k -> file.sampled(k).allMatch(missing))
         .map(names::get);
   }
 
@@ -108,8 +104,7 @@ final class Summarizer {
                       : Notes.some(rare)));
     }
     rare.forEach(counts::remove);
-    return new ColumnSummary(
-        field.name(), Kind.CATEGORY, values.length, 0, 0, "", ImmutableMap.copyOf(counts));
+    return ColumnSummary.ofWords(field.name(), values.length, counts);
   }
 
   private static ColumnSummary numbers(Field field, double[] values, String unit, Notes notes) {

@@ -1,5 +1,6 @@
 package dev.garrison.data.tables;
 
+import dev.garrison.core.text.Escape;
 import dev.garrison.data.drift.NumberDrift;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
@@ -39,7 +40,7 @@ final class SummaryDifferences {
     Label label = schema.label();
     (site.label().key().equals(ColumnNames.key(label.name()))
             ? compare(site.label(), ColumnMisfits.asColumn(label), "which stop the site")
-            : Optional.of("its label is " + Notes.quoted(site.label().name())))
+            : Optional.of("its label is " + Escape.quoted(site.label().name())))
         .ifPresent(text -> found.accept(label.name(), text));
     rest.values().stream()
         .limit(EXTRA_COLUMNS)

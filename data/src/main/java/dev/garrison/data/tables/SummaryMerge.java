@@ -31,7 +31,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 
 /**
  * The schema of n sites' summaries, of which f may be false. Every site has one vote, whatever
@@ -192,24 +191,22 @@ public final class SummaryMerge {
                 merged ->
                     merged instanceof Column.Categorical all ? inOneCase(all, labels) : merged)
             .filter(merged -> merged instanceof Column.Numeric || merged.width() > 1)
-            .orElseThrow(
-                () ->
-                    new UserException(
-                        "merge: too few summaries agree on the label's name, and on its scale or two of its classes (%s); have the sites map it alike"
-                            .formatted(
-                                sites.entrySet().stream()
-                                    .map(
-                                        site ->
-                                            Escape.excerpt(site.getKey())
-                                                + " has "
-                                                + Notes.quoted(site.getValue().label().name())
-                                                + " with "
-                                                + SummaryDifferences.describe(
-                                                    site.getValue().label()))
-                                    .collect(Collectors.joining("; ")))));
+            .orElseThrow(this::noCommonLabel);
     return column instanceof Column.Numeric numeric
         ? new Label.Value(column.name(), numeric.scaling())
         : new Label.Classes(column.name(), ((Column.Categorical) column).categories());
+  }
+
+  private UserException noCommonLabel() {
+    List<String> labels = new ArrayList<>();
+    for (String site : sites.keySet()) {
+      ColumnSummary own = sites.get(site).label();
+      String values = SummaryDifferences.describe(own);
+      labels.add(Escape.excerpt(site) + " has " + Escape.quoted(own.name()) + " with " + values);
+    }
+    return new UserException(
+        "merge: too few summaries agree on the label's name, and on its scale or two of its classes (%s); have the sites map it alike"
+            .formatted(String.join("; ", labels)));
   }
 
   /** Keeps one of the classes that differ only in case, unless over f sites tell them apart. */

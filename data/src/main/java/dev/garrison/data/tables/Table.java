@@ -5,6 +5,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
+import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
@@ -29,7 +30,7 @@ public record Table(Schema schema, Dataset train, Dataset test, ImmutableList<St
       TableRequest request, TableOptions options, SchemaAnnotations annotations) {
     BiFunction<TableRequest, TableOptions, UnloggedTable> reader =
         (listed, split) -> {
-          TableLoader loader = new TableLoader(listed, split);
+          TableLoader loader = new TableLoader(listed, split, Optional.empty(), false);
           try {
             return loader.unlogged(annotations);
           } catch (UserException refusal) {

@@ -20,7 +20,6 @@ import java.util.Set;
 import java.util.function.DoubleUnaryOperator;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One pass over the examples of a table's file, without titles, header and empty rows. */
@@ -108,9 +107,7 @@ final class TableFile implements AutoCloseable {
     names = mapped.isEmpty() ? written : renamed();
     sample.replaceAll(this::map);
     ahead = sample.iterator();
-    secondHeader =
-        new SecondHeader(
-            header.filter(row -> records.header().isEmpty()).map(Row::cells).orElse(List.of()));
+    secondHeader = secondHeader();
     notes.hold();
   }
 
@@ -131,21 +128,18 @@ final class TableFile implements AutoCloseable {
     names = mapped.isEmpty() ? written : renamed();
     sample = List.of();
     ahead = sample.iterator();
-    secondHeader =
-        new SecondHeader(
-            header.filter(row -> records.header().isEmpty()).map(Row::cells).orElse(List.of()));
+    secondHeader = secondHeader();
     notes.hold();
   }
 
+  private SecondHeader secondHeader() {
+    boolean amongRows = header.isPresent() && records.header().isEmpty();
+    return new SecondHeader(amongRows ? header.get().cells() : List.of());
+  }
+
   private ColumnNames renamed() {
-    List<String> cells =
-        IntStream.range(0, written.size())
-            .mapToObj(
-                k ->
-                    mapped.containsKey(k)
-                        ? mapped.get(k).name()
-                        : written.get(written.repeats().getOrDefault(k, k)))
-            .toList();
+    List<String> cells = new ArrayList<>(written.asWritten());
+    mapped.forEach((k, entry) -> cells.set(k, entry.name()));
     return new ColumnNames(Optional.of(new Row(headerLine(), cells)), cells.size(), notes);
   }
 
@@ -183,7 +177,7 @@ final class TableFile implements AutoCloseable {
                 "column %s: no cell matches the mapping's values (%s); if they are meant for cells like %s, correct the mapping",
                 entry.name(),
                 Notes.some(entry.cells().words()),
-                Notes.quoted(Iterables.getFirst(sample, last).cell(k)));
+                Escape.quoted(Iterables.getFirst(sample, last).cell(k)));
           }
         });
   }
@@ -224,19 +218,19 @@ final class TableFile implements AutoCloseable {
 
   /** Refuses the columns that are to be used, but hold lists or the like. */
   void checkFlat(int... positions) {
-    notes.refuseIfAny(
-        IntStream.of(positions)
-            .filter(records::isNested)
-            .mapToObj(names::get)
-            .map(
-                name ->
-                    TableNote.ofColumn(
-                        Harm.MISREAD,
-                        name,
-                        "column %s is nested, such as a list, a map or a struct; flatten it, or leave it out with %s",
-                        Escape.excerpt(name),
-                        ListArgument.of("drop", name)))
-            .toList());
+    List<TableNote> problems = new ArrayList<>();
+    for (int k : positions) {
+      if (isNested(k)) {
+        problems.add(
+            TableNote.ofColumn(
+                Harm.MISREAD,
+                names.get(k),
+                "column %s is nested, such as a list, a map or a struct; flatten it, or leave it out with %s",
+                Escape.excerpt(names.get(k)),
+                ListArgument.of("drop", names.get(k))));
+      }
+    }
+    notes.refuseIfAny(problems);
   }
 
   /** Refuses a nested column, and a conversion that would not act. */
@@ -463,7 +457,7 @@ final class TableFile implements AutoCloseable {
             Harm.MISREAD,
             "line %d begins with %s; if it holds totals, delete it",
             last.line(),
-            Notes.quoted(first)));
+            Escape.quoted(first)));
   }
 
   /** Refuses a row with too many or too few cells. */
@@ -527,6 +521,11 @@ final class TableFile implements AutoCloseable {
   /** The first examples, which {@link #next} gives too. */
   List<Row> sample() {
     return sample;
+  }
+
+  /** A column's cells in the {@link #sample}. */
+  Stream<String> sampled(int position) {
+    return sample.stream().map(row -> row.cell(position));
   }
 
   /** Whether it is read under a privacy budget. */

@@ -59,7 +59,7 @@ public final class TableFindings {
   /** Empty unless the examples are the rows of one table in memory. */
   public static Optional<TableFindings> of(Dataset examples) {
     return MajorityLabels.undo(examples) instanceof EncodedRows rows
-        ? Optional.of(rows.findings())
+        ? Optional.of(rows.notes().findings())
         : Optional.empty();
   }
 

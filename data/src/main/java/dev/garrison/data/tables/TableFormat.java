@@ -31,6 +31,12 @@ public record TableFormat(
     boolean literal,
     Optional<String> sheet,
     boolean fillsMerged) {
+  private static final ImmutableMap<String, Notation.Decimal> DECIMALS =
+      ImmutableMap.of("point", Notation.Decimal.POINT, "comma", Notation.Decimal.COMMA);
+  private static final ImmutableMap<String, Notation.DateOrder> DATE_ORDERS =
+      ImmutableMap.of(
+          "day-first", Notation.DateOrder.DAY_FIRST, "month-first", Notation.DateOrder.MONTH_FIRST);
+
   /** Nothing is said. */
   public static final TableFormat AUTO = parse("");
 
@@ -73,21 +79,8 @@ public record TableFormat(
         new TableFormat(
             take(given, "separator", Separators.BY_NAME),
             take(given, "header", ImmutableMap.of("true", true, "false", false)),
-            take(
-                    given,
-                    "decimal",
-                    ImmutableMap.of(
-                        "point", Notation.Decimal.POINT, "comma", Notation.Decimal.COMMA))
-                .orElse(Notation.Decimal.AUTO),
-            take(
-                    given,
-                    "date-order",
-                    ImmutableMap.of(
-                        "day-first",
-                        Notation.DateOrder.DAY_FIRST,
-                        "month-first",
-                        Notation.DateOrder.MONTH_FIRST))
-                .orElse(Notation.DateOrder.AUTO),
+            take(given, "decimal", DECIMALS).orElse(Notation.Decimal.AUTO),
+            take(given, "date-order", DATE_ORDERS).orElse(Notation.DateOrder.AUTO),
             Optional.ofNullable(given.remove("encoding")).map(UserText::encoding),
             Integer.parseInt(skip),
             false,
@@ -115,15 +108,8 @@ public record TableFormat(
 
   /** The same with the header settled, unless the user has settled it. */
   TableFormat orHeader(boolean present) {
+    Optional<Boolean> settled = Optional.of(header.orElse(present));
     return new TableFormat(
-        separator,
-        header.or(() -> Optional.of(present)),
-        decimal,
-        dates,
-        encoding,
-        skipLines,
-        literal,
-        sheet,
-        fillsMerged);
+        separator, settled, decimal, dates, encoding, skipLines, literal, sheet, fillsMerged);
   }
 }

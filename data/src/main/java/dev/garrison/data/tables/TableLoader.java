@@ -5,6 +5,8 @@ import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
 import dev.garrison.core.text.Escape;
+import dev.garrison.core.text.Phrases;
+import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
@@ -45,16 +47,8 @@ final class TableLoader {
   /** The test rows are empty where they have their own file. */
   private record Parts(Rows train, Rows test) {}
 
-  TableLoader(TableRequest request, TableOptions options) {
-    this(request, options, Optional.empty(), false);
-  }
-
-  /** For a site, which reports the {@link #misfits} itself. */
-  TableLoader(TableRequest request, TableOptions options, Optional<SplitMemory> memory) {
-    this(request, options, memory, true);
-  }
-
-  private TableLoader(
+  /** A site reports the {@link #misfits} itself, and may remember its split. */
+  TableLoader(
       TableRequest request, TableOptions options, Optional<SplitMemory> memory, boolean atSite) {
     this.atSite = atSite;
     this.memory = memory;
@@ -194,13 +188,11 @@ final class TableLoader {
           cleaned(file, fields, read, Treatment.NONE).ofPlaceholders(request.missing());
       review(fields).ofLabel(cleaned.rows(), request);
       fields = cleaned.withMarks().fields();
-      options
-          .mapping()
-          .ifPresent(
-              path ->
-                  notes.info(
-                      "to predict from a file like this one, give garrison predict --table "
-                          + Notes.argument("mapping", path.toString())));
+      if (options.mapping().isPresent()) {
+        String argument = ReaderArgument.of("mapping", options.mapping().get().toString());
+        notes.info(
+            "to predict from a file like this one, give garrison predict --table " + argument);
+      }
       file.warnOfUnusedValues();
       Parts parts = withoutOutliers(fields, split(split, cleaned));
       boolean dropsConstants = !request.format().literal();
@@ -269,12 +261,8 @@ final class TableLoader {
 
   private void findTotals(Function<TableFile, Fields> columns) {
     if (leavesTotalsOut()) {
-      totals = TotalLines.find(() -> open(unheard(request.file())), columns, options, notes);
+      totals = TotalLines.find(() -> open(Notes.unlogged(request.file())), columns, options, notes);
     }
-  }
-
-  private static Notes unheard(Path path) {
-    return new Notes(path, line -> {});
   }
 
   /** Opens a file that a schema describes. */
@@ -284,7 +272,7 @@ final class TableLoader {
     if (leavesTotalsOut() && !annotations.treatment().keepsTotals() && told.isAboutStoredFile()) {
       lines =
           TotalLines.find(
-              () -> Matching.open(path, format, schema, mapping, unheard(path)),
+              () -> Matching.open(path, format, schema, mapping, Notes.unlogged(path)),
               file -> new Matching(file, schema, annotations).fields(true),
               options,
               told);
@@ -421,14 +409,13 @@ final class TableLoader {
 
   private static String describe(Label label) {
     if (label instanceof Label.Value value) {
+      Scaling scaling = value.scaling();
+      String moments =
+          " with mean %s and deviation %s"
+              .formatted(
+                  Phrases.rounded(scaling.mean(), 6), Phrases.rounded(scaling.deviation(), 6));
       return "a real value%s; task:classification makes classes of it"
-          .formatted(
-              value.scaling().equals(Scaling.NONE)
-                  ? ""
-                  : " with mean %s and deviation %s"
-                      .formatted(
-                          Notes.rounded(value.scaling().mean()),
-                          Notes.rounded(value.scaling().deviation())));
+          .formatted(scaling.equals(Scaling.NONE) ? "" : moments);
     }
     return "classes " + Notes.some(((Label.Classes) label).names());
   }

@@ -108,23 +108,6 @@ public record TableOptions(
             help =
                 "ignore, which only stored runs may have, reads a table's rows as they are, and splits them at random")
         Findings findings) {
-  /** Every argument's default. */
-  public static final TableOptions DEFAULTS =
-      new TableOptions(
-          Optional.empty(),
-          Optional.empty(),
-          false,
-          Identifiers.KEEP,
-          Optional.empty(),
-          false,
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          OptionalInt.empty(),
-          NotationScope.BY_SOURCE,
-          Totals.DROP,
-          Findings.ACT);
 
   /** Whether the reader acts on totals, placeholders, keys, time series and the label's codes. */
   public enum Findings {

@@ -98,7 +98,8 @@ public final class TableReader implements AutoCloseable {
   /** Reads rows that come from another program. */
   public static TableReader open(TypedRows rows, Schema schema, SchemaAnnotations annotations) {
     Notes notes = new Notes(Path.of(rows.name()));
-    return reading(TableFile.of(rows.source(), TableFormat.AUTO, notes), schema, annotations);
+    return reading(
+        TableFile.of(rows.source(() -> {}), TableFormat.AUTO, notes), schema, annotations);
   }
 
   private static TableFile file(
@@ -256,10 +257,7 @@ public final class TableReader implements AutoCloseable {
       throw first;
     }
     placeholders.blank(raw);
-    Optional<String> overflow = encoder.overflow(raw);
-    if (overflow.isPresent()) {
-      throw new Mistake(row, overflow::get);
-    }
+    encoder.check(row, raw, schema.label());
   }
 
   /** Returns the warnings about the rows read so far. */

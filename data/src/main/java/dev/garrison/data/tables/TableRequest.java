@@ -6,10 +6,10 @@ import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A table to train on.
@@ -46,33 +46,30 @@ public record TableRequest(
         && format.dates() == Notation.DateOrder.AUTO;
   }
 
-  /** Returns the positions of the columns that the user lists for a kind. */
+  /** Returns the columns that the user lists for a kind, as they are typed. */
+  List<String> named(Kind kind, ColumnNames names) {
+    return kinds.containsKey(kind) ? names.split(kinds.get(kind)) : List.of();
+  }
+
+  /** Returns the positions of those columns. */
   Set<Integer> listed(Kind kind, ColumnNames names) {
-    Set<Integer> positions = new HashSet<>();
-    for (String name : kinds.containsKey(kind) ? names.split(kinds.get(kind)) : List.<String>of()) {
-      positions.add(names.resolve(kind.argument(), name, names.size() - 1));
-    }
-    return positions;
+    return named(kind, names).stream()
+        .map(name -> names.resolve(kind.argument(), name))
+        .collect(Collectors.toSet());
   }
 
   /** The same with columns of text, where it had none. */
   TableRequest withText(String columns) {
-    return new TableRequest(
-        file,
-        format,
-        testFile,
-        testShare,
-        dataSeed,
-        label,
+    return with(
         classes,
-        ImmutableMap.<Kind, String>builder().putAll(kinds).put(Kind.TEXT, columns).buildOrThrow(),
-        missing,
-        missingValues,
-        scale,
-        schema);
+        ImmutableMap.<Kind, String>builder().putAll(kinds).put(Kind.TEXT, columns).buildOrThrow());
   }
 
   TableRequest asClassification() {
+    return with(Optional.of(true), kinds);
+  }
+
+  private TableRequest with(Optional<Boolean> task, ImmutableMap<Kind, String> lists) {
     return new TableRequest(
         file,
         format,
@@ -80,8 +77,8 @@ public record TableRequest(
         testShare,
         dataSeed,
         label,
-        Optional.of(true),
-        kinds,
+        task,
+        lists,
         missing,
         missingValues,
         scale,

@@ -10,13 +10,13 @@ import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.experiments.schema.Treatment;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /** Hands a table's rows to its {@link LeakReview}, and logs what that finds. */
 record TableReview(TableOptions options, Fields fields, Optional<Inference> guesses, Notes notes) {
@@ -33,11 +33,9 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
   }
 
   void ofColumns(Rows rows) {
-    Set<String> keys =
-        Stream.concat(
-                notes.findings().key().map(TableFindings.Key::column).stream(),
-                options.splitBy().stream())
-            .collect(Collectors.toSet());
+    Set<String> keys = new HashSet<>();
+    notes.findings().key().ifPresent(key -> keys.add(key.column()));
+    options.splitBy().ifPresent(keys::add);
     RawTable table = raw(rows);
     review().checkColumns(table, keys);
     ImmutableLongArray groups =
@@ -93,11 +91,7 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
     return new RawTable(
         rows.values(),
         rows.lines(),
-        IntStream.range(0, inputs)
-            .filter(k -> !fields.all().get(k).isComputed())
-            .filter(k -> !notes.findings().isSourceInput(fields.all().get(k)))
-            .mapToObj(k -> column(k, rows))
-            .toList(),
+        fields.ownInputs(notes.findings()).mapToObj(k -> column(k, rows)).toList(),
         column(inputs, rows));
   }
 

@@ -6,6 +6,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.data.leaks.TimeColumn;
+import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.splits.InputKeys;
 import dev.garrison.experiments.schema.Treatment;
@@ -81,11 +82,8 @@ final class TableSplit {
       notes.findings().addSharedChoice(SharedChoice.MERGED_GROUPS, 0);
     }
     InputKeys keys = new InputKeys(rows.values());
-    for (int k = 0; k < fields.inputs().size(); k++) {
-      Field input = fields.inputs().get(k);
-      if (!input.isComputed() && !notes.findings().isSourceInput(input)) {
-        keys.add(input.name(), k, input.vocabulary().words());
-      }
+    for (int k : fields.ownInputs(notes.findings()).toArray()) {
+      keys.add(fields.all().get(k).name(), k, fields.all().get(k).vocabulary().words());
     }
     return rows.splitBy(keys.within(rows.keys()), ImmutableDoubleArray.of());
   }
@@ -99,7 +97,7 @@ final class TableSplit {
       if (!dates.isEmpty()) {
         throw notes.refusal(
             "split:latest could follow the columns %s; name one, as with %s"
-                .formatted(Notes.some(dates), Notes.argument("split-by", dates.get(0))));
+                .formatted(Notes.some(dates), ReaderArgument.of("split-by", dates.get(0))));
       }
       notes.info(
           "the test rows are the file's last ones; if a column has the time, name it with split-by");

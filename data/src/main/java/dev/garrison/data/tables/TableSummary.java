@@ -10,6 +10,7 @@ import com.google.common.collect.Maps;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
+import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.data.cells.DurationUnit;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ public final class TableSummary {
       if (this.columns.put(column.key(), column) != null || column.key().equals(label.key())) {
         throw new UserException(
             "the column %s occurs twice, perhaps in another letter case; rename one"
-                .formatted(Notes.quoted(column.name())));
+                .formatted(Escape.quoted(column.name())));
       }
     }
   }

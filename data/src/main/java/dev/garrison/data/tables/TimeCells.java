@@ -81,8 +81,7 @@ final class TimeCells {
   }
 
   private List<String> sample() {
-    return file.sample().stream()
-        .map(row -> row.cell(position))
+    return file.sampled(position)
         .filter(cell -> !MissingValues.amongNumbers(cell))
         .limit(SAMPLED)
         .toList();

@@ -1,6 +1,7 @@
 package dev.garrison.data.tables;
 
 import com.google.common.base.CharMatcher;
+import dev.garrison.core.text.Escape;
 import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -71,7 +72,7 @@ final class TimeZones {
           column,
           "column %s: %s has no time zone and is read as UTC, but %s have %s; add the zone to every time",
           column,
-          Notes.quoted(bare),
+          Escape.quoted(bare),
           others,
           zone);
     }

@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import dev.garrison.data.parquet.ColumnType;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
@@ -22,29 +23,15 @@ public record TypedRows(
     };
   }
 
-  RowSource source() {
-    Optional<Row> header = Optional.of(new Row(1, columns.stream().map(Words::tidy).toList()));
-    return new RowSource() {
-      private long line = 1;
-
-      @Override
-      public Row next() {
-        Object[] values = cells.get();
-        return values == null ? null : new Row(++line, new StoredCells(values));
-      }
-
-      @Override
-      public Optional<Row> header() {
-        return header;
-      }
-
-      @Override
-      public Optional<Kind> kind(int position) {
-        return kindOf(types.get(position));
-      }
-
-      @Override
-      public void close() {}
-    };
+  /** Begins the pass over the rows, which runs an action when it is closed. */
+  RowSource source(Runnable closer) {
+    AtomicLong line = new AtomicLong(1);
+    Supplier<Row> rows =
+        () -> {
+          Object[] values = cells.get();
+          return values == null ? null : new Row(line.incrementAndGet(), new StoredCells(values));
+        };
+    Row header = new Row(1, columns.stream().map(Words::tidy).toList());
+    return new StatedRows(header, rows, k -> kindOf(types.get(k)), k -> false, ',', closer);
   }
 }

@@ -1,7 +1,6 @@
 package dev.garrison.data.tables;
 
-import dev.garrison.data.notes.Harm;
-import dev.garrison.data.notes.TableNote;
+import dev.garrison.core.text.Escape;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -28,7 +27,7 @@ final class UnitColumn {
 
   static String missing(TableFile file, String name) {
     return "lacks the column %s, which is the privacy budget's unit (%s); correct unit: in the budget, add the column, or rename one with mapping:FILE"
-        .formatted(Notes.quoted(name), file.names().describe());
+        .formatted(Escape.quoted(name), file.names().describe());
   }
 
   int position() {
@@ -58,25 +57,21 @@ final class UnitColumn {
     }
     if (ROUNDED.matcher(key.get()).matches()) {
       warned = true;
-      notes.add(
-          TableNote.ofColumn(
-              Harm.PRIVACY,
-              name,
-              "column %s: keys like %s may have lost digits, so that several persons share one; export the keys as text",
-              name,
-              Notes.quoted(key.get())));
+      notes.warnOfPrivacy(
+          name,
+          "column %s: keys like %s may have lost digits, so that several persons share one; export the keys as text",
+          name,
+          Escape.quoted(key.get()));
     }
     String first = spellings.computeIfAbsent(PersonKeys.alike(key.get()), unused -> key.get());
     if (!first.equals(key.get())) {
       warned = true;
-      notes.add(
-          TableNote.ofColumn(
-              Harm.PRIVACY,
-              name,
-              "column %s: keys like %s and %s are different units of the privacy budget; if they mean the same, spell them alike",
-              name,
-              Notes.quoted(first),
-              Notes.quoted(key.get())));
+      notes.warnOfPrivacy(
+          name,
+          "column %s: keys like %s and %s are different units of the privacy budget; if they mean the same, spell them alike",
+          name,
+          Escape.quoted(first),
+          Escape.quoted(key.get()));
     }
   }
 }

@@ -16,7 +16,7 @@ public final class UnitWarnings {
    * @throws UserException if the file cannot be read as a table
    */
   public static List<String> of(TableRequest request, TableOptions options, String unit) {
-    Notes found = new Notes(request.file(), unlogged -> {});
+    Notes found = Notes.unlogged(request.file());
     try (TableFile file = open(request, options, Optional.of(unit))) {
       if (file.names().find(Words.tidy(unit)).isEmpty()) {
         found.warn(UnitColumn.missing(file, unit));
@@ -49,7 +49,7 @@ public final class UnitWarnings {
         unit.filter(name -> options.mapping().isEmpty()),
         true,
         Mapping.of(options.mapping()),
-        new Notes(request.file(), unlogged -> {}));
+        Notes.unlogged(request.file()));
   }
 
   private static void forEachRow(TableFile file, Consumer<Row> action) {

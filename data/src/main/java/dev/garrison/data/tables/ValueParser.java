@@ -21,11 +21,11 @@ import java.util.function.DoubleUnaryOperator;
  */
 final class ValueParser {
   private final TableFile file;
-  private final String column;
-  private final boolean date;
+  final String column;
+  final boolean date;
   private final Convention ordered;
   private final Optional<DoubleUnaryOperator> conversion;
-  private final int position;
+  final int position;
   private final Optional<Mapping.Entry> mapping;
   private final TimeZones zones;
   private final DurationColumn durations = new DurationColumn();
@@ -281,7 +281,10 @@ final class ValueParser {
             && (known.isDecided() || (file.separator() != ';' && !bareIntegers));
     if (!ordinary) {
       Convention other = chosen.opposite();
-      String reading = about(row, cell, chosen.pick(readings));
+      String reading =
+          "line %d: column %s: %s is read as %s"
+              .formatted(
+                  row.line(), column, Escape.quoted(cell), show(date, chosen.pick(readings)));
       if (proven.isDecided()) {
         file.notes().infoOnColumn(column, "%s, like the column's other cells", reading);
       } else {
@@ -336,7 +339,7 @@ final class ValueParser {
             column,
             "column %s: cells like %s are read as " + (unit.equals("%") ? "hundredths" : "numbers"),
             column,
-            Notes.quoted(cell));
+            Escape.quoted(cell));
   }
 
   /** The unit of the cells so far, or their offset from UTC; empty if they have none. */
@@ -381,7 +384,7 @@ final class ValueParser {
   }
 
   private static String named(String unit) {
-    return unit.isEmpty() ? "no unit" : "the unit " + Notes.quoted(unit);
+    return unit.isEmpty() ? "no unit" : "the unit " + Escape.quoted(unit);
   }
 
   private void checkPercent(Row row, Readings readings) {
@@ -408,13 +411,8 @@ final class ValueParser {
               column,
               "column %s: dates like %s are taken to end with a year from 1969 to 2068; otherwise write years with four digits",
               column,
-              Notes.quoted(cell));
+              Escape.quoted(cell));
     }
-  }
-
-  private String about(Row row, String cell, double value) {
-    return "line %d: column %s: %s is read as %s"
-        .formatted(row.line(), column, Notes.quoted(cell), show(date, value));
   }
 
   static String show(boolean date, double value) {
@@ -431,7 +429,7 @@ final class ValueParser {
     return Mistake.inCell(
         row,
         () ->
-            TableNote.ofColumn(Harm.MISREAD, column, "column %s: %s ", column, Notes.quoted(cell))
+            TableNote.ofColumn(Harm.MISREAD, column, "column %s: %s ", column, Escape.quoted(cell))
                 .followedBy(problem));
   }
 }

@@ -45,28 +45,17 @@ public final class VectorFit {
     if (table.textColumns().isEmpty()) {
       return json;
     }
-    ImmutableList<Column> columns =
-        table.columns().stream()
-            .map(
-                column ->
-                    column instanceof Column.Text ? new VectorFit().read(column, sample) : column)
-            .collect(ImmutableList.toImmutableList());
-    return SchemaAnnotations.parse(json, Schema.FILE_NAME)
-        .toJson(
-            new Schema(
-                new TableInputs(columns, table.ignored(), table.missing(), table.notation()),
-                schema.label()));
+    List<Column> columns = new ArrayList<>(table.columns());
+    columns.replaceAll(
+        column -> column instanceof Column.Text ? new VectorFit().read(column, sample) : column);
+    Schema fitted = new Schema(table.withColumns(columns), schema.label());
+    return SchemaAnnotations.parse(json, Schema.FILE_NAME).toJson(fitted);
   }
 
   private Column read(Column column, Path sample) {
     try (TableFile file =
         TableFile.open(
-            sample,
-            TableFormat.AUTO,
-            List.of(),
-            true,
-            Mapping.NONE,
-            new Notes(sample, unlogged -> {}))) {
+            sample, TableFormat.AUTO, List.of(), true, Mapping.NONE, Notes.unlogged(sample))) {
       int position = file.names().find(column.name()).orElseThrow();
       for (Row row = file.next(); row != null; row = file.next()) {
         if (!(row.typed(position) instanceof VectorCell vector)) {

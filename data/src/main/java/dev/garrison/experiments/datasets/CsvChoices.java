@@ -3,6 +3,7 @@ package dev.garrison.experiments.datasets;
 import dev.garrison.core.Arg;
 import dev.garrison.core.UserException;
 import dev.garrison.data.tables.TableRequest;
+import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -62,7 +63,7 @@ public record CsvChoices(
             value = "refuse",
             help =
                 "missing cells: refuse the table (or do as a schema says), take the column's mean and drop rows without a label, or drop their rows")
-        Missing missing,
+        TableInputs.Missing missing,
     @Arg(name = "separator", value = "auto", help = "between cells; auto looks at the first lines")
         Separator separator) {
   private static final double USUAL_TEST_SHARE = 0.2;
@@ -79,13 +80,6 @@ public record CsvChoices(
     AUTO,
     CLASSIFICATION,
     REGRESSION
-  }
-
-  /** What becomes of empty cells. */
-  public enum Missing {
-    REFUSE,
-    MEAN,
-    DROP
   }
 
   /** What stands between cells. */

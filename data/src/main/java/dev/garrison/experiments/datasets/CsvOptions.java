@@ -73,21 +73,6 @@ public record CsvOptions(
             earlier = "literal",
             help = "literal, which only stored runs may have, knows only plain numbers and words")
         Reading reading) {
-  /** Every argument's default. */
-  public static final CsvOptions DEFAULTS =
-      new CsvOptions(
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          Optional.empty(),
-          true,
-          Notation.Decimal.AUTO,
-          Notation.DateOrder.AUTO,
-          Optional.empty(),
-          Optional.empty(),
-          0,
-          Optional.empty(),
-          Reading.AUTO);
 
   /** How much is found out about a file. */
   public enum Reading {

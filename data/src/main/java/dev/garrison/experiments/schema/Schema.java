@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.hash.Hashing;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.text.UserJson;
 import java.nio.file.Path;
 
 /**
@@ -36,7 +37,7 @@ public record Schema(Inputs inputs, Label label) {
    * @throws dev.garrison.core.UserException if it is no schema, or of a later format
    */
   public static Schema read(Path file) {
-    return SchemaReader.read(file);
+    return SchemaReader.schema(UserJson.read(file));
   }
 
   /**
@@ -46,7 +47,7 @@ public record Schema(Inputs inputs, Label label) {
    * @throws dev.garrison.core.UserException if it is no schema, or of a later format
    */
   public static Schema parse(String text, String source) {
-    return SchemaReader.parse(text, source);
+    return SchemaReader.schema(UserJson.parse(source, text));
   }
 
   /** The text of its file, a line per column. Numbers are read back bit for bit. */

@@ -13,8 +13,26 @@ import java.util.Set;
  * What a schema's file says about the training data beyond the {@link Schema}: the units of
  * columns, their placeholders, the columns that held only one word, the split, and how image files
  * and merged cells were read. It has no part in the digest. Immutable.
+ *
+ * @param units the unit of each column that has one, by its name. For times, it is their offset
+ *     from UTC
+ * @param displayedImages whether images are turned by their EXIF tags, and get white behind
+ *     transparent pixels
+ * @param constantWords the columns whose only category was in every training row. Any later cell is
+ *     read as that category, since the model uses its weights as biases
+ * @param fillsMerged whether each row of a workbook's merged cell has its value
+ * @param sourceColumn the column of the rows' sources. A file that has it is read source by source
+ * @param moments the mean and deviation of all training rows, where the sources voted for others
+ * @param treatment what was done about the training table's placeholders and totals, and its split
  */
-public final class SchemaAnnotations {
+public record SchemaAnnotations(
+    ImmutableMap<String, String> units,
+    boolean displayedImages,
+    ImmutableSet<String> constantWords,
+    @Internal boolean fillsMerged,
+    @Internal Optional<String> sourceColumn,
+    @Internal ImmutableMap<String, Scaling> moments,
+    @Internal Treatment treatment) {
   /** No units, and images as their pixels are stored. */
   public static final SchemaAnnotations NONE =
       new SchemaAnnotations(
@@ -26,30 +44,9 @@ public final class SchemaAnnotations {
           ImmutableMap.of(),
           Treatment.NONE);
 
-  private final ImmutableMap<String, String> units;
-  private final boolean displayedImages;
-  private final ImmutableSet<String> constantWords;
-  private final boolean fillsMerged;
-  private final Optional<String> sourceColumn;
-  private final ImmutableMap<String, Scaling> moments;
-  private final Treatment treatment;
-
-  private SchemaAnnotations(
-      ImmutableMap<String, String> units,
-      boolean displayedImages,
-      ImmutableSet<String> constantWords,
-      boolean fillsMerged,
-      Optional<String> sourceColumn,
-      ImmutableMap<String, Scaling> moments,
-      Treatment treatment) {
-    this.treatment = treatment;
-    this.moments = moments;
-    this.fillsMerged = fillsMerged;
-    this.sourceColumn = sourceColumn;
-    this.units = units;
-    this.displayedImages = displayedImages;
-    this.constantWords = constantWords;
-  }
+  /** Programs start from {@link #NONE}. */
+  @Internal
+  public SchemaAnnotations {}
 
   /** Reads them from a file that {@link Schema#read} accepts. */
   public static SchemaAnnotations read(Path file) {
@@ -124,48 +121,6 @@ public final class SchemaAnnotations {
   public SchemaAnnotations withTreatment(Treatment other) {
     return new SchemaAnnotations(
         units, displayedImages, constantWords, fillsMerged, sourceColumn, moments, other);
-  }
-
-  /** Returns what was done about the training table's placeholders and totals, and its split. */
-  @Internal
-  public Treatment treatment() {
-    return treatment;
-  }
-
-  /** Returns the mean and deviation of all training rows, where the sources voted for others. */
-  @Internal
-  public ImmutableMap<String, Scaling> moments() {
-    return moments;
-  }
-
-  /** Returns the column of the rows' sources. A file that has it is read source by source. */
-  @Internal
-  public Optional<String> sourceColumn() {
-    return sourceColumn;
-  }
-
-  /** Whether each row of a workbook's merged cell has its value. */
-  @Internal
-  public boolean fillsMerged() {
-    return fillsMerged;
-  }
-
-  /**
-   * The columns whose only category was in every training row. Any later cell is read as that
-   * category, since the model uses its weights as biases.
-   */
-  public ImmutableSet<String> constantWords() {
-    return constantWords;
-  }
-
-  /** The unit of each column that has one, by its name. For times, it is their offset from UTC. */
-  public ImmutableMap<String, String> units() {
-    return units;
-  }
-
-  /** Whether images are turned by their EXIF tags, and get white behind transparent pixels. */
-  public boolean displayedImages() {
-    return displayedImages;
   }
 
   /** The text of a schema's file with these annotations. */

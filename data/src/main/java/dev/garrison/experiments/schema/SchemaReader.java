@@ -4,21 +4,22 @@ import static com.google.common.collect.ImmutableList.toImmutableList;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.Maps;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.UserJson;
 import dev.garrison.data.sparse.TextHashing;
 import dev.garrison.experiments.schema.Treatment.Method;
 import dev.garrison.experiments.schema.Treatment.Totals;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -29,15 +30,7 @@ final class SchemaReader {
 
   private SchemaReader() {}
 
-  static Schema read(Path file) {
-    return schema(UserJson.read(file));
-  }
-
-  static Schema parse(String text, String source) {
-    return schema(UserJson.parse(source, text));
-  }
-
-  private static Schema schema(UserJson json) {
+  static Schema schema(UserJson json) {
     UserJson format = json.get("format");
     if (format.integer() > SchemaWriter.FORMAT) {
       throw format
@@ -83,38 +76,36 @@ final class SchemaReader {
   static SchemaAnnotations annotations(UserJson json) {
     Map<String, String> units = new LinkedHashMap<>();
     Map<String, ImmutableList<Double>> placeholders = new LinkedHashMap<>();
+    Set<String> constants = new HashSet<>();
     List<UserJson> columns = new ArrayList<>();
     json.find("columns").ifPresent(list -> columns.addAll(list.items()));
     columns.add(json.get("label"));
     for (UserJson column : columns) {
       String name = column.get("name").word();
+      if (flag(column, "constant")) {
+        constants.add(name);
+      }
       column.find("unit").ifPresent(unit -> units.put(name, unit.text()));
       column
           .find("placeholders")
           .ifPresent(all -> placeholders.put(name, list(all, UserJson::real)));
     }
-    Map<String, UserJson> moments =
+    return new SchemaAnnotations(
+        ImmutableMap.copyOf(units),
+        flag(json, "as-displayed"),
+        ImmutableSet.copyOf(constants),
+        flag(json, "fill-merged"),
+        json.find("source").map(UserJson::word),
+        moments(json),
+        treatment(json, placeholders));
+  }
+
+  private static ImmutableMap<String, Scaling> moments(UserJson json) {
+    Function<UserJson, Scaling> scaling =
+        both -> new Scaling(both.get("mean").real(), both.get("deviation").real());
+    Map<String, UserJson> columns =
         json.find("moments").map(UserJson::members).orElse(ImmutableMap.of());
-    return SchemaAnnotations.NONE
-        .withUnits(units)
-        .withTreatment(treatment(json, placeholders))
-        .withMoments(
-            Maps.transformValues(
-                moments,
-                column ->
-                    checked(
-                        column,
-                        both ->
-                            new Scaling(both.get("mean").real(), both.get("deviation").real()))))
-        .withSourceColumn(json.find("source").map(UserJson::word))
-        .withFillsMerged(json.find("fill-merged").map(UserJson::bool).orElse(false))
-        .withConstantWords(
-            json.find("columns").stream()
-                .flatMap(list -> list.items().stream())
-                .filter(SchemaReader::isConstant)
-                .map(column -> column.get("name").word())
-                .collect(Collectors.toSet()))
-        .withDisplayedImages(json.find("as-displayed").map(UserJson::bool).orElse(false));
+    return ImmutableMap.copyOf(Maps.transformValues(columns, column -> checked(column, scaling)));
   }
 
   private static Treatment treatment(
@@ -195,7 +186,7 @@ final class SchemaReader {
       }
       case "category" -> {
         json.allowOnly("name", "kind", "categories", "constant");
-        if (isConstant(json) && json.get("categories").items().size() != 1) {
+        if (flag(json, "constant") && json.get("categories").items().size() != 1) {
           throw json.get("constant").error("goes with exactly one category; remove it");
         }
         yield new Column.Categorical(name, words(json.get("categories")));
@@ -228,8 +219,8 @@ final class SchemaReader {
         name, json.get("size").integer(), elements.build(), scalings.build());
   }
 
-  private static boolean isConstant(UserJson column) {
-    return column.find("constant").map(UserJson::bool).orElse(false);
+  private static boolean flag(UserJson json, String key) {
+    return json.find(key).map(UserJson::bool).orElse(false);
   }
 
   private static ImageInputs image(UserJson json) {
@@ -249,7 +240,7 @@ final class SchemaReader {
         json.get("width").integer(),
         list(json.get("channels"), SchemaReader::scaling),
         constant(json, "resize", ImageInputs.Resize.NONE),
-        json.find("standardize-each").map(UserJson::bool).orElse(false));
+        flag(json, "standardize-each"));
   }
 
   private static Label label(UserJson json) {

@@ -6,23 +6,13 @@ import dev.garrison.core.files.StoredFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.function.DoubleFunction;
 import java.util.stream.Collectors;
 
 /** Writes a schema's JSON with a line per column, so that it is easy to edit and to compare. */
-final class SchemaWriter {
+record SchemaWriter(DoubleFunction<String> numbers, SchemaAnnotations annotations) {
   /** The version of the JSON. */
   static final int FORMAT = StoredFormat.SCHEMA.current();
-
-  private final DoubleFunction<String> numbers;
-
-  private final SchemaAnnotations annotations;
-
-  private SchemaWriter(DoubleFunction<String> numbers, SchemaAnnotations annotations) {
-    this.annotations = annotations;
-    this.numbers = numbers;
-  }
 
   static String text(Schema schema, SchemaAnnotations annotations) {
     boolean displayed = annotations.displayedImages() && schema.inputs() instanceof ImageInputs;
@@ -44,7 +34,7 @@ final class SchemaWriter {
       members.add(member("date-order", quoted(word(notation.dates()))));
       annotations.sourceColumn().ifPresent(name -> members.add(member("source", quoted(name))));
       if (annotations.sourceColumn().isPresent() && !annotations.moments().isEmpty()) {
-        members.add(member("moments", moments(annotations.moments())));
+        members.add(member("moments", writer.moments()));
       }
       if (annotations.fillsMerged()) {
         members.add(member("fill-merged", true));
@@ -167,16 +157,9 @@ final class SchemaWriter {
     return "[\n    " + String.join(",\n    ", json) + "\n  ]";
   }
 
-  private static String moments(Map<String, Scaling> byColumn) {
-    return byColumn.entrySet().stream()
-        .map(
-            column ->
-                member(
-                    column.getKey(),
-                    "{%s, %s}"
-                        .formatted(
-                            member("mean", column.getValue().mean()),
-                            member("deviation", column.getValue().deviation()))))
+  private String moments() {
+    return annotations.moments().entrySet().stream()
+        .map(column -> member(column.getKey(), "{" + scaling(column.getValue()) + "}"))
         .collect(Collectors.joining(", ", "{", "}"));
   }
 

@@ -38,6 +38,12 @@ public record TableInputs(
     Checks.distinct("column", names(columns, ignored));
   }
 
+  /** Returns a copy with other input columns. */
+  @Internal
+  public TableInputs withColumns(List<Column> others) {
+    return new TableInputs(ImmutableList.copyOf(others), ignored, missing, notation);
+  }
+
   /** Names of the input columns, then of the ignored ones. */
   public ImmutableList<String> names() {
     return names(columns, ignored);

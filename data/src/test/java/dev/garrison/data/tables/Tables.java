@@ -14,6 +14,7 @@ import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.datasets.CsvOptions;
 import dev.garrison.experiments.datasets.CsvTable;
 import dev.garrison.experiments.schema.Notation;
+import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.schema.Treatment;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,7 +51,7 @@ public final class Tables {
             OptionalDouble.empty(),
             1,
             constant("task", CsvChoices.Task.AUTO),
-            constant("missing", CsvChoices.Missing.REFUSE),
+            constant("missing", TableInputs.Missing.REFUSE),
             constant("separator", CsvChoices.Separator.AUTO)),
         new CsvOptions(
             text("drop"),

@@ -9,14 +9,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.data.tables.TableCache;
 import dev.garrison.data.tables.TableOptions;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CsvChoices.Header;
-import dev.garrison.experiments.datasets.CsvChoices.Missing;
 import dev.garrison.experiments.datasets.CsvChoices.Separator;
 import dev.garrison.experiments.datasets.CsvChoices.Task;
+import dev.garrison.experiments.schema.TableInputs.Missing;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -297,7 +298,11 @@ class CsvTableTest {
   }
 
   private static Split split(CsvChoices choices) {
-    return CsvTable.read(choices, CsvOptions.DEFAULTS, TableOptions.DEFAULTS, new TableCache())
+    return CsvTable.read(
+            choices,
+            PluginSpec.of("csv").bind(CsvOptions.class),
+            PluginSpec.of("csv").bind(TableOptions.class),
+            new TableCache())
         .split();
   }
 }
