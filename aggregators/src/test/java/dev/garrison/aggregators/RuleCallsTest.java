@@ -56,8 +56,19 @@ class RuleCallsTest {
 
   @Test
   void longRowsAreCopiedToo() {
-    run(checks.build(() -> new FirstRow(4)), Rows.filled(1_100_000, 1));
+    float[] row = Rows.filled(1_100_000, 1);
+    run(checks.build(() -> new FirstRow(4)), row);
+    assertArrayEquals(Rows.filled(1_100_000, 1), row);
+    assertEquals(List.of(), warnings);
+  }
+
+  @Test
+  void theTestKitReportsAChangeOfRows() {
+    try (PluginChecks kit = PluginChecks.forTests(warnings::add)) {
+      run(kit.build(() -> new FirstRow(4)), new float[] {1, 2});
+    }
     assertEquals(1, warnings.size());
+    assertTrue(warnings.get(0).contains("changes the rows that it is given"), warnings::toString);
   }
 
   @Test
