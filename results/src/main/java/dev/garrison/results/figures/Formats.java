@@ -5,17 +5,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.garrison.core.files.UncheckedIo;
 import java.awt.Dimension;
 import java.awt.Graphics2D;
-import java.awt.Paint;
 import java.awt.Rectangle;
-import java.awt.Transparency;
 import java.awt.image.BufferedImage;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import javax.imageio.ImageIO;
-import javax.imageio.stream.ImageOutputStream;
-import javax.imageio.stream.MemoryCacheImageOutputStream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.parsers.ParserConfigurationException;
 import org.apache.batik.svggen.SVGGraphics2D;
@@ -36,32 +30,20 @@ final class Formats {
 
   private Formats() {}
 
-  /** A PNG file with twice the figure's width and height in pixels. */
+  /**
+   * A PNG file with twice the figure's width and height in pixels. Its background must be opaque.
+   */
   static byte[] png(Figure figure) {
     int width = figure.width();
     int height = figure.height();
-    int type = isOpaque(figure) ? BufferedImage.TYPE_3BYTE_BGR : BufferedImage.TYPE_INT_ARGB;
-    BufferedImage image = new BufferedImage(PIXELS * width, PIXELS * height, type);
+
+    BufferedImage image =
+        new BufferedImage(PIXELS * width, PIXELS * height, BufferedImage.TYPE_3BYTE_BGR);
     Graphics2D graphics = image.createGraphics();
     graphics.scale(PIXELS, PIXELS);
     figure.chart().draw(graphics, new Rectangle(width, height));
     graphics.dispose();
-    return UncheckedIo.get(
-        () -> isOpaque(figure) ? OpaquePng.encode(image) : translucentPng(image));
-  }
-
-  private static byte[] translucentPng(BufferedImage image) throws IOException {
-    ByteArrayOutputStream png = new ByteArrayOutputStream();
-    // By default, ImageIO would buffer in a temporary file
-    try (ImageOutputStream out = new MemoryCacheImageOutputStream(png)) {
-      ImageIO.write(image, "png", out);
-    }
-    return png.toByteArray();
-  }
-
-  private static boolean isOpaque(Figure figure) {
-    Paint background = figure.chart().getBackgroundPaint();
-    return background != null && background.getTransparency() == Transparency.OPAQUE;
+    return UncheckedIo.get(() -> OpaquePng.encode(image));
   }
 
   /** An SVG file that contains text as text, not as outlines. */

@@ -1,16 +1,17 @@
 package dev.garrison.results.records;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.io.ByteSource;
+import com.google.common.io.MoreFiles;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.UncheckedIo;
 import java.io.BufferedWriter;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -56,12 +57,8 @@ public final class EvaluationFile implements AutoCloseable {
     if (!Files.isRegularFile(file) || file.toString().matches("/dev/(std...|fd/.*)")) {
       return;
     }
-    String text;
-    try (InputStream in = Files.newInputStream(file)) {
-      text = new String(in.readNBytes(LONGEST_LINE), StandardCharsets.UTF_8);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    ByteSource start = MoreFiles.asByteSource(file).slice(0, LONGEST_LINE);
+    String text = new String(UncheckedIo.get(start::read), StandardCharsets.UTF_8);
     int end = text.indexOf('\n');
     boolean isEvaluation =
         end < 0
@@ -92,20 +89,17 @@ public final class EvaluationFile implements AutoCloseable {
     if (!Files.exists(file)) {
       return ImmutableList.of();
     }
-    List<EvaluationLine> lines = new ArrayList<>();
+    SortedMap<Long, EvaluationLine> lines = new TreeMap<>();
     LineFiles.read(
         file,
         text ->
             EvaluationLine.parse(text)
                 .ifPresent(
                     line -> {
-                      while (!lines.isEmpty()
-                          && lines.get(lines.size() - 1).step() >= line.step()) {
-                        lines.remove(lines.size() - 1);
-                      }
-                      lines.add(line);
+                      lines.tailMap(line.step()).clear();
+                      lines.put(line.step(), line);
                     }));
-    return ImmutableList.copyOf(lines);
+    return ImmutableList.copyOf(lines.values());
   }
 
   @Override

@@ -103,16 +103,6 @@ public record EvaluationLine(double wallTime, long step, ImmutableMap<String, Do
     return text.toString();
   }
 
-  /** This line, and the scores on the validation examples. */
-  public EvaluationLine withValidation(Evaluation validation) {
-    ImmutableMap.Builder<String, Double> all =
-        ImmutableMap.<String, Double>builder().putAll(metrics);
-    of(wallTime, step, validation)
-        .metrics
-        .forEach((name, value) -> all.put(VALIDATION + name, value));
-    return new EvaluationLine(wallTime, step, all.buildOrThrow());
-  }
-
   /** This line, and metrics of other names. */
   public EvaluationLine with(Map<String, Double> more) {
     return new EvaluationLine(

@@ -25,30 +25,18 @@ import org.jfree.data.xy.YIntervalSeriesCollection;
 /**
  * Draws the run's curves as PNG and SVG files. Writes no file for a figure without values. In a
  * Java without graphics, this class still loads and reports the problem. Any thread.
+ *
+ * @param folder created if necessary
+ * @param title what was trained, and how
+ * @param changes marked in the figures and described below them
+ * @param success of a targeted attack
+ * @param ofMedians whether the test scores are medians over sites
  */
-public final class Plots {
-  private final Path folder;
-  private final String title;
-  private final ImmutableList<RunChange> changes;
-  private final List<Point> success;
-  private final boolean ofMedians;
-
-  /**
-   * @param folder created if necessary
-   * @param title what was trained, and how
-   * @param changes marked in the figures and described below them
-   */
+public record Plots(
+    Path folder, String title, List<RunChange> changes, List<Point> success, boolean ofMedians) {
+  /** Plots of a run without sites or a targeted attack. */
   public Plots(Path folder, String title, List<RunChange> changes) {
     this(folder, title, changes, List.of(), false);
-  }
-
-  private Plots(
-      Path folder, String title, List<RunChange> changes, List<Point> success, boolean ofMedians) {
-    this.ofMedians = ofMedians;
-    this.success = success;
-    this.folder = folder;
-    this.title = title;
-    this.changes = ImmutableList.copyOf(changes);
   }
 
   /** The same plots, with the success of a targeted attack if an evaluation file has it. */
@@ -75,12 +63,10 @@ public final class Plots {
   /**
    * Writes {@code loss} and, for a classifier, {@code accuracy}.
    *
-   * @throws PlotException if this Java cannot draw, or a file cannot be written
+   * @throws UserException if this Java cannot draw, or a file cannot be written
    */
-  public void draw(RunCurves run) throws PlotException {
-    for (Map.Entry<String, Supplier<Figure>> figure : figures(run).entrySet()) {
-      write(figure.getKey(), figure.getValue());
-    }
+  public void draw(RunCurves run) {
+    figures(run).forEach(this::write);
   }
 
   /** What {@link #draw} writes, by name. */
@@ -102,10 +88,9 @@ public final class Plots {
    * @param accuracies of all nodes, by round
    * @param localSteps in a round
    * @param sent bytes up to each round
-   * @throws PlotException as {@link #draw}
+   * @throws UserException as {@link #draw}
    */
-  public void drawNodes(List<Point> accuracies, int localSteps, LongToDoubleFunction sent)
-      throws PlotException {
+  public void drawNodes(List<Point> accuracies, int localSteps, LongToDoubleFunction sent) {
     write(
         "nodes",
         () ->
@@ -203,13 +188,12 @@ public final class Plots {
     return Figure.of(title, ImmutableList.of(ImmutableList.of(panel)), String.join("\n", notes));
   }
 
-  private void write(String name, Supplier<Figure> figure) throws PlotException {
+  private void write(String name, Supplier<Figure> figure) {
     try {
       FigureFile.write(folder.resolve(name), figure);
-    } catch (UserException e) {
-      throw new PlotException(e.getMessage(), e);
+
     } catch (IOException e) {
-      throw new PlotException(folder.resolve(name) + ".png: cannot be written: " + e, e);
+      throw new UserException(folder.resolve(name) + ".png: cannot be written: " + e, e);
     }
   }
 }

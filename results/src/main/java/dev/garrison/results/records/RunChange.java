@@ -1,5 +1,6 @@
 package dev.garrison.results.records;
 
+import com.google.common.base.Ascii;
 import com.google.common.collect.ImmutableList;
 import com.google.gson.JsonObject;
 import dev.garrison.core.files.Json;
@@ -35,14 +36,13 @@ public record RunChange(long step, List<String> what) {
     ImmutableList.Builder<String> lines = ImmutableList.builder();
     lines.add("%s changed after step %d (dashed line):".formatted(run, step));
     int shown = what.size() > MOST_LINES ? MOST_LINES - 1 : what.size();
-    what.stream().limit(shown).map(RunChange::shortened).forEach(lines::add);
+    what.stream()
+        .limit(shown)
+        .map(line -> Ascii.truncate(line, LONGEST_LINE, "…"))
+        .forEach(lines::add);
     if (shown < what.size()) {
       lines.add("and %d more, see changes in run.json".formatted(what.size() - shown));
     }
     return lines.build();
-  }
-
-  private static String shortened(String line) {
-    return line.length() > LONGEST_LINE ? line.substring(0, LONGEST_LINE - 1) + "…" : line;
   }
 }

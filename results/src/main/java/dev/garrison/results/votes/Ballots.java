@@ -7,23 +7,13 @@ import dev.garrison.experiments.schema.Label;
 import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
-/** The votes of an ensemble's models on labelled examples. Immutable. */
-public final class Ballots {
-  /** By example and model. */
-  private final double[][] votes;
-
-  private final Dataset examples;
-  private final Label label;
-  private final int models;
-  private final int f;
-
-  Ballots(double[][] votes, Dataset examples, Label label, int models, int f) {
-    this.votes = votes;
-    this.examples = examples;
-    this.label = label;
-    this.models = models;
-    this.f = f;
-  }
+/**
+ * The votes of an ensemble's models on labelled examples. Immutable.
+ *
+ * @param votes by example and model
+ */
+@SuppressWarnings("ArrayRecordComponent")
+public record Ballots(double[][] votes, Dataset examples, Label label, int models, int f) {
 
   /**
    * A model's vote by its outputs from an index on: a class's number, a value in the label's units,

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.UserException;
 import dev.garrison.results.figures.Figure;
 import dev.garrison.testing.NeedsFonts;
 import java.io.IOException;
@@ -129,8 +130,8 @@ class PlotsTest {
   @Test
   void saysWhenTheFileCannotBeWritten() throws Exception {
     Path file = Files.writeString(folder.resolve("plots"), "x");
-    PlotException e =
-        assertThrows(PlotException.class, () -> plots().draw(run(NONE, NONE, falling(2, 1))));
+    UserException e =
+        assertThrows(UserException.class, () -> plots().draw(run(NONE, NONE, falling(2, 1))));
     assertTrue(
         e.getMessage().startsWith(file.resolve("accuracy.png") + ": cannot be written: "),
         e.getMessage());

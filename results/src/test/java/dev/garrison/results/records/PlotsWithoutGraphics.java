@@ -1,6 +1,7 @@
 package dev.garrison.results.records;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.UserException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalLong;
@@ -20,7 +21,7 @@ final class PlotsWithoutGraphics {
       new Plots(Path.of(args[0]), "title", List.of())
           .draw(new RunCurves(points, points, points, OptionalLong.empty()));
       System.out.println("drawn");
-    } catch (PlotException e) {
+    } catch (UserException e) {
       System.out.println(e.getMessage());
     }
   }

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.apache.logging.log4j.LogManager;
 
 /** Collects what the parts of a run add to its outcome. Any thread. */
 public final class RunNotes {
@@ -45,6 +46,18 @@ public final class RunNotes {
     warn(text);
     temporary.add(Escape.oneLine(text));
     temporary.retainAll(warnings);
+  }
+
+  /** Logs a warning, and adds it as {@link #warn} does. */
+  public void report(String text) {
+    LogManager.getLogger().warn(text);
+    warn(text);
+  }
+
+  /** Logs a warning, and adds it as {@link #warnUntilResume} does. */
+  public void reportUntilResume(String text) {
+    LogManager.getLogger().warn(text);
+    warnUntilResume(text);
   }
 
   /** Whether a resume keeps one of the warnings. */

@@ -14,29 +14,26 @@ import org.tensorflow.op.Ops;
  * into the parameters and stay in the slots. Cost: one pass over 3d elements.
  *
  * <p>Paper: Zeiler 2012, ADADELTA: an adaptive learning rate method (arXiv:1212.5701).
+ *
+ * @param rho ρ
+ * @param epsilon ε
  */
 @Plugin(
     name = "adadelta",
     summary = "Adadelta: steps scaled by running squares of gradients and updates",
     paper = "Zeiler 2012, ADADELTA: an adaptive learning rate method (arXiv:1212.5701)")
-public final class Adadelta implements Optimizer {
+public record Adadelta(
+    @Arg(name = "adadelta-rho", value = "0.95", min = 0, max = 1, help = "decay ρ of the squares")
+        float rho,
+    @Arg(name = "opt-epsilon", value = "1", help = "ε under both square roots; above 0")
+        float epsilon)
+    implements Optimizer {
   private static final String SQUARES = "accumulator";
   private static final String UPDATES = "update-accumulator";
 
-  private final float rho;
-  private final float epsilon;
-
-  /**
-   * @param rho ρ
-   * @param epsilon ε
-   */
-  public Adadelta(
-      @Arg(name = "adadelta-rho", value = "0.95", min = 0, max = 1, help = "decay ρ of the squares")
-          float rho,
-      @Arg(name = "opt-epsilon", value = "1", help = "ε under both square roots; above 0")
-          float epsilon) {
-    this.rho = rho;
-    this.epsilon = Checks.aboveZero("opt-epsilon", epsilon);
+  /** Refuses what the arguments' ranges cannot exclude. */
+  public Adadelta {
+    Checks.aboveZero("opt-epsilon", epsilon);
   }
 
   @Override

@@ -15,26 +15,25 @@ import org.tensorflow.op.Ops;
  *
  * <p>Paper: Duchi, Hazan, Singer 2011, Adaptive subgradient methods for online learning and
  * stochastic optimization (JMLR 12).
+ *
+ * @param initial start value of s
  */
 @Plugin(
     name = "adagrad",
     summary = "Adagrad: steps scaled by the sum of squared gradients",
     paper = "Duchi, Hazan, Singer 2011, Adaptive subgradient methods (JMLR 12)")
-public final class Adagrad implements Optimizer {
+public record Adagrad(
+    @Arg(
+            name = "initial-accumulator-value",
+            value = "0.1",
+            help = "what the sum of squares starts from; above 0")
+        float initial)
+    implements Optimizer {
   private static final String ACCUMULATOR = "accumulator";
 
-  private final float initial;
-
-  /**
-   * @param initial start value of s
-   */
-  public Adagrad(
-      @Arg(
-              name = "initial-accumulator-value",
-              value = "0.1",
-              help = "what the sum of squares starts from; above 0")
-          float initial) {
-    this.initial = Checks.aboveZero("initial-accumulator-value", initial);
+  /** Refuses what the arguments' ranges cannot exclude. */
+  public Adagrad {
+    Checks.aboveZero("initial-accumulator-value", initial);
   }
 
   @Override

@@ -6,13 +6,11 @@ import static com.google.common.base.Preconditions.checkArgument;
 final class Checks {
   private Checks() {}
 
-  static float aboveZero(String name, float value) {
+  static void aboveZero(String name, float value) {
     checkArgument(value > 0, "%s: must be above 0, got %s", name, value);
-    return value;
   }
 
-  static double belowOne(String name, double value) {
+  static void belowOne(String name, double value) {
     checkArgument(value < 1, "%s: must be below 1, got %s", name, value);
-    return value;
   }
 }

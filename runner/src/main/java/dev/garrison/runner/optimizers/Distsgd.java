@@ -1,6 +1,5 @@
 package dev.garrison.runner.optimizers;
 
-import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.Optional;
@@ -21,6 +20,9 @@ import org.tensorflow.op.Ops;
  *
  * <p>Paper: the baseline of Bernstein et al. 2018, signSGD: compressed optimisation for non-convex
  * problems (ICML).
+ *
+ * @param momentum β
+ * @param reduce mean or sum
  */
 @Plugin(
     name = "distsgd",
@@ -28,7 +30,19 @@ import org.tensorflow.op.Ops;
     paper =
         "the baseline of Bernstein et al. 2018, signSGD: compressed optimisation for non-convex"
             + " problems (ICML)")
-public final class Distsgd implements Optimizer {
+public record Distsgd(
+    @Arg(
+            name = "momentum",
+            value = "0",
+            min = 0,
+            help = "share β of the old momentum, kept by the workers; below 1")
+        float momentum,
+    @Arg(
+            name = "reduce",
+            value = "mean",
+            help = "mean: x moves by the rate times the aggregate; sum: times the proposals too")
+        Distsgd.Reduce reduce)
+    implements Optimizer {
   /** How the update scales the aggregate. */
   public enum Reduce {
     /** The aggregate as it is. */
@@ -37,32 +51,9 @@ public final class Distsgd implements Optimizer {
     SUM
   }
 
-  private final float momentum;
-  private final Reduce reduce;
-
-  /**
-   * @param momentum β
-   * @param reduce mean or sum
-   */
-  public Distsgd(
-      @Arg(
-              name = "momentum",
-              value = "0",
-              min = 0,
-              help = "share β of the old momentum, kept by the workers; below 1")
-          float momentum,
-      @Arg(
-              name = "reduce",
-              value = "mean",
-              help = "mean: x moves by the rate times the aggregate; sum: times the proposals too")
-          Reduce reduce) {
-    this.momentum = (float) Checks.belowOne("momentum", momentum);
-    this.reduce = reduce;
-  }
-
-  @Override
-  public ImmutableMap<String, Float> slots() {
-    return ImmutableMap.of();
+  /** Refuses what the arguments' ranges cannot exclude. */
+  public Distsgd {
+    Checks.belowOne("momentum", momentum);
   }
 
   @Override

@@ -18,8 +18,10 @@ public interface Optimizer {
   /** Optimizers as plugins. */
   PluginKind<Optimizer> KIND = PluginKind.of("optimizer", Optimizer.class);
 
-  /** The slots by name, with the start value of their elements. */
-  ImmutableMap<String, Float> slots();
+  /** The slots by name, with the start value of their elements. By default, there are none. */
+  default ImmutableMap<String, Float> slots() {
+    return ImmutableMap.of();
+  }
 
   /**
    * Further numbers that the update needs and that change from step to step, like the learning

@@ -15,34 +15,29 @@ import org.tensorflow.op.Ops;
  *
  * <p>Paper: Tieleman, Hinton 2012, Lecture 6.5, RMSProp (Coursera: Neural networks for machine
  * learning).
+ *
+ * @param decay ρ
+ * @param momentum μ
+ * @param epsilon ε
  */
 @Plugin(
     name = "rmsprop",
     summary = "RMSProp: steps scaled by a running root mean square of gradients",
     paper = "Tieleman, Hinton 2012, Lecture 6.5, RMSProp (Neural networks for machine learning)")
-public final class Rmsprop implements Optimizer {
+public record Rmsprop(
+    @Arg(name = "rmsprop-decay", value = "0.9", min = 0, max = 1, help = "decay ρ of squares")
+        float decay,
+    @Arg(name = "momentum", value = "0.0", min = 0, max = 1, help = "share μ of the old velocity")
+        float momentum,
+    @Arg(name = "opt-epsilon", value = "1", help = "ε under the square root; above 0")
+        float epsilon)
+    implements Optimizer {
   private static final String SQUARES = "rms";
   private static final String VELOCITY = "momentum";
 
-  private final float decay;
-  private final float momentum;
-  private final float epsilon;
-
-  /**
-   * @param decay ρ
-   * @param momentum μ
-   * @param epsilon ε
-   */
-  public Rmsprop(
-      @Arg(name = "rmsprop-decay", value = "0.9", min = 0, max = 1, help = "decay ρ of squares")
-          float decay,
-      @Arg(name = "momentum", value = "0.0", min = 0, max = 1, help = "share μ of the old velocity")
-          float momentum,
-      @Arg(name = "opt-epsilon", value = "1", help = "ε under the square root; above 0")
-          float epsilon) {
-    this.decay = decay;
-    this.momentum = momentum;
-    this.epsilon = Checks.aboveZero("opt-epsilon", epsilon);
+  /** Refuses what the arguments' ranges cannot exclude. */
+  public Rmsprop {
+    Checks.aboveZero("opt-epsilon", epsilon);
   }
 
   @Override

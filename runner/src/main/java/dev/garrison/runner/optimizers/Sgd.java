@@ -1,6 +1,5 @@
 package dev.garrison.runner.optimizers;
 
-import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Plugin;
 import java.util.Optional;
 import org.tensorflow.op.Op;
@@ -16,11 +15,6 @@ import org.tensorflow.op.Ops;
 public final class Sgd implements Optimizer {
   /** Has no arguments. */
   public Sgd() {}
-
-  @Override
-  public ImmutableMap<String, Float> slots() {
-    return ImmutableMap.of();
-  }
 
   @Override
   public Optional<SignStep> signStep(float rate) {

@@ -1,11 +1,7 @@
 package dev.garrison.runner.optimizers;
 
-import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import java.util.Optional;
-import org.tensorflow.op.Op;
-import org.tensorflow.op.Ops;
 
 /**
  * signSGD: steps of equal length in every coordinate, along the sign of the aggregate.
@@ -17,36 +13,14 @@ import org.tensorflow.op.Ops;
  * operation for it.
  *
  * <p>Paper: Bernstein et al. 2018, signSGD: compressed optimisation for non-convex problems (ICML).
+ *
+ * @param weightDecay λ
  */
 @Plugin(
     name = "signsgd",
     summary = "signSGD: steps along the sign of the aggregate",
     paper =
         "Bernstein et al. 2018, signSGD: compressed optimisation for non-convex problems (ICML)")
-public final class Signsgd implements Optimizer {
-  private final SignUpdate update;
-
-  /**
-   * @param weightDecay λ
-   */
-  public Signsgd(
-      @Arg(name = "weight-decay", value = "0", min = 0, help = "weight decay λ")
-          float weightDecay) {
-    this.update = new SignUpdate(weightDecay);
-  }
-
-  @Override
-  public ImmutableMap<String, Float> slots() {
-    return ImmutableMap.of();
-  }
-
-  @Override
-  public Optional<SignStep> signStep(float rate) {
-    return update.step(rate);
-  }
-
-  @Override
-  public Op apply(Ops tf, Update graph) {
-    return update.apply(tf, graph);
-  }
-}
+public record Signsgd(
+    @Arg(name = "weight-decay", value = "0", min = 0, help = "weight decay λ") float weightDecay)
+    implements SignUpdate {}

@@ -1,11 +1,7 @@
 package dev.garrison.runner.optimizers;
 
-import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import java.util.Optional;
-import org.tensorflow.op.Op;
-import org.tensorflow.op.Ops;
 
 /**
  * Signum: signSGD with momentum at the workers.
@@ -18,50 +14,32 @@ import org.tensorflow.op.Ops;
  *
  * <p>Papers: Bernstein et al. 2018, signSGD: compressed optimisation for non-convex problems
  * (ICML); Bernstein et al. 2019, signSGD with Majority Vote (ICLR).
+ *
+ * @param momentum β
+ * @param weightDecay λ
  */
 @Plugin(
     name = "signum",
     summary = "Signum: steps along the sign of the aggregate, momentum at the workers",
     paper =
         "Bernstein et al. 2018, signSGD: compressed optimisation for non-convex problems (ICML)")
-public final class Signum implements Optimizer {
-  private final float momentum;
-  private final SignUpdate update;
+public record Signum(
+    @Arg(
+            name = "momentum",
+            value = "0.9",
+            min = 0,
+            help = "share β of the old momentum, kept by the workers; below 1")
+        float momentum,
+    @Arg(name = "weight-decay", value = "0", min = 0, help = "weight decay λ") float weightDecay)
+    implements SignUpdate {
 
-  /**
-   * @param momentum β
-   * @param weightDecay λ
-   */
-  public Signum(
-      @Arg(
-              name = "momentum",
-              value = "0.9",
-              min = 0,
-              help = "share β of the old momentum, kept by the workers; below 1")
-          float momentum,
-      @Arg(name = "weight-decay", value = "0", min = 0, help = "weight decay λ")
-          float weightDecay) {
-    this.momentum = (float) Checks.belowOne("momentum", momentum);
-    this.update = new SignUpdate(weightDecay);
-  }
-
-  @Override
-  public ImmutableMap<String, Float> slots() {
-    return ImmutableMap.of();
+  /** Refuses what the arguments' ranges cannot exclude. */
+  public Signum {
+    Checks.belowOne("momentum", momentum);
   }
 
   @Override
   public float workerMomentum() {
     return momentum;
-  }
-
-  @Override
-  public Optional<SignStep> signStep(float rate) {
-    return update.step(rate);
-  }
-
-  @Override
-  public Op apply(Ops tf, Update graph) {
-    return update.apply(tf, graph);
   }
 }

@@ -8,29 +8,20 @@ import dev.garrison.core.Plugin;
  * between.
  *
  * <p>{@code initial·rate^(step/decay)}, with the quotient not rounded.
+ *
+ * @param initial rate at step 0
+ * @param decayStep steps until the factor applies once
+ * @param decayRate the factor
  */
 @Plugin(
     name = "exponential",
     summary = "Multiplied by decay-rate every decay-step steps, smoothly in between")
-public final class Exponential implements LearningRate {
-  private final double initial;
-  private final long decayStep;
-  private final double decayRate;
-
-  /**
-   * @param initial rate at step 0
-   * @param decayStep steps until the factor applies once
-   * @param decayRate the factor
-   */
-  public Exponential(
-      @Arg(name = "initial-rate", value = "1e-3", min = 0, help = "rate at step 0") double initial,
-      @Arg(name = "decay-step", value = "10000", min = 1, help = "steps per factor of decay-rate")
-          long decayStep,
-      @Arg(name = "decay-rate", value = "0.96", min = 0, help = "the factor") double decayRate) {
-    this.initial = initial;
-    this.decayStep = decayStep;
-    this.decayRate = decayRate;
-  }
+public record Exponential(
+    @Arg(name = "initial-rate", value = "1e-3", min = 0, help = "rate at step 0") double initial,
+    @Arg(name = "decay-step", value = "10000", min = 1, help = "steps per factor of decay-rate")
+        long decayStep,
+    @Arg(name = "decay-rate", value = "0.96", min = 0, help = "the factor") double decayRate)
+    implements LearningRate {
 
   @Override
   public float at(long step) {

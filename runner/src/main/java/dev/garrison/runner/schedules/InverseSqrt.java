@@ -3,19 +3,15 @@ package dev.garrison.runner.schedules;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 
-/** The initial rate over the root of the number of steps: initial/√(step + 1). */
+/**
+ * The initial rate over the root of the number of steps: initial/√(step + 1).
+ *
+ * @param initial rate at step 0
+ */
 @Plugin(name = "inverse-sqrt", summary = "The initial rate over the root of the number of steps")
-public final class InverseSqrt implements LearningRate {
-  private final double initial;
-
-  /**
-   * @param initial rate at step 0
-   */
-  public InverseSqrt(
-      @Arg(name = "initial-rate", value = "1e-2", min = 0, help = "rate at step 0")
-          double initial) {
-    this.initial = initial;
-  }
+public record InverseSqrt(
+    @Arg(name = "initial-rate", value = "1e-2", min = 0, help = "rate at step 0") double initial)
+    implements LearningRate {
 
   @Override
   public float at(long step) {

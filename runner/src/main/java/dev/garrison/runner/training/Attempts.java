@@ -1,6 +1,7 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.core.Reason;
+import dev.garrison.core.files.UncheckedIo;
 import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -15,9 +16,9 @@ final class Attempts {
   private Throwable failure;
 
   /** Runs an action; returns whether it completed. */
-  boolean go(Runnable action) {
+  boolean go(UncheckedIo.Action action) {
     try {
-      action.run();
+      UncheckedIo.run(action);
       return true;
     } catch (RuntimeException | Error e) {
       note(e);

@@ -1,9 +1,11 @@
 package dev.garrison.runner.training;
 
 import com.google.common.base.Throwables;
+import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.core.Timeline;
+import dev.garrison.core.files.UncheckedIo;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -14,7 +16,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -27,9 +28,9 @@ final class Background implements AutoCloseable {
 
   private final String name;
   private final ScheduledThreadPoolExecutor thread;
-  private final Queue<Runnable> gathered = new ConcurrentLinkedQueue<>();
+  private final Queue<UncheckedIo.Action> gathered = new ConcurrentLinkedQueue<>();
   private final AtomicBoolean scheduled = new AtomicBoolean();
-  private final AtomicInteger pending = new AtomicInteger();
+  private final Queue<Future<?>> pending = new ConcurrentLinkedQueue<>();
   private final AtomicReference<Throwable> failure = new AtomicReference<>();
 
   Background(String name) {
@@ -42,23 +43,14 @@ final class Background implements AutoCloseable {
 
   /** Number of submitted jobs that have not finished. */
   int pending() {
-    return pending.get();
+    pending.removeIf(Future::isDone);
+    return pending.size();
   }
 
   /** Waits until fewer than {@code most} jobs are pending. */
   void awaitFewer(int most) {
-    synchronized (pending) {
-      boolean interrupted = false;
-      while (pending.get() >= most) {
-        try {
-          pending.wait();
-        } catch (InterruptedException e) {
-          interrupted = true;
-        }
-      }
-      if (interrupted) {
-        Thread.currentThread().interrupt();
-      }
+    while (pending() >= most) {
+      Futures.getUnchecked(pending.remove());
     }
   }
 
@@ -67,26 +59,17 @@ final class Background implements AutoCloseable {
    *
    * @throws RuntimeException what an earlier job threw, if not reported yet; or an error
    */
-  void submit(Runnable job) {
+  void submit(UncheckedIo.Action job) {
     check();
-    pending.incrementAndGet();
-    boolean accepted = false;
-    try {
-      thread.execute(() -> run(job));
-      accepted = true;
-    } finally {
-      // Without memory for the thread, the job never runs: do not count it as pending.
-      if (!accepted) {
-        done();
-      }
-    }
+    pending.removeIf(Future::isDone);
+    pending.add(thread.submit(() -> run(job)));
   }
 
   /**
    * Queues a short job without waking the thread for it alone, which would cost more than the job.
    * It runs before every later job, and does not count as pending.
    */
-  void submitSoon(Runnable job) {
+  void submitSoon(UncheckedIo.Action job) {
     check();
     gathered.add(job);
     if (!scheduled.getAndSet(true)) {
@@ -117,15 +100,9 @@ final class Background implements AutoCloseable {
   }
 
   /** The same after one more job, whose failure is kept for {@link #check}. */
-  void settle(Runnable job, Duration most) {
+  void settle(UncheckedIo.Action job, Duration most) {
     try {
-      Future<?> after =
-          thread.submit(
-              () -> {
-                runGathered();
-                attempt(job);
-              });
-      Uninterruptibles.getUninterruptibly(after, most);
+      Uninterruptibles.getUninterruptibly(thread.submit(() -> run(job)), most);
     } catch (RejectedExecutionException | TimeoutException e) {
       // The thread has ended or takes too long: stop waiting.
     } catch (ExecutionException e) {
@@ -133,19 +110,15 @@ final class Background implements AutoCloseable {
     }
   }
 
-  private void run(Runnable job) {
-    try {
-      runGathered();
-      attempt(job);
-    } finally {
-      done();
-    }
+  private void run(UncheckedIo.Action job) {
+    runGathered();
+    attempt(job);
   }
 
-  private void attempt(Runnable job) {
+  private void attempt(UncheckedIo.Action job) {
     long start = System.nanoTime();
     try {
-      job.run();
+      UncheckedIo.run(job);
       Timeline.note(name, start);
     } catch (Throwable e) {
       // Errors too: a job that ran out of memory must not count as done.
@@ -163,13 +136,6 @@ final class Background implements AutoCloseable {
     if (failed != null) {
       Throwables.throwIfUnchecked(failed);
       throw new IllegalStateException(failed);
-    }
-  }
-
-  private void done() {
-    synchronized (pending) {
-      pending.decrementAndGet();
-      pending.notifyAll();
     }
   }
 

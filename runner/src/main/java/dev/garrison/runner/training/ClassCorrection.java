@@ -37,7 +37,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.apache.logging.log4j.LogManager;
 
 /**
  * Decides how a run undoes {@code --class-weights soft} or {@code balanced-training}. Training
@@ -110,8 +109,7 @@ final class ClassCorrection {
     if (bias.isEmpty()) {
       String warning =
           "the probabilities stay balanced, like those of equally common classes: undoing that needs logits that end in a trained bias, and the cross-entropy; change the model, or give --class-weights none";
-      LogManager.getLogger().warn(warning);
-      parts.notes().warnUntilResume(warning);
+      parts.notes().reportUntilResume(warning);
       return uncorrected(true);
     } else if (parts.ensemble().isPresent()) {
       return ofEnsemble(parts, trainer, bias.get());

@@ -12,8 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /**
  * Compares the user's code with the code that made a run's earlier steps.
@@ -22,7 +20,6 @@ import org.apache.logging.log4j.Logger;
  * @param stored the identity in the run's folder; empty for a new run
  */
 record CodeChanges(Map<String, String> now, Map<String, String> stored) {
-  private static final Logger LOG = LogManager.getLogger(CodeChanges.class);
 
   static CodeChanges of(TrainerParts parts, boolean restored) {
     Map<String, String> now = new LinkedHashMap<>(parts.registry().hashes(List.of(Object.class)));
@@ -83,7 +80,6 @@ record CodeChanges(Map<String, String> now, Map<String, String> stored) {
                 finished
                     ? "; the earlier code trained this result, and --overwrite trains again"
                     : "");
-    LOG.warn(line);
-    parts.notes().warn(line);
+    parts.notes().report(line);
   }
 }

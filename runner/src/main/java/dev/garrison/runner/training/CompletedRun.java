@@ -1,6 +1,7 @@
 package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.results.records.EvaluationFile;
@@ -10,8 +11,6 @@ import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.sites.SiteTransport;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -61,10 +60,7 @@ record CompletedRun(PreparedRun run) {
         .outputs()
         .predictions()
         .filter(file -> !Files.exists(file))
-        .ifPresent(
-            file ->
-                Predictions.write(
-                    file, run.parts.experiment(), run.parts.replica(), chosen.model()));
+        .ifPresent(file -> run.predict(file, chosen));
     conclusion.recall(
         evaluation,
         run.config
@@ -108,16 +104,11 @@ record CompletedRun(PreparedRun run) {
   }
 
   private Optional<Evaluation> recorded() {
-    try {
-      return run.config.outputs().evaluationFile().isEmpty()
-          ? Optional.empty()
-          : EvaluationFile.read(run.config.outputs().evaluationFile().get()).stream()
-              .filter(line -> line.step() == run.firstStep)
-              .reduce((one, later) -> later)
-              .flatMap(EvaluationLine::evaluation);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return run.config.outputs().evaluationFile().stream()
+        .flatMap(file -> UncheckedIo.get(() -> EvaluationFile.read(file)).stream())
+        .filter(line -> line.step() == run.firstStep)
+        .reduce((one, later) -> later)
+        .flatMap(EvaluationLine::evaluation);
   }
 
   private Evaluation evaluateHere(ResultModel chosen) {

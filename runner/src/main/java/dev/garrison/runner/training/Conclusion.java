@@ -5,6 +5,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.runner.diagnostics.RowOwners;
@@ -22,7 +23,6 @@ import dev.garrison.runner.stored.PrivacyClaim;
 import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.WorkerNodes;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,8 @@ final class Conclusion {
   /** Concludes a run that had all its steps before this command. */
   void recall(Evaluation evaluation, Optional<Degradation> degradation) {
     dir = run.config.outputs().runDir();
-    reach(run.firstStep, Optional.of(evaluation), AttackNotes.NONE, degradation);
+    UncheckedIo.run(
+        () -> reach(run.firstStep, Optional.of(evaluation), AttackNotes.NONE, degradation));
   }
 
   /** Concludes a run whose records are closed. One that failed may lack a final evaluation. */
@@ -71,35 +72,32 @@ final class Conclusion {
       long step,
       Optional<Evaluation> evaluation,
       AttackNotes attack,
-      Optional<Degradation> degradation) {
-    try {
-      OutcomeBuilder facts = new OutcomeBuilder(run.identity, dir, step, skipped());
-      if (run.further.latest().containsKey(EvaluationLine.BEST_STEP)) {
-        // The kept step is known even if no site sends test scores
-        facts.scores(run.further.step(), run.further.latest());
-      }
-      evaluation
-          .filter(Evaluator::isScored)
-          .ifPresent(last -> facts.scores(run.further.step(), scores(last)));
-      facts.scorecard(run.verdict.card());
-      facts.attack(attack);
-      facts.holdings(RowOwners.byWorker(run.parts.experiment().train(), run.trainer));
-      facts.nodes(WorkerNodes.of(run.config, run.parts.copies()));
-      run.sources.ifPresent(review -> facts.sources(review.report(run.verdict.card())));
-      facts.unusedShare(unusedShare);
-      run.parts.notes().lines().forEach(facts::note);
-      degradation.ifPresent(facts::degraded);
-      if (timing.isEmpty()) {
-        facts.inherit();
-        if (degradation.isEmpty()) {
-          UnusedRows.beyondLimit(run.config.options(), facts.unusedShare())
-              .ifPresent(facts::degraded);
-        }
-      }
-      outcome = Optional.of(facts.build());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      Optional<Degradation> degradation)
+      throws IOException {
+    OutcomeBuilder facts = new OutcomeBuilder(run.identity, dir, step, skipped());
+    if (run.further.latest().containsKey(EvaluationLine.BEST_STEP)) {
+      // The kept step is known even if no site sends test scores
+      facts.scores(run.further.step(), run.further.latest());
     }
+    evaluation
+        .filter(Evaluator::isScored)
+        .ifPresent(last -> facts.scores(run.further.step(), scores(last)));
+    facts.scorecard(run.verdict.card());
+    facts.attack(attack);
+    facts.holdings(RowOwners.byWorker(run.parts.experiment().train(), run.trainer));
+    facts.nodes(WorkerNodes.of(run.config, run.parts.copies()));
+    run.sources.ifPresent(review -> facts.sources(review.report(run.verdict.card())));
+    facts.unusedShare(unusedShare);
+    run.parts.notes().lines().forEach(facts::note);
+    degradation.ifPresent(facts::degraded);
+    if (timing.isEmpty()) {
+      facts.inherit();
+      if (degradation.isEmpty()) {
+        UnusedRows.beyondLimit(run.config.options(), facts.unusedShare())
+            .ifPresent(facts::degraded);
+      }
+    }
+    outcome = Optional.of(facts.build());
   }
 
   Optional<RunOutcome> outcome() {

@@ -2,7 +2,9 @@ package dev.garrison.runner.training;
 
 import com.google.gson.JsonObject;
 import dev.garrison.core.Reason;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.MetricsFile;
+import dev.garrison.results.records.StepMetrics;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.SkippedSteps;
 import dev.garrison.runner.notes.Degradation;
@@ -12,12 +14,11 @@ import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.parts.DatagramLoss;
 import dev.garrison.runner.trainers.parts.Degradable;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LongSummaryStatistics;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Decides whether a run did its work. */
 final class Degradations {
@@ -89,12 +90,10 @@ final class Degradations {
   private static Optional<Degradation> ofRecords(JsonObject identity, Path dir, long step) {
     Path file = dir.resolve(RunRecorder.METRICS);
     LongSummaryStatistics skips = new LongSummaryStatistics();
-    try {
-      if (Files.exists(file)) {
-        MetricsFile.read(file, row -> skips.accept(row.skipped() && row.step() <= step ? 1 : 0));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (Files.exists(file)) {
+      Consumer<StepMetrics> count =
+          row -> skips.accept(row.skipped() && row.step() <= step ? 1 : 0);
+      UncheckedIo.run(() -> MetricsFile.read(file, count));
     }
     return SkippedSteps.judge(identity, skips.getSum(), step);
   }

@@ -16,7 +16,6 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.function.Function;
-import org.apache.logging.log4j.LogManager;
 
 /**
  * A run inside an application, which an interrupt stops in order. It trains on a thread of its own,
@@ -98,13 +97,7 @@ final class EmbeddedRun {
       try (Training training = Training.prepare(parts, 0, observer)) {
         factory.announceChoices();
         training.logWarnings();
-        experiment
-            .flatMap(UnscaledColumns::warning)
-            .ifPresent(
-                line -> {
-                  LogManager.getLogger().warn(line);
-                  parts.notes().warn(line);
-                });
+        experiment.flatMap(UnscaledColumns::warning).ifPresent(parts.notes()::report);
         return action.apply(training);
       }
     }

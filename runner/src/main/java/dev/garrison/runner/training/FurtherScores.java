@@ -25,7 +25,6 @@ import dev.garrison.results.votes.VoteScores;
 import dev.garrison.runner.diagnostics.SourceReview;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.transport.Transport;
 import dev.garrison.runner.transport.sites.RehearsedBiases;
 import dev.garrison.runner.transport.sites.RehearsedModels;
 import java.util.Collections;
@@ -43,7 +42,7 @@ import java.util.stream.Stream;
 final class FurtherScores {
   private final TrainerParts parts;
   private final boolean personal;
-  private final Transport transport;
+
   private final Replica replica;
   private final int batchSize;
   private final Optional<Dataset> validation;
@@ -67,7 +66,7 @@ final class FurtherScores {
     this.here = here;
     this.parts = parts;
     personal = PersonalModels.areWanted(parts);
-    transport = parts.transport();
+
     Experiment experiment = parts.experiment();
     replica = parts.replica();
     unsuspected = SourceReview.unsuspectedTest(experiment);
@@ -119,11 +118,7 @@ final class FurtherScores {
       compute(step, parameters, test);
     }
     // Their names are the sites' choice, so nobody knows which value is best
-    latest =
-        ImmutableMap.<String, Double>builder()
-            .putAll(latest)
-            .putAll(transport.reportedScores(step))
-            .buildKeepingLast();
+    addToLatest(parts.transport().reportedScores(step));
     return latest;
   }
 
@@ -131,10 +126,8 @@ final class FurtherScores {
     ImmutableMap.Builder<String, Double> scores = ImmutableMap.builder();
     Optional<Scores> heldOut = validation.map(data -> here.scoring().of(parameters, data));
     if (heldOut.isPresent()) {
-      scores.putAll(
-          new EvaluationLine(0, step, ImmutableMap.of())
-              .withValidation(heldOut.get().evaluation())
-              .metrics());
+      Map<String, Double> plain = EvaluationLine.of(0, step, heldOut.get().evaluation()).metrics();
+      plain.forEach((name, value) -> scores.put(EvaluationLine.VALIDATION + name, value));
     }
     triggered.forEach((name, data) -> scores.putAll(success(name, parameters, data)));
     Scorecard own = Scorecard.of(step, test, heldOut);
@@ -165,7 +158,8 @@ final class FurtherScores {
     RehearsedBiases fits = biases.orElseThrow();
     try (RehearsedModels fitted = fits.applyTo(joint)) {
       if (personal && step > 0 && step == last) {
-        try (PersonalModels models = new PersonalModels(parts, siteNames, step, fitted.bySite())) {
+        try (RehearsedModels models =
+            PersonalModels.choose(parts, siteNames, step, fitted.bySite())) {
           return scoreHomes(step, joint, Optional.of(models.bySite()));
         }
       }
@@ -215,11 +209,11 @@ final class FurtherScores {
   /** Scores the model that {@code --keep-best} has chosen, and names its step among the scores. */
   synchronized void keep(ResultModel kept) {
     complete(kept.step(), kept.model());
-    latest =
-        ImmutableMap.<String, Double>builder()
-            .putAll(latest)
-            .put(EvaluationLine.BEST_STEP, (double) kept.step())
-            .buildKeepingLast();
+    addToLatest(Map.of(EvaluationLine.BEST_STEP, (double) kept.step()));
+  }
+
+  private void addToLatest(Map<String, Double> more) {
+    latest = ImmutableMap.<String, Double>builder().putAll(latest).putAll(more).buildKeepingLast();
   }
 
   /** Empty before the first evaluation. */

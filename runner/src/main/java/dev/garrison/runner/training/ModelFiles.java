@@ -24,7 +24,6 @@ import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.weights.StoredModel;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -70,19 +69,15 @@ final class ModelFiles {
   }
 
   /** Writes them into a run's folder. */
-  static void write(Path dir, Experiment experiment) {
+  static void write(Path dir, Experiment experiment) throws IOException {
     if (experiment.model() instanceof Graphless) {
       return;
     }
-    try {
-      if (hasOutputs(experiment)) {
-        Durable.write(dir.resolve(StoredModel.GRAPH), graph(experiment));
-      }
-      Durable.write(
-          dir.resolve(Schema.FILE_NAME), experiment.annotations().toJson(experiment.schema()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    if (hasOutputs(experiment)) {
+      Durable.write(dir.resolve(StoredModel.GRAPH), graph(experiment));
     }
+    Durable.write(
+        dir.resolve(Schema.FILE_NAME), experiment.annotations().toJson(experiment.schema()));
   }
 
   private static boolean hasOutputs(Experiment experiment) {

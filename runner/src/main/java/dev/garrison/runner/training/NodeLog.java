@@ -4,13 +4,13 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.Assignments;
+import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.results.records.MetricsFile;
 import dev.garrison.results.records.NodeLogFile;
-import dev.garrison.results.records.PlotException;
 import dev.garrison.results.records.Plots;
 import dev.garrison.results.records.Point;
 import dev.garrison.runner.config.RunConfig;
@@ -20,7 +20,6 @@ import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
@@ -32,15 +31,12 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /**
  * Evaluates every node's own model in the background, whenever the run's evaluations are due. If
  * that cannot keep up, the next time is postponed. Called by the training loop.
  */
 final class NodeLog implements AutoCloseable {
-  private static final Logger LOG = LogManager.getLogger();
 
   private final RunConfig config;
   private final TrainerParts parts;
@@ -58,41 +54,24 @@ final class NodeLog implements AutoCloseable {
   private long[] skipped;
 
   /** Empty unless the run has nodes, a folder and evaluations. */
-  static Optional<NodeLog> of(
-      RunConfig config,
-      TrainerParts parts,
-      Trainer trainer,
-      ProgressView progress,
-      BiasShift shift) {
+  static Optional<NodeLog> of(RunConfig config, PreparedRun run, ProgressView progress) {
     if (config.outputs().runDir().isEmpty() || !config.evaluation().isEnabled()) {
       return Optional.empty();
     }
-    return trainer
-        .peers()
-        .map(
-            peers -> {
-              try (peers) {
-                return new NodeLog(config, parts, trainer, peers.graph(), progress, shift);
-              } catch (IOException e) {
-                throw new UncheckedIOException(e);
-              }
-            });
+    try (PeerModels peers = run.trainer.peers().orElse(null)) {
+      return Optional.ofNullable(peers)
+          .map(nodes -> UncheckedIo.get(() -> new NodeLog(config, run, nodes.graph(), progress)));
+    }
   }
 
-  private NodeLog(
-      RunConfig config,
-      TrainerParts parts,
-      Trainer trainer,
-      PeerGraph graph,
-      ProgressView progress,
-      BiasShift shift)
+  private NodeLog(RunConfig config, PreparedRun run, PeerGraph graph, ProgressView progress)
       throws IOException {
     this.config = config;
-    this.parts = parts;
-    this.trainer = trainer;
+    this.parts = run.parts;
+    this.trainer = run.trainer;
     this.graph = graph;
     this.progress = progress;
-    this.shift = shift;
+    this.shift = run.correction.shift();
     this.dir = config.outputs().runDir().orElseThrow();
     this.file = new NodeLogFile(dir, trainer.step());
     this.trigger = new Trigger(config.evaluation(), trainer.step());
@@ -133,42 +112,35 @@ final class NodeLog implements AutoCloseable {
     }
   }
 
-  private void evaluate(long step, PeerModels peers, float[] mean, long[] counted) {
+  private void evaluate(long step, PeerModels peers, float[] mean, long[] counted)
+      throws IOException {
     List<NodeLogFile.Row> rows = new ArrayList<>();
     float[] zero = new float[mean.length];
     try (peers) {
-      peers
-          .models()
-          .forEach(
-              (node, model) -> {
-                float[] values = model.toArray();
-                Function<Dataset, Evaluation> on =
-                    data -> {
-                      try (Parameters shifted = shift.applyTo(model)) {
-                        return parts
-                            .replica()
-                            .evaluate(shifted, data, parts.experiment().evalBatchSize());
-                      }
-                    };
-                OptionalDouble distance =
-                    config.peers().isPresent()
-                        ? OptionalDouble.empty()
-                        : OptionalDouble.of(Math.sqrt(Vectors.squaredDistance(values, mean)));
-                rows.add(
-                    new NodeLogFile.Row(
-                        step,
-                        epoch.epochsAt(step),
-                        node,
-                        on.apply(own.get(node)),
-                        validation.map(on),
-                        on.apply(parts.experiment().test()),
-                        Vectors.squaredDistance(values, zero) / 2,
-                        distance,
-                        counted[node]));
-              });
+      for (int node : peers.models().keySet()) {
+        Parameters model = peers.models().get(node);
+        float[] values = model.toArray();
+        OptionalDouble distance =
+            config.peers().isPresent()
+                ? OptionalDouble.empty()
+                : OptionalDouble.of(Math.sqrt(Vectors.squaredDistance(values, mean)));
+        try (Parameters shifted = shift.applyTo(model)) {
+          Function<Dataset, Evaluation> on =
+              data -> parts.replica().evaluate(shifted, data, parts.experiment().evalBatchSize());
+          rows.add(
+              new NodeLogFile.Row(
+                  step,
+                  epoch.epochsAt(step),
+                  node,
+                  on.apply(own.get(node)),
+                  validation.map(on),
+                  on.apply(parts.experiment().test()),
+                  Vectors.squaredDistance(values, zero) / 2,
+                  distance,
+                  counted[node]));
+        }
+      }
       file.append(rows);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
     if (showsProgress()) {
       DoubleSummaryStatistics all =
@@ -198,25 +170,19 @@ final class NodeLog implements AutoCloseable {
   }
 
   /** Draws the log, once this and the run's records are closed. */
-  void draw() {
-    try {
-      ImmutableList<Point> accuracies = file.accuracies();
-      if (accuracies.isEmpty()) {
-        return;
-      }
-      TreeMap<Long, Long> sent = new TreeMap<>(Map.of(0L, 0L));
-      MetricsFile.read(
-          dir.resolve(RunRecorder.METRICS),
-          row -> sent.put(row.step(), sent.lastEntry().getValue() + row.bytesOut()));
-      new Plots(RunPlots.folder(dir), RunPlots.title(config), List.of())
-          .drawNodes(
-              accuracies,
-              config.rounds().batches(),
-              round -> sent.floorEntry(round).getValue().doubleValue());
-    } catch (PlotException e) {
-      LOG.warn("the nodes' curves are not drawn: {}", e.getMessage());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  void draw() throws IOException {
+    ImmutableList<Point> accuracies = file.accuracies();
+    if (accuracies.isEmpty()) {
+      return;
     }
+    TreeMap<Long, Long> sent = new TreeMap<>(Map.of(0L, 0L));
+    MetricsFile.read(
+        dir.resolve(RunRecorder.METRICS),
+        row -> sent.put(row.step(), sent.lastEntry().getValue() + row.bytesOut()));
+    new Plots(RunPlots.folder(dir), RunPlots.title(config), List.of())
+        .drawNodes(
+            accuracies,
+            config.rounds().batches(),
+            round -> sent.floorEntry(round).getValue().doubleValue());
   }
 }

@@ -8,7 +8,6 @@ import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
-import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.results.figures.FigureFile;
 import dev.garrison.results.figures.GraphFigure;
 import dev.garrison.runner.config.RunConfig;
@@ -20,12 +19,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /** How good each node's own model is at the end of a run without a server. */
 final class NodeResults {
-  private static final Logger LOG = LogManager.getLogger();
+
   private static final String FILE = "nodes.csv";
   private static final String DRAWING = "graph";
 
@@ -34,16 +31,19 @@ final class NodeResults {
   /**
    * Evaluates the nodes' models, writes {@code nodes.csv} and draws the graph.
    *
-   * @param peers its models are closed here
-   * @return a line for people
+   * @return a line for people; empty unless all nodes are in this process
    */
-  static String of(
-      PeerModels peers, Replica replica, Experiment experiment, RunConfig config, BiasShift shift)
-      throws IOException {
+  static String of(RunConfig config, PreparedRun run) throws IOException {
+    PeerModels peers = config.peers().isPresent() ? null : run.trainer.peers().orElse(null);
+    if (peers == null) {
+      return "";
+    }
+    Replica replica = run.parts.replica();
+    Experiment experiment = run.parts.experiment();
     TreeMap<Integer, Evaluation> all = new TreeMap<>();
     for (Map.Entry<Integer, Parameters> node : peers.models().entrySet()) {
       try (Parameters trained = node.getValue();
-          Parameters model = shift.applyTo(trained)) {
+          Parameters model = run.correction.shift().applyTo(trained)) {
         all.put(
             node.getKey(), replica.evaluate(model, experiment.test(), experiment.evalBatchSize()));
       }
@@ -97,7 +97,7 @@ final class NodeResults {
       FigureFile.write(
           name, () -> new GraphFigure(graph.neighbours(), percents).figure(title, note));
     } catch (UserException e) {
-      LOG.warn("the graph is not drawn: {}", e.getMessage());
+      // This Java cannot draw, of which the run's curves warn
     }
   }
 }

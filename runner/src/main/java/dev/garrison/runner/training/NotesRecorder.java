@@ -2,7 +2,6 @@ package dev.garrison.runner.training;
 
 import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.StepNotes;
-import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.NotesFile;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -41,7 +40,7 @@ final class NotesRecorder implements Closeable {
       boolean attacks = note.worker() != NoteSink.NO_WORKER && byzantine.test(note.worker());
       rows.add(new NotesFile.Row(report.step(), note.name(), note.worker(), attacks, note.value()));
     }
-    background.submitSoon(() -> append(rows));
+    background.submitSoon(() -> file.get().append(rows));
   }
 
   /** Returns a note for each name and worker. With redundancy, a worker sends under several ids. */
@@ -66,10 +65,6 @@ final class NotesRecorder implements Closeable {
         colluding.contains(worker)
             || local.contains(worker)
             || parts.experiment().attackOn(worker).isPresent();
-  }
-
-  private void append(List<NotesFile.Row> rows) {
-    UncheckedIo.run(() -> file.orElseThrow().append(rows));
   }
 
   @Override

@@ -6,16 +6,18 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.transport.sites.RehearsedModels;
 import dev.garrison.sites.member.PersonalModel;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The models that rehearsed sites choose at the end of a run. One thread. */
-final class PersonalModels implements AutoCloseable {
-  private final List<Parameters> models;
+/** The models that rehearsed sites choose at the end of a run. */
+final class PersonalModels {
+  private PersonalModels() {}
 
   /** Chooses them, and says so in the run's outcome. */
-  PersonalModels(TrainerParts parts, List<String> names, long step, List<Parameters> kept) {
+  static RehearsedModels choose(
+      TrainerParts parts, List<String> names, long step, List<Parameters> kept) {
     Federated sites = (Federated) parts.experiment();
     long gradients = step * Math.max(1, parts.config().rounds().localSteps());
     List<PersonalModel> chosen =
@@ -44,7 +46,7 @@ final class PersonalModels implements AutoCloseable {
                         "; ",
                         "the final scores of single sites are those of their personal models, and all other scores are the joint model's: ",
                         "")));
-    models = chosen.stream().map(PersonalModel::tensors).toList();
+    return new RehearsedModels(chosen.stream().map(PersonalModel::tensors).toList());
   }
 
   /** Whether a run asks for them; refuses a run that cannot have any. */
@@ -58,14 +60,5 @@ final class PersonalModels implements AutoCloseable {
           parts.config().options(), "this model gives no predictions to compare; leave it out");
     }
     return Flags.PERSONAL.isGiven(parts.config().options());
-  }
-
-  List<Parameters> bySite() {
-    return models;
-  }
-
-  @Override
-  public void close() {
-    models.forEach(Parameters::close);
   }
 }

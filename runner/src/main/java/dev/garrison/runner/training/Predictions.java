@@ -59,7 +59,9 @@ final class Predictions {
       try (BufferedWriter out = Files.newBufferedWriter(temporary)) {
         Predictions all = new Predictions(out, experiment.schema().label(), experiment.test());
         out.write(all.header());
-        replica.evaluate(model, experiment.test(), experiment.evalBatchSize(), all::add);
+        Replica.OutputListener rows =
+            (batch, outputs) -> UncheckedIo.run(() -> all.add(batch, outputs));
+        replica.evaluate(model, experiment.test(), experiment.evalBatchSize(), rows);
       }
       Durable.publish(temporary, file.toAbsolutePath());
     } catch (IOException e) {
@@ -69,27 +71,23 @@ final class Predictions {
     }
   }
 
-  private void add(Batch batch, float[] outputs) {
+  private void add(Batch batch, float[] outputs) throws IOException {
     float[] targets = batch.targets();
     int width = outputs.length / targets.length;
-    try {
-      for (int i = 0; i < targets.length; i++) {
-        String source = examples.source((int) (row / examples.shape().targets())).orElse("");
-        out.write(row++ + ",");
-        out.write(
-            label instanceof Label.Value value
-                ? Prediction.inUnits(targets[i], value.scaling())
-                    + ","
-                    + Prediction.inUnits(outputs[i * width], value.scaling())
-                : (int) targets[i] + "," + Softmax.likeliest(outputs, i * width, width));
-        out.write("," + Escape.csv(source));
-        if (!names.isEmpty()) {
-          addClasses((int) targets[i], outputs, i * width);
-        }
-        out.write('\n');
+    for (int i = 0; i < targets.length; i++) {
+      String source = examples.source((int) (row / examples.shape().targets())).orElse("");
+      out.write(row++ + ",");
+      out.write(
+          label instanceof Label.Value value
+              ? Prediction.inUnits(targets[i], value.scaling())
+                  + ","
+                  + Prediction.inUnits(outputs[i * width], value.scaling())
+              : (int) targets[i] + "," + Softmax.likeliest(outputs, i * width, width));
+      out.write("," + Escape.csv(source));
+      if (!names.isEmpty()) {
+        addClasses((int) targets[i], outputs, i * width);
       }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+      out.write('\n');
     }
   }
 

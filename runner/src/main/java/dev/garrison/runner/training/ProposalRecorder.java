@@ -39,27 +39,23 @@ final class ProposalRecorder {
     }
   }
 
-  void step(long step, Trainer trainer) {
+  void step(long step, Trainer trainer) throws IOException {
     Optional<RecordedStep> rows = step % every == 0 ? trainer.proposals() : Optional.empty();
     if (rows.isEmpty()) {
       return;
     }
-    try {
-      Path file = rows.get().write(run);
-      files.put(step, file);
-      bytes += Files.size(file);
-      if (Files.size(file) > limit) {
-        throw UserException.option(
-            HostFlags.RECORD_LIMIT.name(),
-            limit / 1_000_000,
-            "one step has %d MB; allow more".formatted(Files.size(file) / 1_000_000 + 1));
-      }
-      while (bytes > limit) {
-        every *= 2;
-        delete(kept -> kept % every != 0);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+    Path file = rows.get().write(run);
+    files.put(step, file);
+    bytes += Files.size(file);
+    if (Files.size(file) > limit) {
+      throw UserException.option(
+          HostFlags.RECORD_LIMIT.name(),
+          limit / 1_000_000,
+          "one step has %d MB; allow more".formatted(Files.size(file) / 1_000_000 + 1));
+    }
+    while (bytes > limit) {
+      every *= 2;
+      delete(kept -> kept % every != 0);
     }
   }
 

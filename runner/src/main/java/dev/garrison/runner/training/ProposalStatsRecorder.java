@@ -1,6 +1,5 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.MeasuredSteps;
 import dev.garrison.results.records.ProposalStats;
 import dev.garrison.results.records.ProposalStatsFile;
@@ -85,9 +84,9 @@ final class ProposalStatsRecorder {
   }
 
   /** Writes the file. Any thread. */
-  void write() {
+  void write() throws IOException {
     long start = System.nanoTime();
-    UncheckedIo.run(file::write);
+    file.write();
     pause = Math.max(LEAST_PAUSE, PAUSE_PER_WRITING * (System.nanoTime() - start));
   }
 }

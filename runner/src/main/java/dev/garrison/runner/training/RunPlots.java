@@ -2,7 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.results.records.PlotException;
+import dev.garrison.core.UserException;
 import dev.garrison.results.records.Plots;
 import dev.garrison.results.records.RunChange;
 import dev.garrison.results.records.RunCurves;
@@ -11,7 +11,6 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.stored.SavedRun;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,22 +27,28 @@ final class RunPlots {
   private RunPlots() {}
 
   /**
-   * Draws into the folder {@code plots}. If this machine cannot draw, only logs a warning.
-   *
-   * @param dir the run's folder
+   * Draws into the folder {@code plots}, if the run has a folder. If this machine cannot draw, only
+   * logs a warning.
    */
-  static void draw(RunConfig config, Path dir, Path metrics, Optional<Path> evaluations) {
+  static void draw(RunConfig config, Optional<NodeLog> nodes) throws IOException {
+    if (config.outputs().runDir().isEmpty()) {
+      return;
+    }
+    Path dir = config.outputs().runDir().get();
+    Optional<Path> evaluations = config.outputs().evaluationFile();
+    SavedRun saved = SavedRun.read(dir);
+    List<RunChange> changes = saved.get(RunChange::all);
+    Plots plots =
+        new Plots(folder(dir), title(config) + since(changes), changes)
+            .withAttackSuccess(evaluations)
+            .ofSiteMedians(DataNames.areOnlyAtSites(saved.identity()));
     try {
-      SavedRun saved = SavedRun.read(dir);
-      List<RunChange> changes = saved.get(RunChange::all);
-      new Plots(folder(dir), title(config) + since(changes), changes)
-          .withAttackSuccess(evaluations)
-          .ofSiteMedians(DataNames.areOnlyAtSites(saved.identity()))
-          .draw(RunCurves.read(metrics, evaluations));
-    } catch (PlotException e) {
+      plots.draw(RunCurves.read(dir.resolve(RunRecorder.METRICS), evaluations));
+      if (nodes.isPresent()) {
+        nodes.get().draw();
+      }
+    } catch (UserException e) {
       LOG.warn("no plots: {}", e.getMessage());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

@@ -21,7 +21,6 @@ import dev.garrison.runner.records.WorkersFile;
 import dev.garrison.runner.trainers.PhaseTimes;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.Trainer;
-import dev.garrison.runner.trainers.TrainerParts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -34,9 +33,9 @@ import java.util.function.LongFunction;
 import java.util.function.Supplier;
 
 /**
- * Writes a run's files other than checkpoints: metrics of every step, evaluations, summaries,
- * plots. The training loop calls this; a background thread writes, so that a slow disk never delays
- * training. If the run resumes from a checkpoint, the files are first cut back to its step.
+ * Writes a run's files other than checkpoints: metrics of every step, evaluations, summaries. The
+ * training loop calls this; a background thread writes, so that a slow disk never delays training.
+ * If the run resumes from a checkpoint, the files are first cut back to its step.
  */
 final class RunRecorder implements AutoCloseable {
   static final String METRICS = "metrics.csv";
@@ -66,28 +65,15 @@ final class RunRecorder implements AutoCloseable {
   /**
    * Opens the files and creates missing folders.
    *
-   * @param firstStep updates made before this run
-   * @param restored whether the run resumes from a checkpoint of that step
-   * @param trainer tells the parameters and how the workers do
-   * @param attack is shown all steps and evaluations
-   * @param trend is shown their losses
-   * @param curvesDir gets the evaluations and notes of a run without a folder
+   * @param config with the run's actual outputs
    */
-  RunRecorder(
-      RunConfig config,
-      TrainerParts parts,
-      long firstStep,
-      boolean restored,
-      Trainer trainer,
-      AttackTracker attack,
-      LossTrend trend,
-      Optional<Path> curvesDir) {
-    this.trend = trend;
-    this.attack = attack;
+  RunRecorder(RunConfig config, PreparedRun run) {
+    this.trend = run.verdict.trend();
+    this.attack = run.attack;
     this.config = config;
-    this.firstStep = firstStep;
-    this.restored = restored;
-    this.trainer = trainer;
+    this.trainer = run.trainer;
+    this.firstStep = trainer.step();
+    this.restored = run.restored;
     this.summaryTrigger = new Trigger(config.summary(), firstStep);
     this.workers = new WorkerSums(config.population().workers(), draws(config, trainer));
     try {
@@ -95,10 +81,10 @@ final class RunRecorder implements AutoCloseable {
       metrics = metrics();
       notes =
           new NotesRecorder(
-              parts, config.outputs().runDir().or(() -> curvesDir), firstStep, background);
+              run.parts, config.outputs().runDir().or(() -> run.curvesDir), firstStep, background);
       disagreements = disagreements();
       summaries = summaries();
-      evaluations = evaluations(curvesDir);
+      evaluations = evaluations(run.curvesDir);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -201,11 +187,12 @@ final class RunRecorder implements AutoCloseable {
     trend.step(row.meanHonestLoss());
     attack.step(row);
     workers.add(row);
-    metrics.ifPresent(file -> background.submitSoon(() -> append(file, row)));
+    metrics.ifPresent(file -> background.submitSoon(() -> file.append(row)));
     stats.ifPresent(recorder -> recorder.step(report));
     notes.step(report);
     if (!report.disagreements().isEmpty()) {
-      disagreements.ifPresent(file -> background.submitSoon(() -> append(file, report)));
+      disagreements.ifPresent(
+          file -> background.submitSoon(() -> file.append(report.step(), report.disagreements())));
     }
     if (System.nanoTime() - workersWritten >= WORKERS_EVERY) {
       writeWorkers();
@@ -242,39 +229,21 @@ final class RunRecorder implements AutoCloseable {
 
   /** Waits until all steps so far are in the files, for at most {@code most}. Any thread. */
   void settle(Duration most) {
-    background.settle(() -> stats.ifPresent(ProposalStatsRecorder::write), most);
+    background.settle(stats.isPresent() ? stats.get()::write : () -> {}, most);
   }
 
   private void writeWorkers() {
     workersWritten = System.nanoTime();
-    config
-        .outputs()
-        .runDir()
-        .ifPresent(
-            dir -> {
-              ImmutableList<WorkerTotals> totals = workers();
-              List<Ledger.Standing> standings =
-                  trainer
-                      .ledger()
-                      .map(
-                          ledger ->
-                              totals.stream().map(one -> ledger.standing(one.worker())).toList())
-                      .orElse(List.of());
-              background.submit(() -> write(dir.resolve(WORKERS), totals, standings));
-            });
-  }
-
-  private static void write(
-      Path file, ImmutableList<WorkerTotals> totals, List<Ledger.Standing> standings) {
-    UncheckedIo.run(() -> WorkersFile.write(file, totals, standings));
-  }
-
-  private static void append(MetricsFile file, StepMetrics row) {
-    UncheckedIo.run(() -> file.append(row));
-  }
-
-  private static void append(DisagreementsFile file, StepReport report) {
-    UncheckedIo.run(() -> file.append(report.step(), report.disagreements()));
+    Optional<Path> dir = config.outputs().runDir();
+    if (dir.isPresent()) {
+      ImmutableList<WorkerTotals> totals = workers();
+      List<Ledger.Standing> standings =
+          trainer
+              .ledger()
+              .map(ledger -> totals.stream().map(one -> ledger.standing(one.worker())).toList())
+              .orElse(List.of());
+      background.submit(() -> WorkersFile.write(dir.get().resolve(WORKERS), totals, standings));
+    }
   }
 
   private static void summarize(SummaryFile file, long step, Map<String, Float> values) {
@@ -309,9 +278,9 @@ final class RunRecorder implements AutoCloseable {
     return System.currentTimeMillis() / 1e3;
   }
 
-  /** Writes the remaining data, closes the files and draws the plots. */
+  /** Writes the remaining data, and closes the files. */
   @Override
-  public void close() {
+  public void close() throws IOException {
     try (Closer files = Closer.create()) {
       metrics.ifPresent(file -> files.register(file::close));
       disagreements.ifPresent(file -> files.register(file::close));
@@ -321,15 +290,6 @@ final class RunRecorder implements AutoCloseable {
       files.register(notes);
       files.register(background::close);
       writeWorkers();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
-    config
-        .outputs()
-        .runDir()
-        .ifPresent(
-            dir ->
-                RunPlots.draw(
-                    config, dir, dir.resolve(METRICS), config.outputs().evaluationFile()));
   }
 }

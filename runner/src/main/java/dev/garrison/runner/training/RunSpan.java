@@ -2,10 +2,8 @@ package dev.garrison.runner.training;
 
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.sites.SiteTransport;
-import java.util.Optional;
 
 /**
  * Where this command begins in a run, and where it ends.
@@ -19,12 +17,6 @@ record RunSpan(
     ModelSelection selection,
     long firstStep,
     boolean restored) {
-
-  static RunSpan from(
-      Optional<Checkpoint> latest, RunConfig config, TrainerParts parts, ModelSelection selection) {
-    long firstStep = latest.map(Checkpoint::step).orElse(0L);
-    return new RunSpan(config, parts, selection, firstStep, latest.isPresent());
-  }
 
   /** Whether the run had all its steps before this command. */
   boolean isDone() {

@@ -165,7 +165,7 @@ public final class Training implements AutoCloseable {
       checkOutputs(parts.config());
       parts.transport().reportTo(parts.notes());
       trainer = Optional.of(RunPlugins.trainer(parts));
-      return new Training(PreparedRun.open(observer, parts, trainer.get(), folder), terminalWidth);
+      return new Training(new PreparedRun(observer, parts, trainer.get(), folder), terminalWidth);
     } catch (RuntimeException e) {
       folder.close();
       trainer.ifPresent(Trainer::close);

@@ -8,7 +8,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.apache.logging.log4j.LogManager;
 
 /** Warns if one host runs more than f workers, since the run then does not tolerate its fault. */
 final class CrowdedHosts {
@@ -23,11 +22,7 @@ final class CrowdedHosts {
       return;
     }
     warning(hosts, config.population().workers(), config.population().declared())
-        .ifPresent(
-            line -> {
-              LogManager.getLogger().warn(line);
-              notes.warnUntilResume(line);
-            });
+        .ifPresent(notes::reportUntilResume);
   }
 
   /**

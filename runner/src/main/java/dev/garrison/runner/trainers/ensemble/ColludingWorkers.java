@@ -30,14 +30,7 @@ final class ColludingWorkers {
     this.adversary = adversary;
     ids = parts.config().population().byzantine();
     rows = new float[plan.settings().count()][parts.replica().dimension()];
-    parts
-        .colludersModel()
-        .attach(
-            parts.replica(),
-            plan.settings().seed(),
-            plan.update(),
-            plan.learningRate()::at,
-            () -> plan.assignments().ofColluders(parts.experiment()));
+    plan.showModelToColluders();
   }
 
   /** Empty if no attack forges rows. No rule filters these, so searches try them on the average. */

@@ -1,13 +1,10 @@
 package dev.garrison.runner.trainers.ensemble;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.TrafficCounts;
-import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.StateNames;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ParameterBuffers;
 import dev.garrison.experiments.Parameters;
@@ -18,7 +15,6 @@ import dev.garrison.results.votes.VoteSize;
 import dev.garrison.results.votes.WorkerExperiment;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.WorkerRoles;
-import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.Supports;
@@ -26,14 +22,12 @@ import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.PhaseTimes;
 import dev.garrison.runner.trainers.StepListener;
-import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.StepReport;
-import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.local.LocalTraining;
+import dev.garrison.runner.trainers.parts.LocalTrainer;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
-import java.util.Collections;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -42,8 +36,6 @@ import java.util.Set;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /**
  * Trains one model for each worker, on that worker's examples alone. Nothing passes from one worker
@@ -55,10 +47,7 @@ import org.apache.logging.log4j.Logger;
     summary = "each worker trains a model alone, and the models vote with a certificate",
     paper = "after Cao et al. 2022, FLCert, arXiv 2210.00584")
 @Supports({Feature.ENSEMBLE, Feature.WORKER_CLIP})
-public final class EnsembleTrainer implements Trainer {
-  private static final Logger LOG = LogManager.getLogger();
-  private static final String WORKERS = "training";
-  private static final String ATTACK = "attack";
+public final class EnsembleTrainer extends LocalTrainer {
 
   private final TrainerParts parts;
   private final WorkerRoles roles;
@@ -70,14 +59,11 @@ public final class EnsembleTrainer implements Trainer {
   private final float[] origin;
   private final ParameterBuffers buffers;
   private final LocalTraining training;
+  private final List<String> warnings = new ArrayList<>();
   private final Set<Integer> reported = new HashSet<>();
 
   /** Made on demand, and valid until the next step. */
   private Optional<Parameters> packed = Optional.empty();
-
-  private long step;
-  private long previousEnd;
-  private StepPhase phase = StepPhase.BETWEEN_STEPS;
 
   /**
    * Builds the workers.
@@ -93,20 +79,19 @@ public final class EnsembleTrainer implements Trainer {
     roles = parts.config().population();
     Experiment experiment = parts.experiment();
     VoteSize.check(roles.workers(), roles.declared(), experiment.schema().label())
-        .ifPresent(parts.notes()::warnUntilResume);
+        .ifPresent(warnings::add);
     EnsembleConditions.checkExperiment(parts);
     plan = new WorkerPlan(parts, Participation.of(parts.config()));
     assignments = plan.assignments();
     EnsembleConditions.checkDisjoint(experiment, assignments);
     EnsembleConditions.unprotectedClasses(experiment, assignments, roles.declared())
-        .ifPresent(parts.notes()::warnUntilResume);
+        .ifPresent(warnings::add);
     if (roles.faulty().size() > roles.declared()) {
-      parts
-          .notes()
-          .warnUntilResume(
-              "more workers attack than --f %d allows for, so no certificate holds"
-                  .formatted(roles.declared()));
+      warnings.add(
+          "more workers attack than --f %d allows for, so no certificate holds"
+              .formatted(roles.declared()));
     }
+    warnings.forEach(parts.notes()::warnUntilResume);
     Replica replica = parts.replica();
     packedLength = PackedModels.length(roles.workers(), replica.dimension() + replica.stateSize());
     origin = new float[replica.dimension()];
@@ -118,6 +103,8 @@ public final class EnsembleTrainer implements Trainer {
         new Ensemble(own, replica, roles.declared(), EnsembleConditions.stateCondition(parts)));
     buffers = new ParameterBuffers(packedLength);
     training = plan.training(own);
+    saveAs("training", training);
+    colluders.ifPresent(some -> saveAs("attack", some.adversary));
     training.reportStatisticsTo((values, id) -> models.get(id).observe(step, values));
   }
 
@@ -157,15 +144,12 @@ public final class EnsembleTrainer implements Trainer {
       PackedModels.read(checkpoint.parameters(), id, models.size())
           .ifPresentOrElse(model::set, model::fail);
     }
-    training.restore(checkpoint.arraysUnder(WORKERS));
-    colluders.ifPresent(some -> some.adversary.restore(checkpoint.arraysUnder(ATTACK)));
-    step = checkpoint.step();
+    super.restore(checkpoint, withChanges);
   }
 
   @Override
   public boolean advance(StepListener listener) {
-    long start = System.nanoTime();
-    phase = StepPhase.APPLYING;
+    long start = beginStep();
     release();
     float rate = plan.learningRate().at(step);
     double[] norms = new double[models.size()];
@@ -173,11 +157,8 @@ public final class EnsembleTrainer implements Trainer {
     long computed = System.nanoTime();
     colluders.ifPresent(some -> some.step(step, rate, models));
     reportFailures();
-    step++;
-    phase = StepPhase.BETWEEN_STEPS;
     long end = System.nanoTime();
-    long total = end - (previousEnd == 0 ? start : previousEnd);
-    previousEnd = end;
+    long total = endStep(end);
     return listener.accept(
         new StepReport(
             step,
@@ -232,8 +213,7 @@ public final class EnsembleTrainer implements Trainer {
         String text =
             "worker %d is a missing vote: its model diverged, or it stopped answering"
                 .formatted(id);
-        LOG.warn(text);
-        parts.notes().warn(text);
+        parts.notes().report(text);
       }
     }
   }
@@ -255,41 +235,13 @@ public final class EnsembleTrainer implements Trainer {
   }
 
   @Override
-  public Snapshot snapshot() {
-    return new Snapshot(parameters().retain(), ImmutableSortedMap.of());
-  }
-
-  @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>(StateNames.prefix(WORKERS, training.state()));
-    colluders.ifPresent(some -> all.putAll(StateNames.prefix(ATTACK, some.adversary.state())));
-    return all;
-  }
-
-  @Override
-  public StepPhase phase() {
-    return phase;
-  }
-
-  @Override
-  public long step() {
-    return step;
+  protected WorkerPlan plan() {
+    return plan;
   }
 
   @Override
   public Assignments assignments() {
     return assignments;
-  }
-
-  @Override
-  public long stepsPerEpoch() {
-    return plan.steps();
-  }
-
-  @Override
-  public ImmutableList<WorkerCounts> counts() {
-    return ImmutableList.copyOf(
-        Collections.nCopies(models.size(), new WorkerCounts(step, 0, 0, 0)));
   }
 
   @Override
@@ -299,8 +251,7 @@ public final class EnsembleTrainer implements Trainer {
 
   @Override
   public ImmutableList<String> warnings() {
-    ImmutableList.Builder<String> all =
-        ImmutableList.<String>builder().addAll(parts.notes().warnings());
+    ImmutableList.Builder<String> all = ImmutableList.<String>builder().addAll(warnings);
     plan.repeatsWarning().ifPresent(all::add);
     if (plan.delays()) {
       all.add("the attack's delay is ignored: no worker of an ensemble waits for another");

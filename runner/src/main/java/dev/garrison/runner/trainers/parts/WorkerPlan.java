@@ -358,6 +358,18 @@ public final class WorkerPlan implements StepsPerEpoch {
                 .notingTo(parts.notes().ofPlugins().withPrefix("attack/")));
   }
 
+  /** Lets colluding attacks compute with the run's model, which this builds if necessary. */
+  public void showModelToColluders() {
+    parts
+        .colludersModel()
+        .attach(
+            parts.replica(),
+            settings.seed(),
+            update,
+            learningRate::at,
+            () -> assignments().ofColluders(parts.experiment()));
+  }
+
   /**
    * The remarks of {@link dev.garrison.runner.trainers.Trainer#attackRemarks}.
    *
@@ -400,26 +412,11 @@ public final class WorkerPlan implements StepsPerEpoch {
   /**
    * Builds workers that each compute at a model of their own, in this process.
    *
-   * @param how {@link #settings}, or a variation of them, which gets only the stages that it
-   *     describes, and those that balance classes
    * @param here selects the workers
    * @param replay number of steps after which they start again with step 0; empty for never
    */
-  @SuppressWarnings("ReferenceEquality") // A variation may happen to equal the settings
-  public LocalTraining training(WorkerSettings how, IntPredicate here, OptionalInt replay) {
-    UpdateSpec stages =
-        how == settings
-            ? update
-            : UpdateSpec.of(how.clip(), how.momentum(), ChosenCodec.FLOAT32.spec())
-                .with(ClassBalance.stages(parts));
-    return training(
-        LogicalWorkers.build(
-            stages.providedBy(parts.registry()),
-            parts.experiment(),
-            how,
-            parts.replica().dimension(),
-            here),
-        replay);
+  public LocalTraining training(IntPredicate here, OptionalInt replay) {
+    return training(workers(update, parts.experiment(), settings, here), replay);
   }
 
   /** The same for workers that each have their own view of the experiment, by id. */
@@ -428,16 +425,36 @@ public final class WorkerPlan implements StepsPerEpoch {
         views.stream()
             .distinct()
             .flatMap(
-                view ->
-                    LogicalWorkers.build(
-                        update.providedBy(parts.registry()),
-                        view,
-                        settings,
-                        parts.replica().dimension(),
-                        id -> views.get(id).equals(view))
-                        .stream())
+                view -> workers(update, view, settings, id -> views.get(id).equals(view)).stream())
             .collect(ImmutableList.toImmutableList()),
         OptionalInt.empty());
+  }
+
+  /** Builds workers that try out models, without a momentum or an attack that would notice. */
+  public LocalTraining judges() {
+    WorkerSettings plain =
+        new WorkerSettings(
+            settings.count(),
+            settings.silent(),
+            ImmutableSet.of(),
+            Optional.empty(),
+            0,
+            settings.seed(),
+            ImmutableIntArray.of(),
+            ImmutableDoubleArray.of(),
+            settings.clip(),
+            settings.copying(),
+            settings.silentKeepShards());
+    UpdateSpec stages =
+        UpdateSpec.of(settings.clip(), 0, ChosenCodec.FLOAT32.spec())
+            .with(ClassBalance.stages(parts));
+    return training(workers(stages, parts.experiment(), plain, id -> true), OptionalInt.empty());
+  }
+
+  private ImmutableList<LogicalWorker> workers(
+      UpdateSpec stages, Experiment data, WorkerSettings how, IntPredicate here) {
+    return LogicalWorkers.build(
+        stages.providedBy(parts.registry()), data, how, parts.replica().dimension(), here);
   }
 
   private LocalTraining training(ImmutableList<LogicalWorker> workers, OptionalInt replay) {

@@ -12,21 +12,6 @@ interface CollectiveExchange extends Exchange {
   }
 
   @Override
-  default boolean tellsNews(int node, int neighbour) {
-    throw allAtOnce();
-  }
-
-  @Override
-  default boolean saysTheSameToAll() {
-    throw allAtOnce();
-  }
-
-  @Override
-  default float[] say(long step, int node, int neighbour, float[] model, float[] out) {
-    throw allAtOnce();
-  }
-
-  @Override
   default void hear(long round, int node, int[] expected, float[][] said, float[][] models) {
     throw allAtOnce();
   }

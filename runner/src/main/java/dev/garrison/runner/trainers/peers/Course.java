@@ -74,7 +74,9 @@ interface Course extends AutoCloseable {
    *
    * @param models by node, after that round
    */
-  Map<String, Float> summary(float[][] models);
+  default Map<String, Float> summary(float[][] models) {
+    return Map.of();
+  }
 
   @Override
   default void close() {}

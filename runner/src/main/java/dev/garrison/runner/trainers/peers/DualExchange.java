@@ -97,7 +97,7 @@ final class DualExchange implements Exchange {
             .map(some -> some.sayToAll(round, models, victim -> (message, out) -> {}))
             .orElse(Liars.Lies.NONE);
     for (int i = 0; i < network.nodes(); i++) {
-      int[] neighbours = network.graph().neighbours().get(i).toArray();
+      int[] neighbours = network.neighbours(i);
       for (int k = 0; k < neighbours.length; k++) {
         if (i < neighbours[k]) {
           meet(i, neighbours[k], sent, lies);
@@ -148,7 +148,7 @@ final class DualExchange implements Exchange {
 
   /** Where a neighbour is among a node's. */
   private int number(int node, int neighbour) {
-    return Arrays.binarySearch(network.graph().neighbours().get(node).toArray(), neighbour);
+    return Arrays.binarySearch(network.neighbours(node), neighbour);
   }
 
   /**
@@ -183,7 +183,7 @@ final class DualExchange implements Exchange {
   }
 
   private void pull(int node) {
-    int[] neighbours = network.graph().neighbours().get(node).toArray();
+    int[] neighbours = network.neighbours(node);
     Arrays.fill(pulls[node], 0);
     for (int k = 0; k < neighbours.length; k++) {
       if (absences.isGone(node, neighbours[k])) {
@@ -245,7 +245,7 @@ final class DualExchange implements Exchange {
   /** Such an edge gets the dual variable that pulls nowhere: ±z is the own model. */
   @Override
   public void forgetAbsent(int node, float[] model) {
-    int[] neighbours = network.graph().neighbours().get(node).toArray();
+    int[] neighbours = network.neighbours(node);
     for (int k = 0; k < neighbours.length; k++) {
       if (absences.isGone(node, neighbours[k])) {
         Vectors.scale(node > neighbours[k] ? 1 : -1, model, duals[node][k], 0, model.length);

@@ -159,7 +159,7 @@ final class Liars implements Stateful {
   }
 
   private AdversaryView view(long round, int victim, float[][] models) {
-    int[] neighbours = network.graph().neighbours().get(victim).toArray();
+    int[] neighbours = network.neighbours(victim);
     int[] honest =
         IntStream.concat(IntStream.of(victim), Arrays.stream(neighbours).filter(network::hasModel))
             .sorted()

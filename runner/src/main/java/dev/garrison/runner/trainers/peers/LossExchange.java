@@ -47,14 +47,11 @@ final class LossExchange implements CollectiveExchange {
     Hearing hearing = new Hearing(network, round, sent);
     Neighbourhood[] seen = new Neighbourhood[models.length];
     int[][] candidates = new int[models.length][];
-    network
-        .computing()
-        .forEach(
-            node -> {
-              int[] neighbours = network.graph().neighbours().get(node).toArray();
-              seen[node] = hearing.at(node, neighbours, models[node], lies.to(node));
-              candidates[node] = method.candidates(seen[node]);
-            });
+    int[] nodes = network.computing().toArray();
+    for (int node : nodes) {
+      seen[node] = hearing.at(node, network.neighbours(node), models[node], lies.to(node));
+      candidates[node] = method.candidates(seen[node]);
+    }
     double[] own = byId(tryOwn(round, models));
     float[][] steps = kept.take();
     int most = network.computing().map(node -> candidates[node].length).max().orElse(0);
@@ -62,28 +59,17 @@ final class LossExchange implements CollectiveExchange {
     for (int k = 0; k < most; k++) {
       losses[k] = byId(judge.losses(round, candidate(k, seen, candidates)));
     }
-    network
-        .computing()
-        .forEach(
-            node -> {
-              method.mix(
-                  seen[node],
-                  own[node],
-                  candidates[node],
-                  IntStream.range(0, candidates[node].length)
-                      .mapToDouble(k -> losses[k][node])
-                      .toArray(),
-                  next[node]);
-              Vectors.axpy(-1, steps[node], next[node]);
-            });
-    network
-        .computing()
-        .forEach(
-            node -> {
-              float[] old = models[node];
-              models[node] = next[node];
-              next[node] = old;
-            });
+    for (int node : nodes) {
+      double[] tried =
+          IntStream.range(0, candidates[node].length).mapToDouble(k -> losses[k][node]).toArray();
+      method.mix(seen[node], own[node], candidates[node], tried, next[node]);
+      Vectors.axpy(-1, steps[node], next[node]);
+    }
+    for (int node : nodes) {
+      float[] old = models[node];
+      models[node] = next[node];
+      next[node] = old;
+    }
   }
 
   /** Each node tries out its own model. A node that has a step may lengthen it by that trial. */

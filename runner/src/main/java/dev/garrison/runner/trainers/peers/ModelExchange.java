@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Nodes send their models, and each mixes what it hears into its own. */
@@ -47,28 +48,16 @@ final class ModelExchange implements Exchange {
 
   private void mixHeard(long round, float[][] models, float[][] sent, Optional<Liars> liars) {
     Hearing hearing = new Hearing(network, round, sent);
+    IntFunction<BiConsumer<float[], float[]>> rehearsals =
+        victim -> rehearsal(hearing, victim, network.neighbours(victim), models[victim]);
     Liars.Lies lies =
-        liars
-            .map(
-                some ->
-                    some.sayToAll(
-                        round,
-                        models,
-                        victim ->
-                            (message, out) ->
-                                rehearse(
-                                    hearing,
-                                    victim,
-                                    neighbours(victim),
-                                    models[victim],
-                                    message,
-                                    out)))
-            .orElse(Liars.Lies.NONE);
+        liars.map(some -> some.sayToAll(round, models, rehearsals)).orElse(Liars.Lies.NONE);
     mixAll(
         network
             .computing()
             .parallel()
-            .mapToObj(node -> hearing.at(node, neighbours(node), models[node], lies.to(node)))
+            .mapToObj(
+                node -> hearing.at(node, network.neighbours(node), models[node], lies.to(node)))
             .toList());
   }
 
@@ -110,37 +99,28 @@ final class ModelExchange implements Exchange {
     }
     int[] only = {speaker};
     Hearing hearing = new Hearing(network, time, sent);
+    BiConsumer<float[], float[]> rehearsal = rehearsal(hearing, node, only, models[node]);
     float[] lie =
         network.hasModel(speaker)
             ? null
-            : liars
-                .orElseThrow()
-                .say(
-                    time,
-                    node,
-                    speaker,
-                    models,
-                    (message, out) -> rehearse(hearing, node, only, models[node], message, out));
+            : liars.orElseThrow().say(time, node, speaker, models, rehearsal);
     mix(hearing.at(node, only, models[node], id -> lie), next[node]);
   }
 
   @Override
   public BiConsumer<float[], float[]> rehearsal(
       long step, int node, int[] speakers, float[][] models, float[][] sent) {
-    Hearing hearing = new Hearing(network, step, sent);
-    return (lie, out) -> rehearse(hearing, node, speakers, models[node], lie, out);
+    return rehearsal(new Hearing(network, step, sent), node, speakers, models[node]);
   }
 
   /** As {@link #mix}, for an attack that tries a message. The rule remembers nothing of it. */
-  private void rehearse(
-      Hearing hearing, int node, int[] neighbours, float[] own, float[] lie, float[] out) {
-    Map<String, float[]> before = state();
-    PluginGuard.trial(() -> mix(hearing.at(node, neighbours, own, id -> lie), out));
-    restore(before);
-  }
-
-  private int[] neighbours(int node) {
-    return network.graph().neighbours().get(node).toArray();
+  private BiConsumer<float[], float[]> rehearsal(
+      Hearing hearing, int node, int[] neighbours, float[] own) {
+    return (lie, out) -> {
+      Map<String, float[]> before = state();
+      PluginGuard.trial(() -> mix(hearing.at(node, neighbours, own, id -> lie), out));
+      restore(before);
+    };
   }
 
   /** A node's next model. It stays as it is if too few are heard for the rule. */

@@ -105,15 +105,12 @@ record Network(
     if (algorithm instanceof DualMethod) {
       return 0;
     }
+    Optional<MixingRule> rule = rule(algorithm);
     int stood = Math.min(wanted, degree);
-    while (stood > 0 && !stands(algorithm, degree, stood)) {
+    while (stood > 0 && rule.isPresent() && !rule.get().stands(degree, stood)) {
       stood--;
     }
     return stood;
-  }
-
-  private static boolean stands(PeerAlgorithm algorithm, int degree, int byzantine) {
-    return rule(algorithm).map(rule -> rule.stands(degree, byzantine)).orElse(true);
   }
 
   /** What nodes make of their neighbours' vectors, if that is all there is to it. */
@@ -137,6 +134,10 @@ record Network(
    */
   int heard() {
     return only.isPresent() ? graph.degree(only.getAsInt()) + 1 : nodes();
+  }
+
+  int[] neighbours(int node) {
+    return graph.neighbours().get(node).toArray();
   }
 
   boolean hasModel(int node) {

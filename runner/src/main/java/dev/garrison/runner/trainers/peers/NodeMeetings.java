@@ -159,10 +159,9 @@ final class NodeMeetings implements Course {
     }
     synchronized (this) {
       open = false;
-      failure.ifPresent(
-          e -> {
-            throw e;
-          });
+      if (failure.isPresent()) {
+        throw failure.get();
+      }
       return new Round(
           ImmutableSortedMap.of(node, done),
           ImmutableList.copyOf(missing),
@@ -261,12 +260,6 @@ final class NodeMeetings implements Course {
       said[id] = message.values();
       exchange.hear(time, node, new int[] {id}, said, models);
     }
-  }
-
-  /** Empty: messages are gone once they are taken in. */
-  @Override
-  public Map<String, Float> summary(float[][] ignored) {
-    return Map.of();
   }
 
   @Override

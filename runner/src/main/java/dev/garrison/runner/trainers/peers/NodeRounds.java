@@ -5,7 +5,6 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.cluster.TrafficCounts;
-import dev.garrison.runner.config.Paces;
 import dev.garrison.runner.trainers.local.LocalTraining;
 import java.time.Duration;
 import java.util.Arrays;
@@ -58,27 +57,6 @@ final class NodeRounds implements Course {
    * @param patience longest wait for a neighbour
    * @param stop ends all waiting
    */
-  NodeRounds(
-      LocalTraining training,
-      Exchange exchange,
-      Paces paces,
-      int length,
-      int node,
-      PeerTalk talk,
-      Duration patience,
-      BooleanSupplier stop) {
-    this(
-        (round, models, step) ->
-            training.steps(paces, round * length, (round + 1) * length, models, step),
-        exchange,
-        length,
-        node,
-        talk,
-        patience,
-        stop,
-        Ticker.systemTicker());
-  }
-
   NodeRounds(
       Work work,
       Exchange exchange,

@@ -66,8 +66,7 @@ final class PeerCodec {
   private static boolean isByCoordinate(PluginRegistry registry, PeerAlgorithm algorithm) {
     return algorithm.getClass().isAnnotationPresent(NeedsDenseRows.class)
         || algorithm.getClass().isAnnotationPresent(CoordinateWise.class)
-        || algorithm instanceof Robust robust
-            && SparseRows.isByCoordinate(registry, robust.inner());
+        || algorithm instanceof Robust robust && DenseRows.isByCoordinate(registry, robust.inner());
   }
 
   /** A user's own algorithm only gets a warning, since runs with it were stored. */

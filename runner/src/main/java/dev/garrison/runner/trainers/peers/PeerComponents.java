@@ -3,11 +3,9 @@ package dev.garrison.runner.trainers.peers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.base.Joiner;
-import com.google.common.collect.ImmutableSet;
+import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableSortedSet;
 import com.google.common.hash.Hashing;
-import com.google.common.primitives.ImmutableDoubleArray;
-import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.aggregators.Average;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Indices;
@@ -48,8 +46,7 @@ import dev.garrison.runner.trainers.parts.ModelState;
 import dev.garrison.runner.trainers.parts.ModelStates;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
 import dev.garrison.runner.transport.PeerRun;
-import java.util.ArrayList;
-import java.util.List;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
 
@@ -74,11 +71,12 @@ final class PeerComponents implements AutoCloseable {
   private final PluginRegistry registry;
   private final RunConfig config;
   private final PeerOptions options;
-  private final List<LocalTraining> judges = new ArrayList<>();
+
   private final Codec codec;
   private final Seed seed;
   private final Replica replica;
   private final int localSteps;
+  private Optional<LocalTraining> judges = Optional.empty();
 
   /**
    * @throws UserException if the configuration is invalid
@@ -151,7 +149,7 @@ final class PeerComponents implements AutoCloseable {
     }
     codec = PeerCodec.of(parts, options.algorithm(), named, network);
     // Last, since they have threads
-    training = plan.training(settings, id -> only.orElse(id) == id, options.replay());
+    training = plan.training(id -> only.orElse(id) == id, options.replay());
     training.reportStatisticsTo(
         (values, node) -> states.get(node).ifPresent(own -> own.update(Proposals.of(values))));
     exchange =
@@ -203,31 +201,10 @@ final class PeerComponents implements AutoCloseable {
     } else if (algorithm instanceof CopyMethod method) {
       return new CopyExchange(network, method, dimension);
     } else if (algorithm instanceof LossMethod method) {
-      return new LossExchange(network, method, judge(), dimension);
+      judges = Optional.of(plan.judges());
+      return new LossExchange(network, method, judges.get(), dimension);
     }
     return new ModelExchange(network, (MixingRule) algorithm);
-  }
-
-  /** Tries out models on the nodes' batches, without a momentum or an attack that would notice. */
-  private LocalTraining judge() {
-    LocalTraining trial =
-        plan.training(
-            new WorkerSettings(
-                network.nodes(),
-                network.silent(),
-                ImmutableSet.of(),
-                Optional.empty(),
-                0,
-                seed,
-                ImmutableIntArray.of(),
-                ImmutableDoubleArray.of(),
-                plan.settings().clip(),
-                plan.settings().copying(),
-                plan.settings().silentKeepShards()),
-            id -> true,
-            OptionalInt.empty());
-    judges.add(trial);
-    return trial;
   }
 
   /** The course of the one node in this process. */
@@ -255,22 +232,23 @@ final class PeerComponents implements AutoCloseable {
       training.close();
       throw e;
     }
-    return meetings
-        .<Course>map(
-            some ->
-                new NodeMeetings(
-                    training, exchange, paces, some, localSteps, node, talk, peers.swapTimeout()))
-        .orElseGet(
-            () ->
-                new NodeRounds(
-                    training,
-                    exchange,
-                    paces,
-                    localSteps,
-                    node,
-                    talk,
-                    peers.swapTimeout(),
-                    parts.stop()::isAsked));
+    Duration patience = peers.swapTimeout();
+    if (meetings.isPresent()) {
+      return new NodeMeetings(
+          training, exchange, paces, meetings.get(), localSteps, node, talk, patience);
+    }
+    NodeRounds.Work work =
+        (round, models, step) ->
+            training.steps(paces, round * localSteps, (round + 1) * localSteps, models, step);
+    return new NodeRounds(
+        work,
+        exchange,
+        localSteps,
+        node,
+        talk,
+        patience,
+        parts.stop()::isAsked,
+        Ticker.systemTicker());
   }
 
   /** Hash of the settings that nodes have to agree on. Their data may differ. */
@@ -293,8 +271,7 @@ final class PeerComponents implements AutoCloseable {
   /** Refuses paces of nodes that do not train honestly, and of all others at once. */
   private void refuseSlowing() {
     for (int node = 0; node < network.nodes(); node++) {
-      boolean honest = network.hasModel(node) && !network.attacked().contains(node);
-      if (!honest && paces.units().get(node) > 1) {
+      if (!network.isHonest(node) && paces.units().get(node) > 1) {
         throw new UserException("pace: node %d is attacked; slow honest ones".formatted(node));
       }
     }
@@ -332,7 +309,7 @@ final class PeerComponents implements AutoCloseable {
   @Override
   public void close() {
     course.close();
-    judges.forEach(LocalTraining::close);
+    judges.ifPresent(LocalTraining::close);
     training.close();
   }
 }

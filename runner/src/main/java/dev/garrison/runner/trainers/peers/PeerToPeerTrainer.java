@@ -6,40 +6,32 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.util.concurrent.RateLimiter;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.attacks.FalseAverages;
-import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.Waiting;
-import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
-import dev.garrison.core.StateNames;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Weight;
 import dev.garrison.runner.config.Paces;
 import dev.garrison.runner.notes.Degradation;
-import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.Supports;
-import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.PeerModels;
 import dev.garrison.runner.trainers.PhaseTimes;
 import dev.garrison.runner.trainers.StepListener;
-import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.StepReport;
-import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.local.LocalTraining;
 import dev.garrison.runner.trainers.local.MeanModel;
-import dev.garrison.runner.trainers.parts.AttackState;
 import dev.garrison.runner.trainers.parts.Degradable;
+import dev.garrison.runner.trainers.parts.LocalTrainer;
+import dev.garrison.runner.trainers.parts.WorkerPlan;
 import java.time.Duration;
-import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,8 +58,7 @@ import org.apache.logging.log4j.Logger;
   Feature.SPARSE_CODECS,
   Feature.PRIVACY
 })
-public final class PeerToPeerTrainer implements Trainer, Degradable {
-  private static final String ATTACK = "attack";
+public final class PeerToPeerTrainer extends LocalTrainer implements Degradable {
   private static final Logger LOG = LogManager.getLogger();
 
   private final TrainerParts run;
@@ -81,10 +72,7 @@ public final class PeerToPeerTrainer implements Trainer, Degradable {
   private final Optional<Waiting> solitude;
   private long lastRound = Long.MAX_VALUE;
   private TrafficCounts traffic = TrafficCounts.NONE;
-  private long round;
   private boolean restored;
-  private long previousEnd;
-  private StepPhase phase = StepPhase.BETWEEN_STEPS;
 
   /**
    * Builds the graph and the nodes.
@@ -100,6 +88,10 @@ public final class PeerToPeerTrainer implements Trainer, Degradable {
         run.config().behaviour().longestWait().map(limit -> new Waiting(Optional.of(limit)));
     this.models = new float[network.nodes()][];
     this.mean = new MeanModel(run.replica().dimension(), parts.states::join);
+    saveAs("exchange", parts.exchange);
+    saveAs(Checkpoint.MODEL_STATE, parts.states);
+    saveAs("training", parts.training);
+    parts.liars.ifPresent(liars -> saveAttackAs("attack", liars));
   }
 
   @Override
@@ -139,11 +131,7 @@ public final class PeerToPeerTrainer implements Trainer, Degradable {
               }
               models[node] = model;
             });
-    parts.exchange.restore(checkpoint.arraysUnder("exchange"));
-    parts.states.restore(checkpoint.arraysUnder(Checkpoint.MODEL_STATE));
-    parts.training.restore(checkpoint.arraysUnder("training"));
-    parts.liars.ifPresent(liars -> AttackState.restore(liars, checkpoint, ATTACK, withChanges));
-    round = checkpoint.step();
+    super.restore(checkpoint, withChanges);
     restored = true;
     renewMean();
   }
@@ -154,24 +142,20 @@ public final class PeerToPeerTrainer implements Trainer, Degradable {
   }
 
   @Override
-  public void endsAt(long step) {
-    lastRound = step > 0 ? step - 1 : Long.MAX_VALUE;
+  public void endsAt(long last) {
+    lastRound = last > 0 ? last - 1 : Long.MAX_VALUE;
   }
 
   @Override
   public boolean advance(StepListener listener) {
     solitude.ifPresent(this::limitSolitude);
-    long start = System.nanoTime();
-    if (previousEnd == 0) {
-      previousEnd = start;
-    }
-    phase = StepPhase.APPLYING;
+    long start = beginStep();
     long skipped = rejoin();
-    float now = parts.rate.at(round);
+    float now = parts.rate.at(step);
     float kept = (float) (1 - now * options.weightDecay());
     Course.Round made =
         parts.course.round(
-            round,
+            step,
             models,
             (node, model, gradient) -> {
               if (kept != 1) {
@@ -182,14 +166,11 @@ public final class PeerToPeerTrainer implements Trainer, Degradable {
     long over = System.nanoTime();
     tally.note(skipped, made.missing(), parts.course.isAlone());
     parts.exchange.mean().ifPresentOrElse(mean::copy, this::renewMean);
-    round++;
-    phase = StepPhase.BETWEEN_STEPS;
     long end = System.nanoTime();
-    long total = end - previousEnd;
-    previousEnd = end;
+    long total = endStep(end);
     return listener.accept(
         new StepReport(
-            round,
+            step,
             loss(made.done()),
             now,
             mean.moved(),
@@ -211,7 +192,7 @@ public final class PeerToPeerTrainer implements Trainer, Degradable {
   /** Ends the run once the node has had no neighbour for {@code --max-wait}. */
   private void limitSolitude(Waiting waiting) {
     if (tally.isAlone() && !parts.course.isFinishingLate()) {
-      waiting.look(() -> "round " + round + ": no neighbour is heard");
+      waiting.look(() -> "round " + step + ": no neighbour is heard");
     } else {
       waiting.beginAgain();
     }
@@ -231,12 +212,12 @@ public final class PeerToPeerTrainer implements Trainer, Degradable {
         options.knownBound() && network.only().isPresent()
             ? network.bounds()[network.only().getAsInt()]
             : options.bound().orElse(run.config().population().declared());
-    long due = round;
-    round = parts.course.rejoin(due, new Rejoining(liars, lastRound), models);
-    if (round - due > Rejoining.NEAR && notices.tryAcquire()) {
-      LOG.info("skipping from round {} to {}, which the neighbours have reached", due, round);
+    long due = step;
+    step = parts.course.rejoin(due, new Rejoining(liars, lastRound), models);
+    if (step - due > Rejoining.NEAR && notices.tryAcquire()) {
+      LOG.info("skipping from round {} to {}, which the neighbours have reached", due, step);
     }
-    return round - due;
+    return step - due;
   }
 
   @Override
@@ -266,13 +247,8 @@ public final class PeerToPeerTrainer implements Trainer, Degradable {
   }
 
   @Override
-  public StepPhase phase() {
-    return phase;
-  }
-
-  @Override
-  public long step() {
-    return round;
+  protected WorkerPlan plan() {
+    return parts.plan;
   }
 
   @Override
@@ -281,18 +257,9 @@ public final class PeerToPeerTrainer implements Trainer, Degradable {
   }
 
   @Override
-  public Snapshot snapshot() {
-    return new Snapshot(mean.parameters().retain(), ImmutableSortedMap.of());
-  }
-
-  @Override
   public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
+    Map<String, float[]> all = super.state();
     network.computing().forEach(node -> all.put("nodes/model" + node, models[node].clone()));
-    parts.exchange.state().forEach((name, values) -> all.put("exchange/" + name, values));
-    parts.training.state().forEach((name, values) -> all.put("training/" + name, values));
-    all.putAll(StateNames.prefix(Checkpoint.MODEL_STATE, parts.states.state()));
-    parts.liars.ifPresent(liars -> all.putAll(StateNames.prefix(ATTACK, liars.state())));
     return all;
   }
 
@@ -350,27 +317,6 @@ public final class PeerToPeerTrainer implements Trainer, Degradable {
       all.add("false-averages harms nobody: nodes keep their running averages to themselves");
     }
     return all.build();
-  }
-
-  @Override
-  public Assignments assignments() {
-    return parts.plan.assignments();
-  }
-
-  @Override
-  public long stepsPerEpoch() {
-    return parts.plan.steps();
-  }
-
-  @Override
-  public StepsPerEpoch epoch() {
-    return parts.plan;
-  }
-
-  @Override
-  public ImmutableList<WorkerCounts> counts() {
-    WorkerCounts onTime = new WorkerCounts(round, 0, 0, 0);
-    return ImmutableList.copyOf(Collections.nCopies(network.nodes(), onTime));
   }
 
   @Override

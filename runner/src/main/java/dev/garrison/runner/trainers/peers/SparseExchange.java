@@ -140,13 +140,7 @@ final class SparseExchange implements Exchange {
 
   @Override
   public void exchange(long round, float[][] models, float[][] sent, Optional<Liars> liars) {
-    talk(
-        round,
-        network.computing().toArray(),
-        node -> network.graph().neighbours().get(node).toArray(),
-        models,
-        sent,
-        liars);
+    talk(round, network.computing().toArray(), network::neighbours, models, sent, liars);
   }
 
   @Override

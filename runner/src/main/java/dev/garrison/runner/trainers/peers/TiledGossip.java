@@ -25,7 +25,7 @@ final class TiledGossip {
     neighbours = new int[network.nodes()][];
     weights = new float[network.nodes()][];
     for (int node = 0; node < neighbours.length; node++) {
-      neighbours[node] = network.graph().neighbours().get(node).toArray();
+      neighbours[node] = network.neighbours(node);
       weights[node] = new float[neighbours[node].length];
       for (int k = 0; k < weights[node].length; k++) {
         weights[node][k] = (float) network.weights().of(node, neighbours[node][k]);

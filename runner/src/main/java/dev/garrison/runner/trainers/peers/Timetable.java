@@ -108,11 +108,6 @@ final class Timetable implements Course {
     return ImmutableList.copyOf(Maps.filterValues(done, which::test).keySet());
   }
 
-  @Override
-  public Map<String, Float> summary(float[][] models) {
-    return Map.of();
-  }
-
   private void meet(
       long time,
       float[][] models,

@@ -139,7 +139,7 @@ final class ReplicaComponents implements AutoCloseable {
     for (int server = 0; server < honest; server++) {
       views.get(server).attach(graphs.get(server), plan.learningRate(), serverGradient);
     }
-    training = plan.training(plan.settings(), id -> true, OptionalInt.empty());
+    training = plan.training(id -> true, OptionalInt.empty());
   }
 
   private Defence defence(TrainerParts parts, Cohort heard, int server) {

@@ -9,10 +9,8 @@ import dev.garrison.aggregators.NotEnoughProposalsException;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.LocalWork;
 import dev.garrison.cluster.TrafficCounts;
-import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.StateNames;
@@ -21,23 +19,20 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
-import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.PhaseTimes;
 import dev.garrison.runner.trainers.StepListener;
-import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.StepReport;
-import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.local.LocalTraining;
 import dev.garrison.runner.trainers.local.MeanModel;
 import dev.garrison.runner.trainers.parts.Adversary;
-import dev.garrison.runner.trainers.parts.AttackState;
+import dev.garrison.runner.trainers.parts.LocalTrainer;
 import dev.garrison.runner.trainers.parts.RunRules;
+import dev.garrison.runner.trainers.parts.WorkerPlan;
 import dev.garrison.runner.trainers.server.Defence;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,9 +62,7 @@ import org.apache.logging.log4j.Logger;
   Feature.WORKER_CLIP,
   Feature.PRIVACY
 })
-public final class ReplicatedServersTrainer implements Trainer {
-  private static final String ATTACK = "attack";
-  private static final String SERVER_ATTACK = "server-attack";
+public final class ReplicatedServersTrainer extends LocalTrainer {
   private static final Logger LOG = LogManager.getLogger();
 
   private final TrainerParts run;
@@ -92,10 +85,7 @@ public final class ReplicatedServersTrainer implements Trainer {
 
   private final float[][] next;
   private final MeanModel mean;
-  private long step;
   private boolean hasSkipped;
-  private long previousEnd;
-  private StepPhase phase = StepPhase.BETWEEN_STEPS;
 
   /**
    * Builds workers and servers.
@@ -116,6 +106,10 @@ public final class ReplicatedServersTrainer implements Trainer {
     this.mean = new MeanModel(dimension, parts.states::join);
     this.statistics = new float[workers][];
     parts.training.reportStatisticsTo((values, worker) -> statistics[worker] = values);
+    saveAs(Checkpoint.MODEL_STATE, parts.states);
+    saveAs("training", parts.training);
+    parts.workersAdversary.ifPresent(adversary -> saveAttackAs("attack", adversary));
+    parts.serversAdversary.ifPresent(adversary -> saveAttackAs("server-attack", adversary));
   }
 
   @Override
@@ -148,13 +142,7 @@ public final class ReplicatedServersTrainer implements Trainer {
       set(server, slots.build());
     }
     parts.stateful.forEach((name, part) -> part.restore(StateNames.unprefix(name, saved)));
-    parts.states.restore(checkpoint.arraysUnder(Checkpoint.MODEL_STATE));
-    parts.training.restore(checkpoint.arraysUnder("training"));
-    parts.workersAdversary.ifPresent(
-        adversary -> AttackState.restore(adversary, checkpoint, ATTACK, withChanges));
-    parts.serversAdversary.ifPresent(
-        adversary -> AttackState.restore(adversary, checkpoint, SERVER_ATTACK, withChanges));
-    step = checkpoint.step();
+    super.restore(checkpoint, withChanges);
     renewMean();
   }
 
@@ -169,11 +157,7 @@ public final class ReplicatedServersTrainer implements Trainer {
 
   @Override
   public boolean advance(StepListener listener) {
-    long start = System.nanoTime();
-    if (previousEnd == 0) {
-      previousEnd = start;
-    }
-    phase = StepPhase.APPLYING;
+    long start = beginStep();
     parts.views.forEach(view -> view.beginStep(step));
     tellWorkers();
     ImmutableSortedMap<Integer, LocalTraining.Done> done =
@@ -201,11 +185,8 @@ public final class ReplicatedServersTrainer implements Trainer {
       gather();
     }
     renewMean();
-    step++;
-    phase = StepPhase.BETWEEN_STEPS;
     long end = System.nanoTime();
-    long total = end - previousEnd;
-    previousEnd = end;
+    long total = endStep(end);
     return listener.accept(
         new StepReport(
             step,
@@ -323,23 +304,13 @@ public final class ReplicatedServersTrainer implements Trainer {
   }
 
   @Override
-  public StepPhase phase() {
-    return phase;
-  }
-
-  @Override
-  public long step() {
-    return step;
+  protected WorkerPlan plan() {
+    return parts.plan;
   }
 
   @Override
   public Parameters parameters() {
     return mean.parameters();
-  }
-
-  @Override
-  public Snapshot snapshot() {
-    return new Snapshot(mean.parameters().retain(), ImmutableSortedMap.of());
   }
 
   @Override
@@ -355,34 +326,9 @@ public final class ReplicatedServersTrainer implements Trainer {
       }
     }
     parts.stateful.forEach((name, part) -> servers.putAll(StateNames.prefix(name, part.state())));
-    Map<String, float[]> all = new HashMap<>(StateNames.prefix("servers", servers));
-    all.putAll(StateNames.prefix("training", parts.training.state()));
-    all.putAll(StateNames.prefix(Checkpoint.MODEL_STATE, parts.states.state()));
-    parts.workersAdversary.ifPresent(
-        adversary -> all.putAll(StateNames.prefix(ATTACK, adversary.state())));
-    parts.serversAdversary.ifPresent(
-        adversary -> all.putAll(StateNames.prefix(SERVER_ATTACK, adversary.state())));
+    Map<String, float[]> all = super.state();
+    all.putAll(StateNames.prefix("servers", servers));
     return all;
-  }
-
-  @Override
-  public Assignments assignments() {
-    return parts.plan.assignments();
-  }
-
-  @Override
-  public long stepsPerEpoch() {
-    return parts.plan.steps();
-  }
-
-  @Override
-  public StepsPerEpoch epoch() {
-    return parts.plan;
-  }
-
-  @Override
-  public ImmutableList<WorkerCounts> counts() {
-    return ImmutableList.copyOf(Collections.nCopies(rows.length, new WorkerCounts(step, 0, 0, 0)));
   }
 
   @Override

@@ -16,8 +16,8 @@ import dev.garrison.runner.trainers.parts.ServerView;
 import java.util.Optional;
 
 /**
- * The first phase of a parameter server: everything that can be checked without the data, so that a
- * mistake is found before any are downloaded.
+ * The parts of a parameter server that can be checked without the data, so that a mistake is found
+ * before any are downloaded.
  *
  * @param cohort n and f of the rows that reach the defence
  * @param view what the rules see of the server; it is attached once the server exists

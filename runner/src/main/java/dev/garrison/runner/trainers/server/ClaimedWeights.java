@@ -2,7 +2,13 @@ package dev.garrison.runner.trainers.server;
 
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.pools.SeatedPool;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.sites.Federated;
+import dev.garrison.runner.config.Rounds;
+import dev.garrison.runner.trainers.parts.RowCounts;
+import dev.garrison.runner.trainers.parts.WorkerPlan;
 import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -16,6 +22,31 @@ import java.util.stream.LongStream;
  */
 final class ClaimedWeights {
   private ClaimedWeights() {}
+
+  /** Returns the workers' weights at the first step of a weighted run. */
+  static Weights first(Experiment experiment, WorkerPlan plan, Rounds rounds, Cohort cohort) {
+    if (experiment instanceof Federated && rounds.weightCap().isPresent()) {
+      return Weights.of(
+          of(
+              plan.assignments().weights(),
+              rounds.weightCap().getAsLong(),
+              cohort,
+              IntStream.range(0, plan.settings().count()).toArray()));
+    }
+    Assignments assignments = plan.assignments();
+    RowCounts counts = new RowCounts(experiment.train(), assignments, cohort.f());
+    if (counts.areClaims()) {
+      return Weights.of(
+          ofShards(
+              assignments.weights(),
+              Math.min(counts.cap(), rounds.weightCap().orElse(Long.MAX_VALUE)),
+              cohort));
+    }
+    Weights examples = Weights.of(assignments.weights());
+    return rounds.weightCap().isPresent()
+        ? examples.capped(rounds.weightCap().getAsLong())
+        : examples;
+  }
 
   /** Reports the weights before the rule's step, whenever they have changed. */
   static void follow(SeatedPool pool, long cap, Cohort cohort, Consumer<Weights> changed) {

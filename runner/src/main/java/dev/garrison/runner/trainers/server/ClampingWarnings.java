@@ -5,7 +5,6 @@ import dev.garrison.aggregators.algorithms.ClampingLoss;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.RunRules;
-import org.apache.logging.log4j.LogManager;
 
 /**
  * Warns if a defence that judges each coordinate by itself discards most of what the workers send.
@@ -48,14 +47,10 @@ final class ClampingWarnings {
     // Gradients and later deltas are mostly noise, whose removal does no harm
     double share = sendsDeltas() && proposals.step() == 0 ? loss.removed() : loss.unshared();
     if (share > ClampingLoss.MAX_SHARE) {
-      warn(
-          "%s: it judges each coordinate by itself, and most of the median worker's update lies outside the other workers' range, so the model may miss what only a few workers know; compare the run with --aggregator caf alone, which lets plain backdoors through"
-              .formatted(stage.name()));
+      run.notes()
+          .report(
+              "%s: it judges each coordinate by itself, and most of the median worker's update lies outside the other workers' range, so the model may miss what only a few workers know; compare the run with --aggregator caf alone, which lets plain backdoors through"
+                  .formatted(stage.name()));
     }
-  }
-
-  private void warn(String line) {
-    LogManager.getLogger().warn(line);
-    run.notes().warn(line);
   }
 }

@@ -16,7 +16,7 @@ import dev.garrison.runner.trainers.parts.WorkerPlan;
 import dev.garrison.runner.transport.TransportRun;
 
 /**
- * The last phase of a parameter server: its workers.
+ * A parameter server's connection to its workers.
  *
  * @param run what the transport knows of the run
  * @param pool the transport's own pool, without any wrapper
@@ -24,8 +24,8 @@ import dev.garrison.runner.transport.TransportRun;
 record ConnectedServer(TransportRun run, WorkerPool pool) {
 
   /** Opens the transport, which starts the workers or connects to them. */
-  static ConnectedServer connect(TrainerParts parts, ChosenCodec codec, PlannedServer planned) {
-    WorkerPlan plan = planned.plan();
+  static ConnectedServer connect(
+      TrainerParts parts, ChosenCodec codec, WorkerPlan plan, Defence defence) {
     RunSetup setup = setup(parts, codec, plan.settings());
     TransportRun run =
         new TransportRun(
@@ -35,7 +35,7 @@ record ConnectedServer(TransportRun run, WorkerPool pool) {
             parts.experiment(),
             parts.replica(),
             setup,
-            planned.defence().minimum(),
+            defence.minimum(),
             parts.stop()::isAsked);
     WorkerPool pool = parts.transport().open(run);
     if (pool instanceof RestoringPool remote) {

@@ -1,6 +1,7 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Ledger;
@@ -19,6 +20,7 @@ import dev.garrison.aggregators.redundancy.Vote;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.ParameterRanges;
+import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
@@ -26,6 +28,7 @@ import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.defence.DefenceProperties;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.parts.RunRules;
 import java.util.HashMap;
@@ -33,6 +36,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 
 /**
  * The pre-aggregators and the aggregation rule of a run, with their state.
@@ -187,11 +191,37 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
    */
   public void check(PluginRegistry registry, RunConfig config) {
     if (config.rounds().weighted()) {
-      UnusedOptions.refuseWeights(registry, config);
+      refuseWeights(registry, config);
     }
     if (ChosenCodec.of(registry, config.codec()).codec() instanceof SparseCodec codec) {
       SparseRows.check(codec, registry, config, this);
     }
+  }
+
+  /**
+   * Refuses weights that the rule does not use, or that a pre-aggregator makes meaningless: rows
+   * mixed from several workers have no weight of their own.
+   */
+  private static void refuseWeights(PluginRegistry registry, RunConfig config) {
+    DefenceProperties defence = RunRules.properties(registry, config);
+    if (!defence.ruleTakesWeights()) {
+      throw Flags.WEIGHTS.refusal(
+          "--aggregator %s counts all workers alike; leave it out, or take a rule of: %s"
+              .formatted(
+                  config.aggregator().name(),
+                  registry.list(Aggregator.KIND).stream()
+                      .filter(rule -> rule.provided().contains(Weights.class))
+                      .map(PluginDescription::name)
+                      .collect(Collectors.joining(", "))));
+    }
+    defence
+        .losingWeights()
+        .ifPresent(
+            name -> {
+              throw Flags.WEIGHTS.refusal(
+                  "--pre-aggregators %s mixes rows, whatever they weigh; leave one of the two out"
+                      .formatted(name));
+            });
   }
 
   /** What a searching attack may try its rows on. */
@@ -201,12 +231,7 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
 
   /** The pre-aggregator that keeps a record of each worker, if any. */
   public Optional<Ledger> ledger() {
-    for (Object part : parts.values()) {
-      if (part instanceof Ledger ledger) {
-        return Optional.of(ledger);
-      }
-    }
-    return Optional.empty();
+    return Streams.stream(Iterables.filter(parts.values(), Ledger.class)).findFirst();
   }
 
   @Override

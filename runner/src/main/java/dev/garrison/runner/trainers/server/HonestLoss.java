@@ -1,6 +1,5 @@
 package dev.garrison.runner.trainers.server;
 
-import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.runner.config.Placement;
@@ -16,19 +15,11 @@ import java.util.Set;
  * others, up to k may be Byzantine without being known: k is f minus the number of attacked
  * workers. A worker can invent a loss as easily as a gradient, so the k smallest and the k largest
  * losses are left out. A non-finite loss counts as the largest. Immutable.
+ *
+ * @param faulty workers that the run attacks and that answer all the same
+ * @param unknown k, at least 0
  */
-final class HonestLoss {
-  private final ImmutableSet<Integer> faulty;
-  private final int unknown;
-
-  /**
-   * @param faulty workers that the run attacks and that answer all the same
-   * @param unknown k, at least 0
-   */
-  HonestLoss(Set<Integer> faulty, int unknown) {
-    this.faulty = ImmutableSet.copyOf(faulty);
-    this.unknown = unknown;
-  }
+record HonestLoss(Set<Integer> faulty, int unknown) {
 
   /** For a run's workers. */
   static HonestLoss of(RunConfig config) {

@@ -16,6 +16,8 @@ import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.traits.Graphless;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.process.Machine;
+import dev.garrison.runner.trainers.TrainerParts;
+import dev.garrison.runner.trainers.parts.WorkerPlan;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -52,22 +54,19 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
   private static final double USABLE = 0.85;
 
   /**
-   * @param lanes gradients computed here in parallel; 0 if the workers run elsewhere
-   * @param slots number of vectors that the optimizer keeps
-   * @param ofAttacks number of vectors that all local attacks keep
+   * Estimates the need of a parameter server.
+   *
    * @throws UserException if a batch does not fit into one array
    */
-  static MemoryNeed of(
-      RunConfig config,
-      Experiment experiment,
-      Replica replica,
-      WorkerSettings settings,
-      UpdateSpec update,
-      Codec codec,
-      int lanes,
-      int slots,
-      long ofAttacks,
-      Aggregator defence) {
+  static MemoryNeed of(TrainerParts parts, WorkerPlan plan, Codec codec, Aggregator defence) {
+    RunConfig config = parts.sending();
+    Experiment experiment = parts.experiment();
+    Replica replica = parts.replica();
+    WorkerSettings settings = plan.settings();
+    UpdateSpec update = plan.update();
+    int lanes = parts.transport().lanes();
+    int slots = plan.optimizer().slots().size();
+    long ofAttacks = WorkerAttacks.keptByAll(parts, settings);
     DataShape shape = experiment.train().shape();
     int evaluated = Math.min(experiment.evalBatchSize(), experiment.test().size());
     long example = shape.features() + 1L;

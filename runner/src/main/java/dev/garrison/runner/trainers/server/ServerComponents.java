@@ -3,14 +3,17 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.attacks.KnownDefence;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.ChosenCodec;
+import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.cluster.pools.RestoringPool;
 import dev.garrison.cluster.pools.SeatedPool;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.sites.Federated;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
@@ -29,6 +32,7 @@ import dev.garrison.runner.transport.TransportRun;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * The parts of a parameter server and its workers, built from a run's configuration. Building them
@@ -83,37 +87,51 @@ final class ServerComponents implements AutoCloseable {
    * @param parts closed by the caller, after this
    * @throws dev.garrison.core.UserException if the configuration is invalid
    */
-  static ServerComponents open(TrainerParts parts) {
-    CheckedServer checked = CheckedServer.check(parts);
-    PlannedServer planned = PlannedServer.load(parts, checked);
-    AllocatedServer allocated = AllocatedServer.allocate(parts, checked, planned);
-    ConnectedServer connected = ConnectedServer.connect(parts, checked.codec(), planned);
-    return new ServerComponents(parts, checked, planned, allocated, connected);
-  }
-
-  private ServerComponents(
-      TrainerParts parts,
-      CheckedServer checked,
-      PlannedServer planned,
-      AllocatedServer allocated,
-      ConnectedServer connected) {
+  ServerComponents(TrainerParts parts) {
     RunConfig config = parts.sending();
     transport = parts.transport();
-    experiment = parts.experiment();
     rounds = config.rounds();
+    CheckedServer checked = CheckedServer.check(parts);
+    Cohort cohort = checked.cohort();
     view = checked.view();
     participation = checked.participation();
     codec = checked.codec();
-    plan = planned.plan();
+
+    // What depends on the data
+    plan = new WorkerPlan(parts, participation);
     settings = plan.settings();
-    weightsInUse = planned.weights();
-    defence = planned.defence();
-    adversary = planned.adversary();
-    replica = allocated.replica();
-    sparse = allocated.sparse();
-    state = allocated.state();
-    memoryWarning = allocated.memoryWarning();
-    serverGradient = allocated.serverGradient();
+    experiment = parts.experiment();
+    Audit.checkConditions(
+        config, parts.copies(), plan.forgingAttack().isPresent(), settings.momentum());
+    Weights weights =
+        rounds.weighted()
+            ? ClaimedWeights.first(experiment, plan, rounds, cohort)
+            : Weights.equal();
+    weightsInUse = weights;
+    Supplier<Defence> newDefence = () -> CheckedServer.defence(parts, view, cohort, weights);
+    defence = checked.unweighted().orElseGet(newDefence);
+    if (rounds.weighted()) {
+      defence.check(parts.registry(), config);
+    }
+    Supplier<KnownDefence> known =
+        () -> new KnownDefence(defence.rehearsed(), () -> newDefence.get().rehearsed());
+    adversary = plan.adversary(cohort, known, codec.codec());
+
+    // The model, and what is as large as the model
+    replica = parts.replica();
+    plan.showModelToColluders();
+    adversary.ifPresent(colluders -> colluders.know(parts.colludersModel()));
+    sparse =
+        codec.codec() instanceof SparseCodec some
+            ? Optional.of(new SparseRows(some, parts, defence))
+            : Optional.empty();
+    state =
+        ModelState.of(parts, cohort, experiment instanceof Federated ? Weights.equal() : weights);
+    memoryWarning = MemoryNeed.of(parts, plan, codec.codec(), defence.pipeline()).check();
+    serverGradient = ServerGradient.of(parts);
+
+    // The workers
+    ConnectedServer connected = ConnectedServer.connect(parts, codec, plan, defence);
     run = connected.run();
 
     pool = StaleWorkers.around(connected.pool(), config);
@@ -124,10 +142,10 @@ final class ServerComponents implements AutoCloseable {
     inUse =
         new DefenceInUse(
             defence,
-            fewer -> successor(parts, fewer, planned.weights()),
+            fewer -> successor(parts, fewer, weights),
             () -> audit.map(some -> some.excluded().size()).orElse(0));
     if (connected.pool() instanceof SeatedPool seats) {
-      follow(seats, parts, checked.cohort());
+      follow(seats, parts, cohort);
     }
     graph =
         new ServerGraph(plan.optimizer(), replica.dimension(), config.numerics().workerThreads());

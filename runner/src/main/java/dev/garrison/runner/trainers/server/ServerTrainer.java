@@ -63,7 +63,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
    */
   ServerTrainer(TrainerParts run) {
     this.run = run;
-    this.parts = ServerComponents.open(run);
+    this.parts = new ServerComponents(run);
     this.state = new ServerState(parts);
     this.unfreezing = Unfreezing.of(run, parts, state);
     this.buffers =

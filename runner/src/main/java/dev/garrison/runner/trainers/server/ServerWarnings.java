@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
+import dev.garrison.aggregators.SignAggregator;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.redundancy.Decode;
 import dev.garrison.aggregators.redundancy.Vote;
@@ -17,6 +18,7 @@ import dev.garrison.runner.optimizers.Distsgd;
 import dev.garrison.runner.optimizers.Momentum;
 import dev.garrison.runner.optimizers.Sgd;
 import dev.garrison.runner.optimizers.Sgdw;
+import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.OutlierRules;
 import dev.garrison.runner.trainers.parts.DatagramLoss;
 import dev.garrison.runner.trainers.parts.RunRules;
@@ -82,6 +84,11 @@ final class ServerWarnings {
       warnings.add(
           "--local-steps: workers send differences of models, of which the server's rate 0.001 applies next to nothing; give --lr 1");
     }
+    if (HostFlags.RESYNC.isGiven(config.options()) && !sendsVotes(parts)) {
+      warnings.add(
+          "--resync: ignored: the parameters are sent in full at every step, unless with --codec sign, a"
+              + " rule that votes and an optimizer that moves by signs; leave it out");
+    }
     // A lost sign abstains
     if (!parts.codec.codec().packsSigns()) {
       DatagramLoss.warning(registry, config).ifPresent(warnings::add);
@@ -97,5 +104,12 @@ final class ServerWarnings {
             RunRules.warnings(
                 config, parts.defence.parts().get("aggregator"), parts.defence.cohort()))
         .build();
+  }
+
+  /** Whether the server can send the change of the parameters instead of all parameters. */
+  private static boolean sendsVotes(ServerComponents parts) {
+    return parts.codec.codec().packsSigns()
+        && parts.defence.pipeline() instanceof SignAggregator
+        && parts.plan.optimizer().signStep(1).isPresent();
   }
 }

@@ -25,14 +25,12 @@ import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceProperties;
-import dev.garrison.runner.defence.DenseRows;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.RunRules;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.logging.log4j.LogManager;
 
 /**
  * The server's side of a sparse codec. Where all workers send the same k coordinates, attack and
@@ -88,11 +86,6 @@ public final class SparseRows {
                 : "add --pre-aggregators nnm");
   }
 
-  /** Whether a rule, or the one inside it, judges each coordinate by itself. */
-  public static boolean isByCoordinate(PluginRegistry registry, PluginSpec spec) {
-    return DenseRows.isByCoordinate(registry, spec);
-  }
-
   private static boolean remembers(Defence defence) {
     return defence.parts().values().stream().anyMatch(SparseRows::remembersRows);
   }
@@ -133,9 +126,7 @@ public final class SparseRows {
 
   /** Warns of the run's codec, in the log and in the outcome. */
   public static void warn(TrainerParts parts, String problem) {
-    String line = "%s %s: %s".formatted(Flags.CODEC, parts.config().codec(), problem);
-    LogManager.getLogger().warn(line);
-    parts.notes().warn(line);
+    parts.notes().report("%s %s: %s".formatted(Flags.CODEC, parts.config().codec(), problem));
   }
 
   private static boolean needsWholeRows(PluginDescription plugin, PluginSpec spec) {

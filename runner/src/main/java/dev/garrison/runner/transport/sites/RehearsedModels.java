@@ -4,7 +4,7 @@ import dev.garrison.experiments.Parameters;
 import java.util.List;
 
 /**
- * The joint model as each rehearsed site has it. Closed by its creator.
+ * The model that each rehearsed site keeps. Closed by its creator.
  *
  * @param bySite in the order of the sites
  */

@@ -25,9 +25,11 @@ import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.scenarios.Stepper;
 import dev.garrison.runner.trainers.StopSignal;
+import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.training.ObservedRun;
 import dev.garrison.runner.training.RunObserver;
 import dev.garrison.runner.training.Training;
+import dev.garrison.runner.transport.InProcess;
 import dev.garrison.runner.weights.StoredModel;
 import dev.garrison.testing.QuickCases;
 import java.io.IOException;
@@ -252,5 +254,18 @@ class EnsembleTrainerTest {
   private static void assertRefused(String start, String run) {
     String said = assertThrows(UserException.class, () -> train(run)).getMessage();
     assertTrue(said.startsWith(start), said);
+  }
+
+  @Test
+  void aWarningThatWasLoggedBeforeIsNotRepeated() {
+    RunConfig config = RunConfig.of(options(USUAL + BLOBS));
+    try (TrainerParts parts =
+        new TrainerParts(Stepper.REGISTRY, config, new InProcess(config), new StopSignal())) {
+      parts.notes().report("logged before");
+      try (EnsembleTrainer trainer = new EnsembleTrainer(parts)) {
+        assertEquals(
+            List.of(), trainer.warnings().stream().filter("logged before"::equals).toList());
+      }
+    }
   }
 }
