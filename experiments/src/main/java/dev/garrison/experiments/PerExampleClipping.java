@@ -2,6 +2,7 @@ package dev.garrison.experiments;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 import org.tensorflow.exceptions.TensorFlowException;
@@ -18,18 +19,21 @@ final class PerExampleClipping implements ClippedSum {
   private final boolean local;
   private final Batch example;
   private final float[] gradient;
-  private boolean warned;
+  private final AtomicBoolean warned;
 
   /**
    * Takes over gradients of one example.
    *
    * @param local whether they are computed in this process, so that a failure is the model's
+   * @param warned whether a failure has been reported; shared by a replica's lanes
    */
-  PerExampleClipping(Gradients gradients, boolean local, DataShape data, int dimension) {
+  PerExampleClipping(
+      Gradients gradients, boolean local, DataShape data, int dimension, AtomicBoolean warned) {
     this.gradients = gradients;
     this.local = local;
     this.example = new Batch(data, 1);
     this.gradient = new float[dimension];
+    this.warned = warned;
   }
 
   @Override
@@ -52,8 +56,7 @@ final class PerExampleClipping implements ClippedSum {
         if (!local || !isTensorFlows(e)) {
           throw e;
         }
-        if (!warned) {
-          warned = true;
+        if (!warned.getAndSet(true)) {
           LOG.warn(
               "the model failed on an example, and such examples count as zero: {}",
               String.valueOf(e.getMessage()).replaceAll("\\p{Cc}+", " "));

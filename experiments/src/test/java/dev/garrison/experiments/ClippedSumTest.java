@@ -10,6 +10,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
+import dev.garrison.data.tables.LoggedWarnings;
 import dev.garrison.experiments.models.Cnn;
 import dev.garrison.experiments.models.CnnNorm;
 import dev.garrison.experiments.models.Cnnet;
@@ -168,6 +169,19 @@ class ClippedSumTest {
       Batch batch = batch(POINTS, 3);
       batch.inputs()[8] = Float.NaN;
       assertClose(net.oracle(batch, 2, 1), net.sum(batch, 3, 1));
+    }
+  }
+
+  @Test
+  void allLanesTogetherWarnOnceOfSuchExamples() {
+    try (Setup net = new Setup(new TiedAndMixing(true), POINTS);
+        GradientComputer other = net.replica.lane(LANE);
+        LoggedWarnings log = new LoggedWarnings()) {
+      Batch batch = batch(POINTS, 3);
+      batch.inputs()[8] = Float.NaN;
+      double[] sum = net.sum(batch, 3, 1);
+      other.addClipped(net.parameters, batch, 3, SEED, 1, sum);
+      assertEquals(1, log.lines().stream().filter(line -> line.contains("count as zero")).count());
     }
   }
 
