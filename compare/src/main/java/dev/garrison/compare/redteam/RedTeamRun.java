@@ -61,10 +61,12 @@ final class RedTeamRun implements Batch.Listener {
       return control.isEmpty() && key.attack().equals(RedTeamRequest.NONE);
     }
 
-    String name() {
-      return isTrial
-          ? key.toString()
-          : control.map(rule -> rule.title).orElse("baselines") + " under " + key;
+    String name(Optional<Rival> rival) {
+      if (control.isPresent()) {
+        return control.get().title + " under " + key;
+      }
+      String run = rival.map(one -> one.label + " under ").orElse("") + key;
+      return isTrial ? run : "baselines " + (rival.isPresent() ? "of " : "under ") + run;
     }
   }
 
@@ -445,7 +447,7 @@ final class RedTeamRun implements Batch.Listener {
 
   @Override
   public String name(int index) {
-    return rival.map(one -> one.label + " under ").orElse("") + open.get(index).name();
+    return open.get(index).name(rival);
   }
 
   @Override

@@ -88,6 +88,15 @@ class VerdictTest {
     assertFalse(Files.exists(folder.resolve("median").resolve(Rival.FOLDER)));
   }
 
+  @Test
+  void theProgressNamesARivalsRunForBaselines() {
+    String options = "--aggregator krum --lr 0.3 --attacks targeted-label-flip,source:0,target:1";
+    List<String> runs = made(run("r", TASK + options));
+    assertTrue(
+        runs.containsAll(List.of("baselines under none", "baselines of median under none")),
+        runs::toString);
+  }
+
   private String rule(String value) throws IOException {
     String source =
         """
