@@ -40,4 +40,9 @@ public interface StepsPerEpoch {
   static long of(long examples, int workers, long perStep) {
     return Math.max(1, LongMath.divide(examples / workers, perStep, RoundingMode.CEILING));
   }
+
+  /** Computes the length of an epoch when a worker processes one batch per step. */
+  static long of(long examples, int workers, int batchSize) {
+    return of(examples, workers, (long) batchSize);
+  }
 }

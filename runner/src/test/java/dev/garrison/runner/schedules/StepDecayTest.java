@@ -3,6 +3,7 @@ package dev.garrison.runner.schedules;
 import static dev.garrison.runner.schedules.ScheduleTesting.refusal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.lang.reflect.Method;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -49,6 +50,12 @@ class StepDecayTest {
   })
   void anEpochIsAWorkersExamplesInBatches(long examples, int workers, int batch, long steps) {
     assertEquals(steps, StepsPerEpoch.of(examples, workers, batch));
+  }
+
+  @Test
+  void aPluginThatWasCompiledWithAnIntBatchSizeLinks() throws ReflectiveOperationException {
+    Method of = StepsPerEpoch.class.getMethod("of", long.class, int.class, int.class);
+    assertEquals(67L, of.invoke(null, 8000, 10, 12));
   }
 
   @Test
