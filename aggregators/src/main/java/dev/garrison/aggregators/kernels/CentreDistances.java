@@ -18,7 +18,7 @@ public final class CentreDistances {
 
   /** Returns ‖x_i − z‖² of each row. The centre is as long as they are, and finite. */
   public static double[] squared(float[][] rows, float[] centre) {
-    return BlockSums.ofSquares(rows, (from, to) -> row -> inBlock(row, from, to, centre, from));
+    return BlockSums.ofSquares(rows, (row, from, to) -> inBlock(row, from, to, centre, from));
   }
 
   /**
@@ -28,11 +28,8 @@ public final class CentreDistances {
   public static double[] squared(float[][] rows, ColumnSorter sorter) {
     return BlockSums.ofSquares(
         rows,
-        (from, to) -> {
-          float[] centre = CENTRE.get();
-          sorter.combine(rows, 0, from, to - from, centre, 0);
-          return row -> inBlock(row, from, to, centre, 0);
-        });
+        (from, to, block) -> sorter.combine(rows, 0, from, to - from, CENTRE.get(), 0),
+        (row, from, to) -> inBlock(row, from, to, CENTRE.get(), 0));
   }
 
   /**
@@ -43,12 +40,7 @@ public final class CentreDistances {
    */
   public static double[] squaredToSum(double[] weights, float[][] rows, float[] centre) {
     ColumnBlocks.Body sum = WeightedSums.byBlock(weights, rows, centre);
-    return BlockSums.ofSquares(
-        rows,
-        (from, to) -> {
-          sum.accept(from, to, from / ColumnBlocks.COLUMNS);
-          return row -> inBlock(row, from, to, centre, from);
-        });
+    return BlockSums.ofSquares(rows, sum, (row, from, to) -> inBlock(row, from, to, centre, from));
   }
 
   private static double inBlock(float[] row, int from, int to, float[] centre, int at) {

@@ -24,12 +24,12 @@ public final class PredictionErrors {
             rows.length,
             change.length,
             STRIP,
-            (from, to, sums) -> strip(rows, last, change, from, to - from, sums));
+            (from, to, sums, at) -> strip(rows, last, change, from, to - from, sums, at));
     return Arrays.stream(squared).map(Math::sqrt).toArray();
   }
 
   private static void strip(
-      float[][] rows, float[][] last, float[] change, int from, int length, double[] sums) {
+      float[][] rows, float[][] last, float[] change, int from, int length, double[] sums, int at) {
     double[][] wide = WIDE.get();
     double[] common = wide[0];
     double[] before = wide[1];
@@ -42,7 +42,8 @@ public final class PredictionErrors {
       for (int k = 0; k < length; k++) {
         row[k] -= before[k];
       }
-      sums[i] = Vectors.kernels().squaredDistance(row, common, RowGram.padded(length), wide[3]);
+      sums[at + i] =
+          Vectors.kernels().squaredDistance(row, common, RowGram.padded(length), wide[3]);
       System.arraycopy(rows[i], from, last[i], from, length);
     }
   }

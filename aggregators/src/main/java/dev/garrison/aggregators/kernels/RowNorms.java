@@ -31,12 +31,12 @@ public final class RowNorms {
 
   /** Returns ‖x_i‖² of rows of equal length; NaN if a row is not finite. */
   public static double[] squared(float[]... rows) {
-    double[] squared = BlockSums.ofSquares(rows, (from, to) -> row -> squaredNorm(row, from, to));
+    double[] squared = BlockSums.ofSquares(rows, RowNorms::squaredNorm);
     int[] tiny = IntStream.range(0, rows.length).filter(i -> squared[i] < TINY).toArray();
     if (tiny.length > 0) {
       float[][] again = IntStream.of(tiny).mapToObj(i -> rows[i]).toArray(float[][]::new);
       double[] exact =
-          BlockSums.ofSquares(again, (from, to) -> row -> Vectors.dot(row, row, from, to));
+          BlockSums.ofSquares(again, (row, from, to) -> Vectors.dot(row, row, from, to));
       for (int k = 0; k < tiny.length; k++) {
         squared[tiny[k]] = exact[k];
       }

@@ -25,11 +25,14 @@ final class WideDistances {
     int d = rows[0].length;
     int columns = ColumnBlocks.columnsFor(d, pairsWithCopies);
     return BlockSums.of(
-        first.length, d, columns, (from, to, sums) -> block(rows, first, second, from, to, sums));
+        first.length,
+        d,
+        columns,
+        (from, to, sums, at) -> block(rows, first, second, from, to, sums, at));
   }
 
   private static void block(
-      float[][] rows, int[] first, int[] second, int from, int to, double[] sums) {
+      float[][] rows, int[] first, int[] second, int from, int to, double[] sums, int at) {
     Kernels kernels = Vectors.kernels();
     double[] scratch = new double[Kernels.WIDE_LANES];
     double[][] strip = new double[rows.length][];
@@ -47,7 +50,7 @@ final class WideDistances {
         }
       }
       for (int k = 0; k < first.length; k++) {
-        sums[k] +=
+        sums[at + k] +=
             kernels.squaredDistance(
                 strip[first[k]], strip[second[k]], RowGram.padded(length), scratch);
       }
