@@ -1,9 +1,10 @@
 package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
-import dev.garrison.core.cli.Option;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.options.RunOption;
+import java.util.List;
 
 /**
  * What a run does with an earlier run in its folder.
@@ -17,12 +18,11 @@ public record Resuming(boolean withChanges, boolean overwrite, long untilStep) {
 
   static Resuming read(OptionValues options) {
     if (HostFlags.CHECKPOINT_DIR.get(options).isEmpty()) {
-      Option.refuseAny(
-          options,
-          "is about what is in the run's folder; name it with --checkpoint-dir DIR",
-          HostFlags.RESUME_WITH_CHANGES,
-          HostFlags.OVERWRITE,
-          Flags.UNTIL_STEP);
+      for (RunOption<?> option :
+          List.of(HostFlags.RESUME_WITH_CHANGES, HostFlags.OVERWRITE, Flags.UNTIL_STEP)) {
+        option.refuseIfGiven(
+            options, "is about what is in the run's folder; name it with --checkpoint-dir DIR");
+      }
     }
     return new Resuming(
         HostFlags.RESUME_WITH_CHANGES.isGiven(options),

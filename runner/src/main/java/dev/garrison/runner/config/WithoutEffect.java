@@ -2,11 +2,11 @@ package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
-import dev.garrison.core.cli.Option;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.options.ValidationOptions;
+import java.util.List;
 
 /**
  * Refuses options that have no effect in combination with the others: users who set an option that
@@ -20,14 +20,12 @@ public final class WithoutEffect {
     OptionValues options = config.options();
     if (config.cluster().isEmpty()) {
       String remedy = "needs a cluster; give --server with more than one node";
-      Option.refuseAny(
-          options, remedy, HostFlags.UDP, HostFlags.MAX_UNUSED_SHARE, HostFlags.NO_SEND_DATA);
+      List.of(HostFlags.UDP, HostFlags.MAX_UNUSED_SHARE, HostFlags.NO_SEND_DATA)
+          .forEach(option -> option.refuseIfGiven(options, remedy));
       if (config.peers().isEmpty()) {
-        Option.refuseAny(
-            options, remedy, HostFlags.INSECURE, HostFlags.CREDENTIALS, HostFlags.RESYNC);
+        List.of(HostFlags.INSECURE, HostFlags.CREDENTIALS, HostFlags.RESYNC)
+            .forEach(option -> option.refuseIfGiven(options, remedy));
       }
-    }
-    if (config.cluster().isEmpty()) {
       refuse(
           options,
           HostFlags.ADDRESS_BOOK,

@@ -417,11 +417,7 @@ public final class Flags {
           .recorded(Recorded.ALWAYS);
   public static final RunOption<Integer> NB_REAL_BYZ_WORKERS =
       WORKERS
-          .integer(
-              "nb-real-byz-workers",
-              "B",
-              0,
-              "real number of Byzantine workers; default with --attack: f")
+          .integer("nb-real-byz-workers", "B", 0, "number of workers that run --attack; default f")
           .orElse(0)
           .in(Scope.RESOLVED);
   public static final RunOption<String> BYZANTINE_IDS =
