@@ -49,7 +49,11 @@ public final class HelpPage {
   private static final Map<RunOption<?>, String> SUMMARIES =
       Map.of(
           Flags.EXPERIMENT, "model and data set to train; default digits",
+          Flags.AGGREGATOR,
+              "gradient aggregation rule (GAR); default with --f: the recommended defence",
           Flags.PRE_AGGREGATORS, "stages before the rule, in order",
+          Flags.ATTACK, "attack of the simulated Byzantine workers",
+          Flags.NB_LOCAL_BYZ_WORKERS, "number of workers that run --local-attack",
           Flags.PLUGINS, "jars or class folders with your own plugins",
           Flags.LOCAL_ATTACK, "attack inside a worker, on its own node",
           Flags.LEARNING_RATE, "a number, or a schedule",
