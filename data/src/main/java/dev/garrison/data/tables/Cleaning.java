@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
@@ -80,14 +81,22 @@ final class Cleaning {
 
   /** Treats the placeholders. One that is gone may reveal the next, as -9999 hides -999. */
   Cleaning ofPlaceholders(TableInputs.Missing missing) {
+    return ofPlaceholders(missing, UnaryOperator.identity());
+  }
+
+  /** The same, but only warns of those that a vote does not return. */
+  Cleaning ofPlaceholders(
+      TableInputs.Missing missing, UnaryOperator<List<Placeholders.Found>> vote) {
     Set<Integer> listed =
         Sets.union(
             request.listed(Kind.NUMBER, file.names()), request.listed(Kind.DATE, file.names()));
     boolean changed = true;
     while (changed) {
       int before = blanked.size();
-      for (Placeholders.Found found : Placeholders.find(fields, rows)) {
-        treat(found, listed.contains(found.field().position()));
+      List<Placeholders.Found> candidates = Placeholders.find(fields, rows);
+      List<Placeholders.Found> confirmed = vote.apply(candidates);
+      for (Placeholders.Found found : candidates) {
+        treat(found, listed.contains(found.field().position()), confirmed.contains(found));
       }
       changed = blanked.size() > before;
       if (changed) {
@@ -97,7 +106,7 @@ final class Cleaning {
     return this;
   }
 
-  private void treat(Placeholders.Found found, boolean listed) {
+  private void treat(Placeholders.Found found, boolean listed, boolean confirmed) {
     Field field = found.field();
     // What only a few sources write is evidence about them
     boolean common =
@@ -105,7 +114,7 @@ final class Cleaning {
     if (options.acts() && (listed || recorded.keepsAll(field.name()))) {
       placeholders.putIfAbsent(field.name(), ImmutableList.of());
       file.notes().findings().addPlaceholder(field.name(), found.value());
-    } else if (options.comparesRows() && common) {
+    } else if (options.comparesRows() && common && confirmed) {
       field.addPlaceholders(List.of(found.value()));
       placeholders.put(field.name(), ImmutableList.copyOf(field.placeholders()));
       blanked.add(found);

@@ -122,11 +122,13 @@ public final class SampledSchema {
       Fields fields = (summarizes ? inference.ofSummary() : inference).fields();
       file.checkConversions(fields);
       Rows rows = readable(file, fields, request, SourceColumn.of(file, options, row -> false));
+      PlaceholderVote placeholders =
+          new PlaceholderVote(accepted, path -> open(request, root, path), vote.f(files.size()));
       // Shards are streamed with all their rows
       Cleaning cleaned =
           new Cleaning(file, request, options, Treatment.NONE, fields, rows)
               .ofTotals(false)
-              .ofPlaceholders(request.missing());
+              .ofPlaceholders(request.missing(), placeholders::confirm);
       TableReview review = new TableReview(options, fields, Optional.of(inference), notes);
       review.ofLabel(cleaned.rows(), request);
       review.ofColumns(cleaned.rows());

@@ -122,9 +122,22 @@ public final class SummaryMerge {
       } else {
         merge
             .difference(own, column.equals(schema.label().name()))
+            .or(() -> outvotedPlaceholder(sites.get(host), column))
             .ifPresent(how -> vote.disagrees(Path.of(host), column, how));
       }
     }
+  }
+
+  /** A host's moments leave its placeholders out, but its shards are read as the schema says. */
+  private Optional<String> outvotedPlaceholder(TableSummary host, String column) {
+    List<Double> agreed = placeholders.getOrDefault(column, ImmutableList.of());
+    return host.placeholdersOf(column)
+        .filter(value -> !agreed.contains(value))
+        .findFirst()
+        .map(
+            value ->
+                "has the placeholder %s, which too few others have, so it counts as a value"
+                    .formatted(Notes.number(value)));
   }
 
   private ImmutableList<Column> columns() {

@@ -15,6 +15,7 @@ import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.testing.QuickCases;
 import java.io.IOException;
@@ -95,6 +96,10 @@ class SchemaVoteTest {
   }
 
   private Schema ofHosts(PluginSpec data, Vote among) {
+    return Schema.parse(merged(data, among), "merge");
+  }
+
+  private String merged(PluginSpec data, Vote among) {
     Map<String, TableSummary> hosts = new LinkedHashMap<>();
     IntStream.range(0, FILES)
         .mapToObj(k -> file(k).toString())
@@ -102,7 +107,7 @@ class SchemaVoteTest {
             name ->
                 hosts.put(
                     name, ManifestMaker.summary(data.set("file", name), OptionalInt.empty())));
-    return Schema.parse(SummaryMerge.ofShards(hosts, among).toJson(), "merge");
+    return SummaryMerge.ofShards(hosts, among).toJson();
   }
 
   private static Column.Numeric column(Schema schema, int k) {
@@ -160,6 +165,27 @@ class SchemaVoteTest {
     Manifest stored = Manifest.read(Files.writeString(folder.resolve("m.json"), manifest.toJson()));
     assertEquals(FILES, stored.assign(FILES).length);
     assertThrows(UserException.class, () -> stored.assign(FILES + 1));
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3})
+  void aPlaceholderNeedsMoreThanFFilesInAFolderAndOnHosts(int writers) throws IOException {
+    for (int k = 0; k < writers * ROWS; k += 20) {
+      rows.get(k)[0] = k < ROWS ? "-9999" : "-9999.0";
+    }
+    PluginSpec data = write("label:y");
+    Vote hosts = new Vote(OptionalInt.empty());
+    Map<String, List<Double>> all = Map.of("km", List.of(-9999.0));
+    Map<String, List<Double>> agreed = writers > 2 ? all : Map.of();
+    Set<Path> named = writers > 2 ? Set.of() : Set.of(file(0), file(1));
+
+    assertEquals(agreed, ManifestMaker.of(data, vote).annotations().treatment().placeholders());
+    assertEquals(
+        agreed, SchemaAnnotations.parse(merged(data, hosts), "merge").treatment().placeholders());
+    assertEquals(named, vote.dissent().keySet());
+    assertEquals(named, hosts.dissent().keySet());
+    assertEquals(
+        all, ManifestMaker.of(data, OptionalInt.of(0)).annotations().treatment().placeholders());
   }
 
   @ParameterizedTest

@@ -1,0 +1,53 @@
+package dev.garrison.data.tables;
+
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+
+/**
+ * Confirms the placeholders that more than f shards write, so that no f can add one to a schema. It
+ * reads the files, since a sample of many shards has too few rows of each.
+ */
+record PlaceholderVote(List<Path> files, Function<Path, TableFile> opener, int f) {
+  /** Takes at most one pass over the files. */
+  List<Placeholders.Found> confirm(List<Placeholders.Found> candidates) {
+    if (f == 0) {
+      return candidates;
+    }
+    Multiset<Placeholders.Found> votes = HashMultiset.create();
+    for (Path file : files) {
+      List<Placeholders.Found> open =
+          candidates.stream().filter(found -> votes.count(found) <= f).toList();
+      if (!open.isEmpty()) {
+        votes.addAll(writtenIn(file, open));
+      }
+    }
+    return candidates.stream().filter(found -> votes.count(found) > f).toList();
+  }
+
+  private List<Placeholders.Found> writtenIn(Path path, List<Placeholders.Found> candidates) {
+    Map<Placeholders.Found, Vocabulary> unseen = new HashMap<>();
+    candidates.forEach(found -> unseen.put(found, new Vocabulary(List.of(found.listed()), false)));
+    PeriodicCollection garbage = new PeriodicCollection();
+    try (TableFile file = opener.apply(path)) {
+      for (Row row = file.next(); row != null && !unseen.isEmpty(); row = file.next()) {
+        garbage.after(row);
+        strikeOff(unseen, row);
+      }
+    }
+    return candidates.stream().filter(found -> !unseen.containsKey(found)).toList();
+  }
+
+  private static void strikeOff(Map<Placeholders.Found, Vocabulary> unseen, Row row) {
+    unseen
+        .entrySet()
+        .removeIf(
+            one ->
+                one.getValue().find(row.cell(one.getKey().field().position()))
+                    != Vocabulary.UNKNOWN);
+  }
+}
