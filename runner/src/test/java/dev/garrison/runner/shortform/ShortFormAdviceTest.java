@@ -199,16 +199,58 @@ class ShortFormAdviceTest {
   @Test
   @Tag("long")
   void classWeightsFindAClassThatWasNeverPredicted() throws IOException {
+    assertEquals(0.5, balancedAccuracyBeforeAdvisedWeights("split:random --max-step 200"));
+  }
+
+  @Test
+  @Tag("long")
+  void classWeightsFindAClassThatWasOnlyPredictedWrongly() throws IOException {
+    assertTrue(balancedAccuracyBeforeAdvisedWeights("--max-step 200") < 0.5);
+  }
+
+  private double balancedAccuracyBeforeAdvisedWeights(String options) throws IOException {
     write("x,y", 1500, k -> random.nextGaussian() + (k % 25 == 0 ? 1 : 0) + "," + (k % 25 == 0));
-    Outcome first = train("--max-step 200");
+    Outcome first = train(options);
     String weights = printed(first, "rare classes, try (.*)");
     printed(first, "no class weights: (" + weights + ") would take");
-    assertEquals(0.5, first.result("balanced-accuracy"));
-    assertTrue(train(weights + " --max-step 200").result("balanced-accuracy") > 0.55);
+    assertTrue(train(options + " " + weights).result("balanced-accuracy") > 0.55);
+    return first.result("balanced-accuracy");
   }
 
   static List<Invented> unpredictable() {
-    return new InventedTables(11).unpredictable();
+    return new InventedTables(11)
+        .unpredictable().stream().filter(table -> !table.name().equals("panel")).toList();
+  }
+
+  /** A shop's level lasts into the latest rows, so a fair score is above chance. */
+  @Test
+  @Tag("long")
+  void aPanelIsScoredOnTheLatestRowsAndNoBetterThanItsLastKnownLabels() throws IOException {
+    Invented panel =
+        new InventedTables(11)
+            .unpredictable().stream()
+                .filter(table -> table.name().equals("panel"))
+                .findFirst()
+                .orElseThrow();
+    write(panel);
+    Outcome latest = train("");
+    assertTrue(command(latest).contains(panel.cause()), latest.out());
+    double[] labels =
+        panel.rows().stream()
+            .mapToDouble(row -> Double.parseDouble(row.split(",", -1)[3]))
+            .toArray();
+    int shops = 6;
+    int trained = labels.length * 4 / 5;
+    double squaredError =
+        IntStream.range(trained, labels.length)
+            .mapToDouble(k -> labels[k] - labels[trained - shops + k % shops])
+            .map(error -> error * error)
+            .average()
+            .orElseThrow();
+    assertTrue(latest.result("rmse") > Math.sqrt(squaredError), latest.out());
+
+    String undoing = printed(latest, "by column day, have similar labels; (\\S+) undoes");
+    printed(train(undoing + " " + BRIEFLY), "note: .*too good.*(" + panel.cause() + ")");
   }
 
   @ParameterizedTest
