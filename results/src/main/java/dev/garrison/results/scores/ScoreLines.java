@@ -81,7 +81,7 @@ public final class ScoreLines {
         .filter(scores -> !scores.constant().isEmpty())
         .ifPresent(scores -> lines.add(compared(scores)));
     worstSite(card).ifPresent(text -> lines.add("sites: " + text));
-    doubts(card).forEach(text -> lines.add("note: " + text));
+    doubts(card).forEach(text -> lines.add("warning: " + text));
     useless(card.useless()).ifPresent(text -> lines.add("warning: " + text));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }

@@ -89,6 +89,7 @@ final class Conclusion {
     run.sources.ifPresent(review -> facts.sources(review.report(run.verdict.card())));
     facts.unusedShare(unusedShare);
     run.parts.notes().lines().forEach(facts::note);
+    run.verdict.note().ifPresent(text -> facts.note("note", text));
     degradation.ifPresent(facts::degraded);
     if (timing.isEmpty()) {
       facts.inherit();

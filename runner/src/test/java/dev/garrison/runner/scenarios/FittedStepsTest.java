@@ -118,7 +118,7 @@ class FittedStepsTest {
   void everyKindOfRunSaysThatItUnderfits(String options, String remedy) throws IOException {
     Outcome outcome = train(patterns(1) + " --model jvm-logistic " + options);
 
-    assertTrue(find("underfits(.*)", outcome).endsWith(remedy), outcome.out());
+    assertTrue(find("warning: the model underfits(.*)", outcome).endsWith(remedy), outcome.out());
   }
 
   @Test

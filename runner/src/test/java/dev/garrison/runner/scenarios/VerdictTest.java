@@ -9,6 +9,7 @@ import com.google.common.collect.Iterables;
 import dev.garrison.results.records.EvaluationFile;
 import dev.garrison.results.scores.Metric;
 import dev.garrison.results.scores.Scorecard;
+import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
@@ -181,12 +182,15 @@ class VerdictTest {
     assertFalse(train(command).out().contains("still falling"));
     assertInOrder(
         train(command).out(),
-        "still falling",
         "always answering 400.500",
+        "\nnote: the training loss was still falling",
         " rmse=",
         " r2=",
         " baseline-rmse=300.000");
     assertInOrder(page(dir), "Test RMSE", "against 300.000", "still falling", "Residuals");
+    RunOutcome stored = RunOutcome.read(dir);
+    assertFalse(stored.warnings().toString().contains("still falling"));
+    assertTrue(stored.notes().get("note").contains("still falling"));
   }
 
   @Test

@@ -79,7 +79,7 @@ class ShortFormAdviceTest {
     assertEquals(201, train(options.replace("200 ", "1 ")).result("step"));
 
     Outcome undone = train(printed(first, "(\\S+) undoes") + " --model logistic " + BRIEFLY);
-    printed(undone, "note: (600 of 900) rows repeat");
+    printed(undone, "warning: (600 of 900) rows repeat");
   }
 
   @Test
@@ -98,7 +98,7 @@ class ShortFormAdviceTest {
     assertTrue(command(latest).contains("split:latest"), latest.out());
     assertTrue(latest.result("r2") < 0.2, latest.out());
     assertFalse(latest.out().contains("too good"), latest.out());
-    printed(train(printed(latest, "(\\S+) undoes") + options), "note: rows .* (too good)");
+    printed(train(printed(latest, "(\\S+) undoes") + options), "warning: rows .* (too good)");
   }
 
   @Test
@@ -193,7 +193,7 @@ class ShortFormAdviceTest {
           int b = random.nextInt(900);
           return a + "," + b + "," + (a + b);
         });
-    printed(train("--model linear-regression --max-step 400"), "note: the r2 of (.*) is nearly");
+    printed(train("--model linear-regression --max-step 400"), "warning: the r2 of (.*) is nearly");
   }
 
   @Test
@@ -260,7 +260,7 @@ class ShortFormAdviceTest {
     write(table);
     Outcome outcome = train("");
     boolean named =
-        outcome.out().lines().anyMatch(line -> line.matches("note: .*" + table.cause() + ".*"));
+        outcome.out().lines().anyMatch(line -> line.matches("warning: .*" + table.cause() + ".*"));
     // An AUC of 0.8 is about two deviations above chance for the 16 persons of a test set
     boolean chance =
         outcome.lastLine().contains("auc=")

@@ -172,7 +172,7 @@ class ShortFormChoicesTest {
     Outcome outcome =
         train("--model", "logistic", "--max-step", "50", "--checkpoint-dir", dir.toString());
     assertEquals(1, outcome.result("top1-X-acc"));
-    assertHas(outcome.out(), "note: column <b>lab alone", "with 'drop:<b>lab'");
+    assertHas(outcome.out(), "warning: column <b>lab alone", "with 'drop:<b>lab'");
     assertHas(
         Files.readString(dir.resolve("report.html")),
         "Column &lt;b&gt;lab alone",
