@@ -82,6 +82,9 @@ final class CellStudy {
         warnings.addLog(cell.name(), run).forEach(warning -> System.err.println(warning.line()));
       }
     }
+    if (done < cells.size()) {
+      System.err.println(opening(cells));
+    }
     Watcher watcher = new Watcher(cells, new BatchProgress(cells.size(), done, true));
     stop.whenAsked(watcher.end::ask);
     new Batch(list, watcher.progress, watcher)
@@ -92,6 +95,15 @@ final class CellStudy {
     if (watcher.failure.isPresent()) {
       throw watcher.failure.get();
     }
+  }
+
+  private static String opening(List<CellJob> cells) {
+    List<String> defences = cells.stream().map(CellJob::defence).distinct().toList();
+    List<String> settings = cells.stream().map(CellJob::setting).distinct().toList();
+    return "measuring the accuracy of %s under attack (settings: %s); a line follows for each setting, which can take many minutes"
+        .formatted(
+            defences.size() == 1 ? defences.get(0) : defences.size() + " defences",
+            String.join(", ", settings));
   }
 
   private static String key(CellJob cell) {

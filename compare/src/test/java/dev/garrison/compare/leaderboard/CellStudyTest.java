@@ -114,6 +114,8 @@ class CellStudyTest {
             1,
             printed.err().lines().filter(line -> line.contains("repeat within a batch")).count(),
             printed.err());
+        String opening = "measuring the accuracy of median under attack (settings: many); a line";
+        assertEquals(repetition == 0, printed.err().startsWith(opening), printed.err());
       }
     }
   }
