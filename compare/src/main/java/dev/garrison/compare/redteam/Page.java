@@ -44,8 +44,10 @@ final class Page {
     table(page, "Without an attack and under the defence's worst one", costs.summary());
     table(page, "Each site's " + metric.atSite(), costs.sites());
     TriggerReport.addTo(page, findings, picture.isPresent());
-    picture.ifPresent(
-        svg -> page.figure("final " + metric + " by attack and seed, as in the table", svg));
+    if (picture.isPresent()) {
+      page.heading("The final " + metric + " by attack and seed");
+      page.figure("final " + metric + " by attack and seed, as in the table", picture.get());
+    }
     table(page, "Whom each attack hurts most", costs.attacks());
     page.heading("What was tested");
     page.paragraph(Html.command(report.command()));
@@ -91,8 +93,8 @@ final class Page {
         List.of(
             "attack",
             seeds > 1 ? "mean" : "final",
-            "remarks",
             "success",
+            "remarks",
             "on the clean model",
             "ceiling for any attack",
             "difference to clean",
@@ -108,8 +110,8 @@ final class Page {
           List.of(
               (row.label(findings.rows()) + " " + notes.marks(row)).strip(),
               decimals(row.mean()),
-              AttackTable.remarks(row, seeds),
               AttackTable.rate(row, Detail::success),
+              AttackTable.remarks(row, seeds),
               AttackTable.rate(row, Detail::baseline),
               AttackTable.rate(row, Detail::ceiling),
               change.isEmpty()

@@ -90,6 +90,7 @@ class ReportTest {
         List.of(
             "is 0.4167 without an attack, and 0.0000 under its worst attack, own&lt;b&gt;,z:1.",
             "3 of 4 runs were done.",
+            "<h2>The final accuracy by attack and seed</h2>\n<div class=\"wide\" tabindex=\"0\"><img",
             "Required: 0.4000; below are own&lt;b&gt;,z:1 0.0000; none 0.3333.",
             "none <small>nothing</small></th><td>0.4167</td><td>skipped 7</td>"
                 + "<td></td><td>0.1179</td><td>0.3333 (1)</td><td>0.5000</td><td>0.6250</td>"

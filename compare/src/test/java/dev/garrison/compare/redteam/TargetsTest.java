@@ -68,7 +68,9 @@ class TargetsTest {
         run(1, attacks + " --max-attack-success 0.5")
             .err()
             .contains("not within --max-attack-success 0.5000: " + BACKDOOR));
-    assertTrue(Files.readString(folder.resolve("redteam.html")).contains("on the clean model"));
+    String page = Files.readString(folder.resolve("redteam.html"));
+    assertTrue(page.contains("on the clean model"));
+    assertTrue(page.contains("final</button></th><th scope=\"col\"><button>success<"), page);
     Files.writeString(folder.resolve(DetailsFile.NAME), "attack\nbackdoor\n");
     assertTrue(run(2, attacks).err().contains("restore it"));
   }
