@@ -147,8 +147,8 @@ final class KeptTrials implements AutoCloseable {
   Optional<String> noteOnEarlier() {
     return earlier.map(
         folder ->
-            "changed since the results there were made: %s; keeping them in %s"
-                .formatted(String.join(", ", new LinkedHashSet<>(changes)), folder));
+            "changed since the results in %s were made: %s; keeping them in %s"
+                .formatted(dir, String.join(", ", new LinkedHashSet<>(changes)), folder));
   }
 
   /** Returns the warnings of the runs that existed before. */

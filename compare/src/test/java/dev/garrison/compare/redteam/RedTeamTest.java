@@ -241,6 +241,7 @@ class RedTeamTest {
     assertEquals(0, run(team), said());
     Files.writeString(plugin.resolve("note"), "changed");
     assertEquals(0, run(team), said());
+    assertFalse(said().contains("the results there"), said());
     assertTrue(said().contains("were made: the plugins' code; keeping them in "), said());
     assertTrue(said().contains("\n1/1  zero, seed 1: "), said());
   }

@@ -53,8 +53,7 @@ final class Exclusions {
     Participant least = Iterables.getLast(ranking);
     String comparison =
         share(least) < share(ranking.get(0))
-            ? " The lowest share is that of %s %s, with %s."
-                .formatted(noun, least.name(), count(least))
+            ? " It excluded %s %s least often, at %s.".formatted(noun, least.name(), count(least))
             : "";
     return Optional.of("The defence excluded " + String.join("; ", clauses) + "." + comparison);
   }

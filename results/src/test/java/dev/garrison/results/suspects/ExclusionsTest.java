@@ -29,7 +29,7 @@ class ExclusionsTest {
   void aShareIsOfTheStepsAtWhichTheProposalArrived() {
     assertEquals(
         Optional.of(
-            "The defence excluded site b at 9 of 10 steps; sites a, d at 51 of 100 steps. The lowest share is that of site c, with 20 of 100 steps."),
+            "The defence excluded site b at 9 of 10 steps; sites a, d at 51 of 100 steps. It excluded site c least often, at 20 of 100 steps."),
         text(
             site("a", 51, 100),
             site("b", 9, 10),
@@ -52,7 +52,7 @@ class ExclusionsTest {
             .mapToObj(k -> site("s" + k, 99 - k, 100))
             .toArray(Participant[]::new);
     assertEquals(
-        "site s5 at 94 of 100 steps; 34 more at over half of their steps. The lowest share is that of site s39, with 60 of 100 steps.",
+        "site s5 at 94 of 100 steps; 34 more at over half of their steps. It excluded site s39 least often, at 60 of 100 steps.",
         text(sites).orElseThrow().replaceFirst(".*site s4 at 95 of 100 steps; ", ""));
   }
 }

@@ -102,6 +102,15 @@ final class GradientProbe implements AutoCloseable {
     start.replica().limitPythonGradients(MAX_GROWTH * Math.max(1, initialNorm));
   }
 
+  /** Returns whether the model is too large to be measured. */
+  static boolean isTooLarge(Choices run) {
+    return run.weights().stream().mapToLong(Weight::size).sum() * shareCount(run) > MAX_VALUES;
+  }
+
+  private static int shareCount(Choices run) {
+    return Math.max(3, 2 * run.config.rounds().declared() + 1);
+  }
+
   /** Applies a function to the run's probe. Returns empty if the server cannot measure. */
   static <T> Optional<T> with(Choices run, Function<GradientProbe, T> function) {
     return with(run, run.config, function);
@@ -110,13 +119,12 @@ final class GradientProbe implements AutoCloseable {
   /** The same for a run that stands in for the one that was asked for, whose mistakes count. */
   static <T> Optional<T> with(Choices run, RunConfig asked, Function<GradientProbe, T> function) {
     Dataset data = examples(run, run.experiment());
-    int count = Math.max(3, 2 * run.config.rounds().declared() + 1);
-    long dimension = run.weights().stream().mapToLong(Weight::size).sum();
+    int count = shareCount(run);
     if (!run.mayMeasure()
         || data.access() == ExampleAccess.ABSENT
         || run.lacksServerData()
         || data.size() == 0
-        || dimension * count > MAX_VALUES) {
+        || isTooLarge(run)) {
       return Optional.empty();
     }
     return StartingPoint.with(

@@ -87,7 +87,9 @@ record StepSize(double rate, double threshold, double decay, double widening) {
   /** Too much decay harms more than too little, so only standardized tables get the full one. */
   private static StepSize assumed(Choices run) {
     run.notes.add(
-        "the server has no examples or the model is too large to measure its gradients, so the rate is a cautious guess; give a server of sites --test-data, or try a higher --lr if the model learns slowly");
+        GradientProbe.isTooLarge(run)
+            ? "the model is too large to measure its gradients, so the rate is a cautious guess; try a higher --lr if the model learns slowly"
+            : "the server has no examples to measure the gradients on, so the rate is a cautious guess; give a server of sites --test-data, or try a higher --lr if the model learns slowly");
     boolean table = run.experiment().schema().inputs() instanceof TableInputs;
     double decay = decay(run, table ? 1 : 0.3);
     StepSize size =

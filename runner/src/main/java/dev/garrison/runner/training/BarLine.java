@@ -37,11 +37,16 @@ public record BarLine(long first, long last) {
   /** The line without a bar. */
   String words(long step, double rate, double loss, String evaluation, int width) {
     StringBuilder line = new StringBuilder("step " + step + (last > 0 ? "/" + last : ""));
-    add(line, Double.isNaN(loss) ? "" : String.format(Locale.ROOT, "loss %.4f", loss), width);
+    add(line, Double.isNaN(loss) ? "" : "loss " + shortened(loss), width);
     add(line, evaluation, width);
     add(line, Pace.left(step, last, rate), width);
     add(line, rate > 0 ? TimingReport.formatRate(rate) + " steps/s" : "", width);
     return line.toString();
+  }
+
+  /** An attack can give the loss dozens of digits. */
+  private static String shortened(double loss) {
+    return String.format(Locale.ROOT, Math.abs(loss) < 1e6 ? "%.4f" : "%.4e", loss);
   }
 
   /** Appends a part to a line, if it is not empty and fits. */

@@ -223,7 +223,8 @@ class RunTest {
     assertTrue(
         outcome
             .err()
-            .contains("step 1 is skipped (1 so far): krum: needs n >= 2f + 3, got n=4 usable"),
+            .contains(
+                "step 1 is skipped, like any later one with this cause: krum: needs n >= 2f + 3, got n=4 usable"),
         outcome.err());
   }
 

@@ -60,7 +60,7 @@ class SharedPartsTest {
     assertSays(
         "reverse is not local",
         refusal(trainer + " --local-attack reverse --nb-local-byz-workers 1"));
-    assertSays("--nb-real-byz-workers 1 is more than --nb-decl-byz-workers 0", warnings(noisy));
+    assertSays("more liars (1) than the rule is told to withstand (--f 0)", warnings(noisy));
     assertEquals("", warnings(noisy + " --f 1"));
   }
 

@@ -92,7 +92,7 @@ class SuspectRunsTest {
     String options =
         "--lr 0.001 --aggregator krum --until-step 12 --nb-real-byz-workers 1 --byzantine-ids 5 --attack little,z:0.1";
     String line =
-        "The defence excluded workers 0, 1, 2, 3, 4, 6, 7, 8 at 12 of 12 steps. The lowest share is that of worker 5, with 0 of 12 steps.";
+        "The defence excluded workers 0, 1, 2, 3, 4, 6, 7, 8 at 12 of 12 steps. It excluded worker 5 least often, at 0 of 12 steps.";
     assertEquals(List.of("excluded: " + line), lines("excluded: ", 0, folder.toString(), options));
     String page = Files.readString(folder.resolve(RunPage.FILE));
     assertTrue(page.contains("The defence excluded 8 of 9 workers at most steps."));

@@ -78,9 +78,7 @@ class TwoAttacksTest {
     assertTrue(
         outcome
             .err()
-            .contains(
-                "--nb-real-byz-workers 1 and --nb-local-byz-workers 2 is more than"
-                    + " --nb-decl-byz-workers 2"),
+            .contains("the run has more liars (3) than the rule is told to withstand (--f 2)"),
         outcome.err());
   }
 

@@ -35,6 +35,11 @@ class BarLineTest {
   }
 
   @Test
+  void aHugeLossHasAnExponent() {
+    assertEquals("step 1/300  loss 1.1381e+34", line.words(1, Double.NaN, 1.13814e34, "", 80));
+  }
+
+  @Test
   void saysNothingThatNobodyKnowsYet() {
     assertEquals("step 0/300", line.text(0, Double.NaN, Double.NaN, "", 20));
     assertEquals("step 1/300  loss 2.3000", line.text(1, Double.NaN, 2.3, "", 32));

@@ -55,10 +55,8 @@ import java.util.OptionalInt;
 import java.util.function.IntPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -514,15 +512,9 @@ public final class WorkerPlan implements StepsPerEpoch {
     if (roles.faulty().size() <= roles.declared()) {
       return Optional.empty();
     }
-    String given =
-        Stream.of(
-                "--nb-real-byz-workers " + roles.byzantine().size(),
-                "--nb-local-byz-workers " + roles.local().size())
-            .filter(text -> !text.endsWith(" 0"))
-            .collect(Collectors.joining(" and "));
     return Optional.of(
-        "%s is more than --nb-decl-byz-workers %d: the rule is not told the truth"
-            .formatted(given, roles.declared()));
+        "the run has more liars (%d) than the rule is told to withstand (--f %d)"
+            .formatted(roles.faulty().size(), roles.declared()));
   }
 
   /** A warning if no worker has enough examples for a batch. */

@@ -324,7 +324,8 @@ final class ParameterServer implements AutoCloseable {
     } catch (NotEnoughProposalsException e) {
       if (skipped % SAY_AGAIN == 0) {
         // As the run's files count
-        LOG.warn("step {} is skipped ({} so far): {}", step + 1, skipped + 1, e.getMessage());
+        LOG.warn(
+            "step {} is skipped, like any later one with this cause: {}", step + 1, e.getMessage());
       }
       return false;
     } catch (IndexOutOfBoundsException e) {
