@@ -56,9 +56,7 @@ public abstract class LocalTrainer implements Trainer {
     return start;
   }
 
-  /**
-   * Counts a step that ended at a {@link System#nanoTime}, and returns {@link PhaseTimes#total}.
-   */
+  /** Counts a step that ended at a {@link System#nanoTime}, and returns its whole duration. */
   protected final long endStep(long end) {
     step++;
     phase = StepPhase.BETWEEN_STEPS;
