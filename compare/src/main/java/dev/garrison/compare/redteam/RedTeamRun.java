@@ -47,7 +47,7 @@ final class RedTeamRun implements Batch.Listener {
 
   /** A warning that only repeats what the attack {@code silent} is for, and what the table says. */
   private static final Pattern SILENCE =
-      Pattern.compile("step \\d+ is skipped .*\\(first in: silent, seed -?\\d+\\)");
+      Pattern.compile("step \\d+ is skipped, .*\\(first in: silent, seed -?\\d+\\)");
 
   /**
    * A run to make.
