@@ -388,13 +388,13 @@ class ClusterRunTest {
   @Test
   @Tag("long")
   void nodesFollowTheServersChoiceOfKernels() throws IOException {
-    hasTheBitsOfOneProcess("--experiment digits --lr 0.001 --aggregator average --onednn auto");
+    hasTheBitsOfOneProcess("--experiment digits --aggregator average --onednn auto");
   }
 
   @Test
   @Tag("long")
   void nodesUseLargeTilesAndFlushTheirMomentum() throws IOException {
     hasTheBitsOfOneProcess(
-        "--experiment digits --model cnnet --batch-size 4 --lr 0.001 --aggregator average --onednn large-tiles --worker-momentum 0.01 --flush-momentum --codec sign --evaluation-delta -1");
+        "--experiment digits --model cnnet --batch-size 4 --aggregator average --onednn large-tiles --worker-momentum 0.01 --flush-momentum --codec sign --evaluation-delta -1");
   }
 }
