@@ -47,7 +47,9 @@ enum FitDiagnosis {
     double error = 1 - test.value(Metric.ACCURACY).orElse(Double.NaN);
 
     double calibrated = fanoBound(error, test.classes().size());
-    if (loss - trainingLoss > MAX_GAP * constant && loss > 0.9 * calibrated) {
+    // Under too high a rate the loss swings, and the last model can be far worse than the mean
+    boolean fitsTraining = trainingLoss < StrictMath.log(test.classes().size());
+    if (fitsTraining && loss - trainingLoss > MAX_GAP * constant && loss > 0.9 * calibrated) {
       return Optional.of(OVERFIT);
     }
     // With many classes, errors fall on a few similar ones, so a sound model is far below the bound

@@ -2,6 +2,7 @@ package dev.garrison.runner.scenarios;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.runner.Main;
@@ -50,6 +51,10 @@ class LargeTableTest {
             .start();
     String printed = new String(run.getInputStream().readAllBytes(), UTF_8);
     assertEquals(0, run.waitFor(), printed);
-    assertTrue(printed.contains("160000 training and 40000 test rows; 900 inputs"), printed);
+    assertTrue(printed.contains("159798 training and 40202 test rows; 900 inputs"), printed);
+    assertEquals(1, printed.lines().filter(line -> line.contains("like the key")).count(), printed);
+    // At this rate the bias swings from step to step, which leaves the order of the rows right
+    assertTrue(printed.contains("auc=1.0000"), printed);
+    assertFalse(printed.contains("overfits"), printed);
   }
 }
