@@ -74,15 +74,13 @@ public final class ScoreLines {
     return keys;
   }
 
-  /** Lines with each score beside its baseline, the worst site, and the verdict. */
+  /** Lines with each score beside its baseline, and the worst site. */
   public static String of(Scorecard card) {
     List<String> lines = new ArrayList<>();
     card.test()
         .filter(scores -> !scores.constant().isEmpty())
         .ifPresent(scores -> lines.add(compared(scores)));
     worstSite(card).ifPresent(text -> lines.add("sites: " + text));
-    doubts(card).forEach(text -> lines.add("warning: " + text));
-    useless(card.useless()).ifPresent(text -> lines.add("warning: " + text));
     return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 

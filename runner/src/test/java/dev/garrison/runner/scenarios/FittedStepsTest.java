@@ -201,7 +201,8 @@ class FittedStepsTest {
   void aDeadNetIsReported() throws IOException {
     Outcome outcome = train(patterns(500) + NET + " --lr 3");
 
-    assertEquals("0.1", find("the net has died.*--lr (\\S+)", outcome));
+    assertEquals(
+        "0.1", find("warning: this model is useless: .*; the net has died.*--lr (\\S+)", outcome));
   }
 
   @Test

@@ -63,6 +63,17 @@ class ShortFormAdviceTest {
     return matcher.group(1);
   }
 
+  /** Asserts that exactly one line warns of a cause, on either stream. */
+  private static void assertWarnsOnce(Outcome outcome, String cause) {
+    assertEquals(1, warningsOf(outcome, cause), outcome.err() + outcome.out());
+  }
+
+  private static long warningsOf(Outcome outcome, String cause) {
+    return Stream.concat(outcome.err().lines(), outcome.out().lines())
+        .filter(line -> line.matches("warn(ing)?: .*" + cause + ".*"))
+        .count();
+  }
+
   private static String command(Outcome outcome) {
     return printed(outcome, "command: (.*)");
   }
@@ -79,7 +90,7 @@ class ShortFormAdviceTest {
     assertEquals(201, train(options.replace("200 ", "1 ")).result("step"));
 
     Outcome undone = train(printed(first, "(\\S+) undoes") + " --model logistic " + BRIEFLY);
-    printed(undone, "warning: (600 of 900) rows repeat");
+    assertWarnsOnce(undone, "600 of 900 rows repeat");
   }
 
   @Test
@@ -97,8 +108,8 @@ class ShortFormAdviceTest {
     Outcome latest = train(options);
     assertTrue(command(latest).contains("split:latest"), latest.out());
     assertTrue(latest.result("r2") < 0.2, latest.out());
-    assertFalse(latest.out().contains("too good"), latest.out());
-    printed(train(printed(latest, "(\\S+) undoes") + options), "warning: rows .* (too good)");
+    assertFalse((latest.err() + latest.out()).contains("too good"), latest.err() + latest.out());
+    assertWarnsOnce(train(printed(latest, "(\\S+) undoes") + options), "rows .* too good");
   }
 
   @Test
@@ -211,7 +222,7 @@ class ShortFormAdviceTest {
   private double balancedAccuracyBeforeAdvisedWeights(String options) throws IOException {
     write("x,y", 1500, k -> random.nextGaussian() + (k % 25 == 0 ? 1 : 0) + "," + (k % 25 == 0));
     Outcome first = train(options);
-    String weights = printed(first, "rare classes, try (.*)");
+    String weights = printed(first, "warning: .*(?:useless|no example).*rare classes, try (.*)");
     printed(first, "no class weights: (" + weights + ") would take");
     assertTrue(train(options + " " + weights).result("balanced-accuracy") > 0.55);
     return first.result("balanced-accuracy");
@@ -250,7 +261,7 @@ class ShortFormAdviceTest {
     assertTrue(latest.result("rmse") > Math.sqrt(squaredError), latest.out());
 
     String undoing = printed(latest, "by column day, have similar labels; (\\S+) undoes");
-    printed(train(undoing + " " + BRIEFLY), "note: .*too good.*(" + panel.cause() + ")");
+    assertWarnsOnce(train(undoing + " " + BRIEFLY), "too good.*" + panel.cause());
   }
 
   @ParameterizedTest
@@ -259,8 +270,7 @@ class ShortFormAdviceTest {
   void anUnpredictableLabelScoresAsChanceOrHasItsCauseNamed(Invented table) throws IOException {
     write(table);
     Outcome outcome = train("");
-    boolean named =
-        outcome.out().lines().anyMatch(line -> line.matches("warning: .*" + table.cause() + ".*"));
+    boolean named = warningsOf(outcome, table.cause()) > 0;
     // An AUC of 0.8 is about two deviations above chance for the 16 persons of a test set
     boolean chance =
         outcome.lastLine().contains("auc=")

@@ -172,7 +172,8 @@ class ShortFormChoicesTest {
     Outcome outcome =
         train("--model", "logistic", "--max-step", "50", "--checkpoint-dir", dir.toString());
     assertEquals(1, outcome.result("top1-X-acc"));
-    assertHas(outcome.out(), "warning: column <b>lab alone", "with 'drop:<b>lab'");
+    assertHas(outcome.err(), "warn: ", "column <b>lab alone", "with 'drop:<b>lab'");
+    assertFalse(outcome.out().contains("warning:"), outcome.out());
     assertHas(
         Files.readString(dir.resolve("report.html")),
         "Column &lt;b&gt;lab alone",
