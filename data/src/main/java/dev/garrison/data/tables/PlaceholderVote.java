@@ -46,8 +46,8 @@ record PlaceholderVote(List<Path> files, Function<Path, TableFile> opener, int f
     unseen
         .entrySet()
         .removeIf(
-            one ->
-                one.getValue().find(row.cell(one.getKey().field().position()))
+            entry ->
+                entry.getValue().find(row.cell(entry.getKey().field().position()))
                     != Vocabulary.UNKNOWN);
   }
 }
