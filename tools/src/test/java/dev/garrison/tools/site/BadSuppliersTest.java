@@ -146,6 +146,8 @@ class BadSuppliersTest {
     JsonObject tree = JsonParser.parseString(json).getAsJsonObject();
     if (k >= HONEST && keys.matches("left-out|missing-values")) {
       tree.add(keys, JsonParser.parseString("['d0']"));
+    } else if (k >= HONEST && keys.equals("placeholders")) {
+      tree.add(keys, JsonParser.parseString("{'km': [200]}"));
     } else if (k >= HONEST && keys.equals("unit")) {
       tree.getAsJsonArray("columns").get(0).getAsJsonObject().addProperty(keys, "m");
     } else if (k >= HONEST && !keys.isEmpty()) {
