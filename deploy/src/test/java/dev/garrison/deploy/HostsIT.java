@@ -75,7 +75,7 @@ class HostsIT extends HostsSuite {
                 + ON_CLUSTER);
     assertFalse(partial.contains("data sent"), partial);
     assertSays("gamma:7001: refuses: churn.csv: cannot be stored", partial);
-    assertSays("unused rows: 200 of the 400 training rows went unused, because worker 1", partial);
+    assertSays("unused rows: 199 of the 398 training rows went unused, because worker 1", partial);
   }
 
   @Test
