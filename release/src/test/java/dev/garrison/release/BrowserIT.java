@@ -102,7 +102,7 @@ class BrowserIT {
             + "--attacks none,zero --max-step 20 --learning-rate 0.1 --processes 1");
     browser.open(folder.resolve("redteam/redteam.html").toUri());
     assertEquals("Attacks against krum", browser.value("document.title"));
-    assertFitsAndSortsBy("mean");
+    assertFitsAndSortsBy("final");
   }
 
   @Test
