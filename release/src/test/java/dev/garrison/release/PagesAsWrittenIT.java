@@ -88,15 +88,25 @@ class PagesAsWrittenIT {
     List<DynamicTest> tests = new ArrayList<>();
     for (String name : selectedOr(Desk.pages(release))) {
       PageCommands written = PageCommands.read(release.resolve(name));
+      List<ConsoleCommand> upgraded =
+          written.commands().stream().map(PagesAsWrittenIT::withUpgradeStep).toList();
       List<ConsoleCommand> commands =
           CommandSelection.select(
-              written.commands(), command -> !today.contains(command.line()), command -> true);
+              upgraded, command -> !today.contains(command.line()), command -> true);
       if (!commands.isEmpty()) {
         PageCommands page = new PageCommands(written.sources(), commands);
         tests.add(start(name + " of the release", work -> page.run(work, archives::addTo)));
       }
     }
     return tests;
+  }
+
+  /** Follows the changelog's step for a result that depends on the release's default of tau. */
+  private static ConsoleCommand withUpgradeStep(ConsoleCommand command) {
+    if (!command.line().endsWith("--aggregator centered-clipping")) {
+      return command;
+    }
+    return new ConsoleCommand(command.line() + ",tau:10", command.shown(), command.isShortened());
   }
 
   /**
