@@ -25,7 +25,8 @@ UNEQUAL = [blobs(count, seed) for seed, count in enumerate((24, 40, 170, 96, 56)
 
 
 def adam_epoch(model, data, shuffle=False, rate=0.01):
-    optimizer = torch.optim.Adam(model.parameters(), rate)
+    # The default epsilon would turn the rounding of a gradient near zero into a visible step
+    optimizer = torch.optim.Adam(model.parameters(), rate, eps=1e-4)
     for x, y in DataLoader(data, 16, shuffle):
         optimizer.zero_grad()
         loss = cross_entropy(model(x), y)

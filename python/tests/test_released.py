@@ -82,7 +82,8 @@ def test_every_earlier_name_of_a_module_leads_to_one():
     "file, before, after, named",
     [
         ("flower.py", "def aggregate_fit(", "def other(", "aggregate_fit"),
-        ("_sites/model/torch_file.py", "def save(", "def other(", "save"),
+        ("torch.py", "import save\n", "import save as other\n", "save"),
+        ("_sites/model/torch_file.py", "    labels:", "    other:", "labels"),
         ("_bridge/rule.py", "def __call__(", "def other(", "Rule.__call__"),
         ("_bridge/rule.py", "seed: int", "other: int", "seed"),
         ("_bridge/served.py", "def state_dict(", "def other(", "state_dict"),

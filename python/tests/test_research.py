@@ -430,8 +430,9 @@ def test_hidden_state_is_sought_only_where_it_matters_and_unless_that_is_turned_
         simulate(net(), SETS, cross_entropy, **USUAL, **options)
         return len(log), "`log`" in capsys.readouterr().err
 
-    assert train("counted", "run") == (2, False)
-    assert train("counted", "run") == (2, True)
+    # The process remembers the names that it has called, so no other test may use this one
+    assert train("resumed_log", "run") == (2, False)
+    assert train("resumed_log", "run") == (2, True)
     with pytest.raises(GarrisonError, match="remembers earlier calls in `log`"):
         train("tried", attack="optimal-little")
     assert not train("unchecked", attack="optimal-little", no_plugin_checks=True)[1]

@@ -99,7 +99,10 @@ def test_zeno_in_python_equals_the_bundled_one_and_resumes():
     [
         ({"aggregator": [zeno, median]}, "only a rule gets the server's own gradient"),
         ({"aggregator": zeno, "privacy": "noise:1,clip:1,rate:0.1"}, "without noise"),
-        ({"pre_aggregators": without_biases, "trainer": "peer-to-peer"}, "without_biases: needs"),
+        (
+            {"pre_aggregators": without_biases, "trainer": "peer-to-peer,graph:complete"},
+            "without_biases: needs",
+        ),
     ],
 )
 def test_what_a_java_rule_cannot_get_is_refused(options, message):
