@@ -91,7 +91,7 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- JMH beside the runner's distribution: see docs/performance.md -->
+        <!-- JMH beside the runner's distribution: see CONTRIBUTING.md -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

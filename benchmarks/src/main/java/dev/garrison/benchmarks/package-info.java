@@ -1,2 +1,2 @@
-/** JMH benchmarks. How to run them, and what they gave, is in {@code docs/performance.md}. */
+/** JMH benchmarks. How to run them is in {@code CONTRIBUTING.md}. */
 package dev.garrison.benchmarks;
