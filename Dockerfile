@@ -1,7 +1,7 @@
 # bin/deploy --export archive --to garrison.tar.gz && docker build -t garrison .
 # The release tarball (docs/install.md) does as well, under that name.
-# Any base with bash, glibc 2.34 and JDK 17, or newer ones, will do. kubectl cp also needs tar.
-ARG BASE=eclipse-temurin:17-jdk
+# Any base with bash, glibc 2.34 and JDK 25, or newer ones, will do. kubectl cp also needs tar.
+ARG BASE=eclipse-temurin:25-jdk
 FROM ${BASE}
 ADD garrison.tar.gz /opt/garrison
 RUN cd /opt/garrison && { [ -d bin ] || ln -s garrison-*/* .; } \

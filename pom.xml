@@ -38,50 +38,51 @@
   </modules>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Version 3 needs Java 22 -->
-    <aircompressor.version>2.0.3</aircompressor.version>
-    <archunit.version>1.4.1</archunit.version>
-    <awssdk.version>2.59.7</awssdk.version>
+    <aircompressor.version>3.18</aircompressor.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awssdk.version>2.61.10</awssdk.version>
     <batik.version>1.20</batik.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <brotli.version>0.1.2</brotli.version>
-    <commons-cli.version>1.10.0</commons-cli.version>
-    <hipparchus.version>4.1</hipparchus.version>
+    <commons-cli.version>1.11.0</commons-cli.version>
+    <hipparchus.version>5.0</hipparchus.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-csv.version>1.14.1</commons-csv.version>
     <fabric8.version>8.0.0</fabric8.version>
     <fastexcel.version>0.20.2</fastexcel.version>
-    <google-java-format.version>1.28.0</google-java-format.version>
+    <google-java-format.version>2.0.0</google-java-format.version>
     <grpc.version>1.86.0</grpc.version>
     <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
-    <jacoco.version>0.8.15</jacoco.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <jmh.version>1.37</jmh.version>
     <jna.version>5.19.1</jna.version>
+    <!-- From 1.10 on, jqwik restricts its use, and prints a notice of that into every test's output -->
     <jqwik.version>1.9.3</jqwik.version>
-    <junit.version>5.14.1</junit.version>
+    <junit.version>5.14.5</junit.version>
     <log4j.version>2.26.1</log4j.version>
     <netty.version>4.2.22.Final</netty.version>
     <!-- What TensorFlow and grpc-java both run with -->
-    <protobuf.version>3.25.8</protobuf.version>
+    <protobuf.version>3.25.9</protobuf.version>
     <!-- Fills memory that it is given, which SvhnFile relies on: try that with another version -->
     <mfl.version>0.5.15</mfl.version>
     <parquet.version>1.18.2</parquet.version>
     <pdfbox.version>3.0.8</pdfbox.version>
     <progressbar.version>0.10.2</progressbar.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <slf4j.version>2.0.17</slf4j.version>
-    <!-- The oldest Spark that the jar runs on, and what comes with it -->
-    <spark.version>3.5.10</spark.version>
-    <scala.version>2.13.8</scala.version>
-    <spark.hadoop.version>3.3.4</spark.hadoop.version>
-    <spark.jackson.version>2.15.2</spark.jackson.version>
-    <sshd.version>2.20.1</sshd.version>
+    <slf4j.version>2.0.20</slf4j.version>
+    <!-- Spark, and what comes with it -->
+    <spark.version>4.3.0</spark.version>
+    <scala.version>2.13.18</scala.version>
+    <spark.hadoop.version>3.5.0</spark.hadoop.version>
+    <spark.jackson.version>2.21.2</spark.jackson.version>
+    <spark.jackson-annotations.version>2.21</spark.jackson-annotations.version>
+    <sshd.version>2.21.0</sshd.version>
     <!-- The TLS library -->
     <tcnative.version>2.0.87.Final</tcnative.version>
     <tensorflow.version>1.1.0</tensorflow.version>
@@ -89,7 +90,7 @@
     <!-- JVM arguments of a test run; modules add to them. bin/jvm has the same limit, and says why.
          With a large metaspace, loading classes causes no full collections. Without a limit,
          JavaCPP does not read the process's size at each native allocation -->
-    <garrison.test.jvm>--add-modules jdk.incubator.vector -XX:PerMethodTrapLimit=10000 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Dorg.bytedeco.javacpp.maxphysicalbytes=0 ${garrison.test.loader} ${garrison.test.jit} ${garrison.test.agent}</garrison.test.jvm>
+    <garrison.test.jvm>--add-modules jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:PerMethodTrapLimit=10000 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Dorg.bytedeco.javacpp.maxphysicalbytes=0 ${garrison.test.loader} ${garrison.test.jit} ${garrison.test.agent}</garrison.test.jvm>
     <!-- Otherwise TensorFlow's loader searches all jars for CUDA's libraries -->
     <garrison.test.loader>-Dorg.bytedeco.javacpp.platform.extension=-cpu</garrison.test.loader>
     <garrison.test.agent/>
@@ -146,7 +147,7 @@
         <!-- Guava, Gson and gRPC ask for different ones -->
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>2.52.0</version>
+        <version>2.54.0</version>
       </dependency>
       <dependency>
         <!-- These override the older release that Netty's own list names -->
@@ -350,7 +351,7 @@
       <dependency>
         <!-- Snappy, Zstandard and LZ4 in Parquet files, without native code -->
         <groupId>io.airlift</groupId>
-        <artifactId>aircompressor</artifactId>
+        <artifactId>aircompressor-v3</artifactId>
         <version>${aircompressor.version}</version>
       </dependency>
       <dependency>
@@ -465,7 +466,7 @@
       <dependency>
         <groupId>org.xerial</groupId>
         <artifactId>sqlite-jdbc</artifactId>
-        <version>3.54.1.0</version>
+        <version>3.55.0.0</version>
       </dependency>
       <dependency>
         <!-- Finds the classes that a run uses, so that a sweep repeats only what an edit touches -->
@@ -476,7 +477,7 @@
       <dependency>
         <groupId>org.apache.commons</groupId>
         <artifactId>commons-statistics-distribution</artifactId>
-        <version>1.2</version>
+        <version>1.3</version>
       </dependency>
       <dependency>
         <!-- Figures as PDF -->
@@ -522,17 +523,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-resources-plugin</artifactId>
-          <version>3.3.1</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -542,17 +543,17 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-compiler-plugin</artifactId>
-          <version>3.14.1</version>
+          <version>3.16.0</version>
           <configuration>
             <parameters>true</parameters>
             <!-- .ci/lint reports them. No option hides those on sun.misc.Signal, so .mvn/jvm.config does -->
@@ -565,7 +566,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-jar-plugin</artifactId>
-          <version>3.5.0</version>
+          <version>3.5.1</version>
           <executions>
             <execution>
               <!-- A module's contract suites and toys, for the tests of others -->
@@ -583,7 +584,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>${garrison.test.jvm} -Djava.awt.headless=true</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -603,7 +604,7 @@
           <!-- For the modules with programs, whose tests start them once the jars are there -->
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-failsafe-plugin</artifactId>
-          <version>3.5.4</version>
+          <version>3.7.0</version>
           <executions>
             <execution>
               <goals>
@@ -635,18 +636,18 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- protoc comes as an artifact, nothing has to be installed; newer ones need Maven 3.9 -->
+          <!-- protoc comes as an artifact, nothing has to be installed -->
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
           <configuration>
-            <protocVersion>${protobuf.version}</protocVersion>
+            <protoc>${protobuf.version}</protoc>
           </configuration>
         </plugin>
         <plugin>
           <groupId>io.github.git-commit-id</groupId>
           <artifactId>git-commit-id-maven-plugin</artifactId>
-          <version>9.0.2</version>
+          <version>10.1.1</version>
           <configuration>
             <failOnNoGitDirectory>false</failOnNoGitDirectory>
             <failOnUnableToExtractRepoInfo>false</failOnUnableToExtractRepoInfo>
@@ -662,12 +663,11 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>2.46.1</version>
+          <version>3.12.0</version>
           <configuration>
             <ratchetFrom>${garrison.formatted}</ratchetFrom>
             <java>
               <googleJavaFormat>
-                <!-- newer ones do not run on Java 17 -->
                 <version>${google-java-format.version}</version>
               </googleJavaFormat>
               <removeUnusedImports/>
@@ -709,7 +709,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>enforce</id>
@@ -719,10 +719,10 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <dependencyConvergence/>
                 <requireUpperBoundDeps/>
@@ -836,7 +836,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>

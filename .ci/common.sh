@@ -5,6 +5,8 @@
 released=$(awk 'END { print $1 }' release/releases.txt)
 # Files added since this commit are linted. A new release does not move it.
 linted_since=977222c0
+# TensorFlow has no build for a later Python
+python_version=$(<.python-version)
 # Tools and engines that are fetched or built once
 cache=${XDG_CACHE_HOME:-$HOME/.cache}/garrison-ci
 mkdir -p "$cache"
@@ -39,15 +41,15 @@ jar_of() {
 # python_with NAME REQUIREMENT...: makes a virtual environment with them, and prints its Python. It installs with uv,
 # which unpacks a package once for all environments. A requirement may also be an option of "uv pip install".
 python_with() (
-  folder=$cache/$1 uv=$cache/uv-0.14.0/bin/uv
+  folder=$cache/$python_version/$1 uv=$cache/uv-0.14.1/bin/uv
   shift
   export UV_CACHE_DIR=$cache/uv-cache UV_SYSTEM_CERTS=1 UV_HTTP_TIMEOUT=180 UV_PYTHON_DOWNLOADS=never
   {
     flock 9 || exit
     if [ ! -x "$uv" ]; then
-      python3 -m venv "${uv%/bin/uv}" && "${uv%/uv}/pip" install -q --disable-pip-version-check uv==0.14.0 || exit
+      python3 -m venv "${uv%/bin/uv}" && "${uv%/uv}/pip" install -q --disable-pip-version-check uv==0.14.1 || exit
     fi
-    [ -x "$folder/bin/python" ] || "$uv" venv -q --clear --no-project --python python3 "$folder" || exit
+    [ -x "$folder/bin/python" ] || "$uv" venv -q --clear --no-project --python "$python_version" "$folder" || exit
   } 9>"$cache/uv.lock" >&2
   "$uv" pip install -q --python "$folder/bin/python" "$@" >&2 && echo "$folder/bin/python"
 )

@@ -206,7 +206,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.5.0</version>
+            <version>3.8.1</version>
             <executions>
               <execution>
                 <id>overview</id>
@@ -236,7 +236,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>license-maven-plugin</artifactId>
-            <version>2.7.0</version>
+            <version>2.11.0</version>
             <executions>
               <execution>
                 <id>licences</id>

@@ -20,7 +20,7 @@
   </properties>
 
   <dependencies>
-    <!-- Only what the compiler needs of Spark's 117 jars. The jar has no dependency of its own, which could clash with Spark's -->
+    <!-- Only what the compiler needs of Spark's many jars. The jar has no dependency of its own, which could clash with Spark's -->
     <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-core_2.13</artifactId>
@@ -36,6 +36,18 @@
     <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-common-utils_2.13</artifactId>
+      <version>${spark.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.spark</groupId>
+      <artifactId>spark-common-utils-java_2.13</artifactId>
       <version>${spark.version}</version>
       <scope>provided</scope>
       <exclusions>
@@ -156,7 +168,7 @@
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
       <artifactId>jackson-annotations</artifactId>
-      <version>${spark.jackson.version}</version>
+      <version>${spark.jackson-annotations.version}</version>
       <scope>provided</scope>
       <exclusions>
         <exclusion>

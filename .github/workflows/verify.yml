@@ -16,10 +16,6 @@ jobs:
   verify:
     runs-on: ubuntu-24.04
     timeout-minutes: 40
-    strategy:
-      fail-fast: false
-      matrix:
-        java: [17, 25]
     steps:
       - uses: actions/checkout@v5
         with:
@@ -29,7 +25,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          java-version: 25
           cache: maven
       # Naming the shell turns pipefail on
       - shell: bash
@@ -39,7 +35,7 @@ jobs:
       - if: failure()
         uses: actions/upload-artifact@v7
         with:
-          name: test-reports-${{ matrix.java }}
+          name: test-reports
           path: "*/target/*-reports"
 
   # The README's first run, and the Python tests that need no framework. .ci/python runs the others
@@ -57,11 +53,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - uses: actions/setup-python@v6
         with:
-          python-version: "3.11"
+          python-version-file: .python-version
       - shell: bash
         run: |
           first=$(grep -m 1 '^[$] bin/garrison train' README.md | cut -c 3-)
@@ -69,5 +65,5 @@ jobs:
           grep -Eq '^result: .* top1-X-acc=0\.9[4-9]' "$RUNNER_TEMP/first.log"
       - run: |
           mvn -B -q package -DskipTests
-          pip install './python[rules,site]' pytest==9.2.0 pytest-timeout==2.4.0 pandas==3.1.2
+          pip install './python[rules,site]' pytest==9.2.0 pytest-timeout==2.5.0 pandas==3.1.2
           pytest -m 'not long' python/tests/test_{rule,attack,codecs,home}.py

@@ -1,4 +1,4 @@
-#!/usr/bin/python3
+#!/usr/bin/env python3
 """Runs compare beside a stand-in for Flower. This tests the script, and not Flower's interface."""
 
 import os

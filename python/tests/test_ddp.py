@@ -144,7 +144,6 @@ def test_all_ranks_learn_why_their_site_cannot_begin(cause, message, launched):
     assert message in first[cause] and message in second[cause]
 
 
-@pytest.mark.skipif(torch.__version__ < "2.16", reason="its dropout draws other numbers")
 @pytest.mark.parametrize("kind", TRAINERS)
 def test_both_ranks_take_up_the_progress_of_release_0_5_0(kind, launched):
     assert torch.load(ddp_site.RELEASED / f"{kind}-progress.pt")["format"] == 2

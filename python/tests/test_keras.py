@@ -73,7 +73,6 @@ def flat(variables):
     return np.concatenate([v.numpy().ravel() for v in variables])
 
 
-@pytest.mark.versioned("conv_dropout", "lstm", "attention", "random_flip", "masked", "subclass")
 @pytest.mark.quick("batchnorm")
 @pytest.mark.filterwarnings("ignore:the model was trained on standardized")
 @pytest.mark.parametrize("name", [name for name in MODELS if name != "constraint"])
@@ -176,7 +175,6 @@ def arrays(folder, x, y):
     return f"npz,file:{folder}/data.npz"
 
 
-@pytest.mark.versioned("unet_any_size")
 @pytest.mark.quick("multilabel")
 @pytest.mark.parametrize("name", SHAPED)
 def test_the_model_decides_the_shape_of_its_targets(name, train, tmp_path):
@@ -228,7 +226,6 @@ def test_targets_of_another_shape_or_range_are_refused(train, tmp_path):
 
 
 @pytest.mark.long
-@pytest.mark.versioned
 def test_statistics_are_the_batchs_whatever_the_momentum(train, tmp_path):
     data, _, x, _ = examples("images", tmp_path)
     first, second = L.BatchNormalization(momentum=0.6), L.BatchNormalization(momentum=0.9997)
@@ -242,7 +239,6 @@ def test_statistics_are_the_batchs_whatever_the_momentum(train, tmp_path):
 
 
 @pytest.mark.long
-@pytest.mark.versioned
 def test_only_the_exported_model_takes_the_weights(train, tmp_path):
     def net(width):
         return seq((4,), L.Dense(width, trainable=False), L.Dense(1))
@@ -298,7 +294,6 @@ REFUSED = {
 
 
 @pytest.mark.long
-@pytest.mark.versioned
 @pytest.mark.parametrize("cause", REFUSED)
 def test_refuses_by_name_and_writes_nothing(cause, tmp_path):
     with pytest.raises(GarrisonError, match=cause) as refusal:
@@ -308,7 +303,6 @@ def test_refuses_by_name_and_writes_nothing(cause, tmp_path):
 
 
 @pytest.mark.long
-@pytest.mark.versioned
 def test_the_runner_names_the_command_that_exports(train, tmp_path, capsys):
     model, data = build("one_hot"), examples("images", tmp_path)[0]
     model.save(tmp_path / "net.keras")

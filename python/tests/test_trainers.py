@@ -67,8 +67,6 @@ def test_the_progress_of_release_0_4_0_is_taken_up(script, join, server):
     join(rest := script(adam=True), [{}, *range(4, 10), "final"])
     # Four rounds were two epochs of 43 rows, and four steps of 8
     assert (len(rest.net.seen), rest.rates) == (len(whole.net.seen[118:]), whole.rates[16:])
-    if torch.__version__ < "2.16":
-        pytest.skip("the files are from PyTorch 2.16, whose dropout draws other numbers")
     assert rest.net.seen == whole.net.seen[118:]
     # Adam magnifies the last bits of the processor that made the files; one step moves up to 0.1
     torch.testing.assert_close(rest.net.state_dict(), whole.net.state_dict(), atol=5e-3, rtol=0)

@@ -24,7 +24,7 @@ _OPTIONS = [
 ]
 _VARIABLES = ("GARRISON_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
 _CPU_INFO = Path("/proc/cpuinfo")
-_REMEDY = "install a JDK, 17 or newer, and set JAVA_HOME to its folder"
+_REMEDY = "install a JDK, 25 or newer, and set JAVA_HOME to its folder"
 
 
 def refuse_windows() -> None:
@@ -55,7 +55,7 @@ def _jars() -> list[str]:
         if of_rehearsal := os.environ.get("GARRISON_REHEARSAL_JARS"):
             return [of_rehearsal]
         raise GarrisonError(
-            "this package was built without the rules; install a JDK, 17 or newer, and Maven,"
+            "this package was built without the rules; install a JDK, 25 or newer, and Maven,"
             " then install it again with --force-reinstall --no-cache-dir"
         )
     return sorted(map(str, Path(found.submodule_search_locations[0]).glob("*.jar")))
@@ -75,7 +75,7 @@ def _java() -> Path:
         release = java.resolve().parent.parent / "release"
         text = release.read_text() if release.is_file() else ""
         version = re.search(r'^JAVA_VERSION="((\d+)[^"]*)', text, re.MULTILINE)
-        if version and int(version[2]) < 17:
+        if version and int(version[2]) < 25:
             problem = f"Java {version[1]} in {release.parent} is too old"
         elif os.access(java, os.X_OK):
             return java

@@ -1,4 +1,4 @@
-"""Estimators for Spark ML. They need PySpark 3.5 or 4, and Garrison's server on the driver.
+"""Estimators for Spark ML. They need PySpark 4.2 or newer, and Garrison's server on the driver.
 
 Example:
     model = GarrisonClassifier(labelCol="churn", numWorkers=7, f=1).fit(train)

@@ -41,10 +41,10 @@ def java_class(session: Any, name: str) -> Any:
 def _check_versions(context: Any) -> None:
     java = context._jvm.System.getProperty("java.specification.version")
     spark = tuple(int(part) for part in re.findall(r"\d+", context.version)[:2])
-    if float(java) < 17 or spark < (3, 5):
+    if float(java) < 25 or spark < (4, 2):
         raise GarrisonError(
-            f"this is Spark {context.version} on Java {java}; Garrison needs Spark 3.5 or 4 on"
-            " Java 17 or newer, which JAVA_HOME chooses"
+            f"this is Spark {context.version} on Java {java}; Garrison needs Spark 4.2 or newer on"
+            " Java 25 or newer, which JAVA_HOME chooses"
         )
 
 

@@ -130,7 +130,7 @@ def _fix_kernels(stack: ExitStack) -> None:
     if torch.backends.cudnn.benchmark:
         torch.backends.cudnn.benchmark = False
         stack.callback(setattr, torch.backends.cudnn, "benchmark", True)
-    if "torch._dynamo" in sys.modules and hasattr(torch.compiler, "set_stance"):
+    if "torch._dynamo" in sys.modules:
         stack.enter_context(torch.compiler.set_stance("force_eager"))
 
 

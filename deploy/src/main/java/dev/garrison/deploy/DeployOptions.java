@@ -64,7 +64,7 @@ final class DeployOptions {
       SYNTAX.one(
           "java",
           "PATH",
-          "JVM on the hosts; default: the first of version 17 or newer found there");
+          "JVM on the hosts; default: the first of version 25 or newer found there");
   static final Option<String> INSTALL_DIR =
       SYNTAX.one(
           "install-dir",

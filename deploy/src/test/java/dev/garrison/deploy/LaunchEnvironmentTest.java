@@ -180,7 +180,7 @@ class LaunchEnvironmentTest {
   void aWrongJavaHomeIsNamed() throws Exception {
     assertEquals(
         List.of(
-            "error: JAVA_HOME: there is no /nowhere/bin/java; name the folder of a JDK, 17 or newer,"
+            "error: JAVA_HOME: there is no /nowhere/bin/java; name the folder of a JDK, 25 or newer,"
                 + " or unset it"),
         SourceTree.end(2, tree.start(Map.of("JAVA_HOME", "/nowhere"))));
   }

@@ -80,7 +80,7 @@ class SparkIT extends EngineSuite {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.5", "4"})
+  @ValueSource(strings = {"4.2", "4.3"})
   @QuickCases(2)
   void givesTheSameBitsButNotWithoutEncryption(String version) throws Exception {
     startSpark(version);
@@ -93,7 +93,7 @@ class SparkIT extends EngineSuite {
   @Test
   @Tag("long")
   void theNodeOfAKilledExecutorComesBackAndSigtermSaves() throws Throwable {
-    startSpark("4");
+    startSpark("4.3");
     RunningProgram job = start(submit(3, "", ENDLESS));
     job.await(": ready");
     awaitLossAndReturn(
@@ -107,7 +107,7 @@ class SparkIT extends EngineSuite {
   @Test
   @Tag("long")
   void aSweepTriesAKilledRunAgain() throws Exception {
-    startSpark("3.5");
+    startSpark("4.2");
     RunningProgram job =
         start(
             sweep(3)
@@ -131,7 +131,7 @@ class SparkIT extends EngineSuite {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.5", "4"})
+  @ValueSource(strings = {"4.2", "4.3"})
   @Tag("long")
   void aParquetFolderOutlastsAnExecutorAndAViewOfTheSameRowsResumesIt(String version)
       throws Exception {
@@ -177,7 +177,7 @@ class SparkIT extends EngineSuite {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"3.5", "4"})
+  @ValueSource(strings = {"4.2", "4.3"})
   @Tag("long")
   void aFileInAnotherUnitIsNamedAndDroppedOnRequest(String version) throws Exception {
     startSpark(version);

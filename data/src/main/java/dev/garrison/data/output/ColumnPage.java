@@ -7,7 +7,7 @@ import com.google.common.io.LittleEndianDataOutputStream;
 import com.google.common.primitives.Bytes;
 import dev.garrison.data.parquet.ArrowType;
 import dev.garrison.data.parquet.StoredType;
-import io.airlift.compress.snappy.SnappyCompressor;
+import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.Arrays;
@@ -123,7 +123,7 @@ final class ColumnPage {
   /** Writes the cells so far as a chunk of one page, and forgets them. */
   ColumnChunk writeTo(CountingOutputStream out) throws IOException {
     byte[] plain = Bytes.concat(levels(), values.toByteArray(), packed(truths, booleans));
-    SnappyCompressor snappy = new SnappyCompressor();
+    SnappyJavaCompressor snappy = new SnappyJavaCompressor();
     byte[] packed = new byte[snappy.maxCompressedLength(plain.length)];
     int length = snappy.compress(plain, 0, plain.length, packed, 0, packed.length);
     long start = out.getCount();

@@ -1,11 +1,11 @@
 package dev.garrison.data.parquet;
 
 import dev.garrison.core.UserException;
-import io.airlift.compress.Decompressor;
-import io.airlift.compress.lz4.Lz4Decompressor;
-import io.airlift.compress.lz4.Lz4HadoopStreams;
-import io.airlift.compress.snappy.SnappyDecompressor;
-import io.airlift.compress.zstd.ZstdDecompressor;
+import io.airlift.compress.v3.Decompressor;
+import io.airlift.compress.v3.lz4.Lz4JavaDecompressor;
+import io.airlift.compress.v3.lz4.Lz4HadoopStreams;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
+import io.airlift.compress.v3.zstd.ZstdJavaDecompressor;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,11 +33,11 @@ final class Codecs {
           case BROTLI -> stream(new BrotliInputStream(in), page);
           case LZ4 ->
               isFramed(packed, from, size)
-                  ? stream(new Lz4HadoopStreams(size).createInputStream(in), page)
-                  : block(new Lz4Decompressor(), packed, from, page);
-          case LZ4_RAW -> block(new Lz4Decompressor(), packed, from, page);
-          case SNAPPY -> block(new SnappyDecompressor(), packed, from, page);
-          case ZSTD -> block(new ZstdDecompressor(), packed, from, page);
+                  ? stream(new Lz4HadoopStreams(false, size).createInputStream(in), page)
+                  : block(new Lz4JavaDecompressor(), packed, from, page);
+          case LZ4_RAW -> block(new Lz4JavaDecompressor(), packed, from, page);
+          case SNAPPY -> block(new SnappyJavaDecompressor(), packed, from, page);
+          case ZSTD -> block(new ZstdJavaDecompressor(), packed, from, page);
           case LZO ->
               throw new UserException("is compressed with LZO; write it with Snappy or Zstandard");
         };

@@ -7,10 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Floats;
 import dev.garrison.core.UserException;
+import dev.garrison.data.output.OutputColumn;
 import dev.garrison.experiments.datasets.CsvTable;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.schema.TableLimits;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -163,6 +167,20 @@ class TableSpellingsTest {
             .collect(Collectors.joining());
     Tables.assertRefuses(
         "more classes than the limit of 100000", () -> unscaled("x,y" + rows, "reading:literal"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2.82879384806159008E17, 2.82879384806159E17", "1.9999999999999998E23, 2e23"})
+  void aCategoryThatJdk17SpeltIsStillKnown(String stored, double value) throws IOException {
+    CsvTable trained = unscaled("x,y~" + stored + ",a~5,b", "category:x");
+    List<TypedFiles.Stored> columns =
+        List.of(new TypedFiles.Stored("x", OutputColumn.Type.DOUBLE, _ -> value));
+    Path typed = TypedFiles.parquet(folder.resolve("new.parquet"), 1, columns, _ -> {});
+    Path text = Files.writeString(folder.resolve("new.csv"), "x\n" + stored + "\n");
+
+    List<Float> known = TypedFiles.encode(trained, text).inputs();
+    assertEquals(1, Collections.frequency(known, 1f));
+    assertEquals(known, TypedFiles.encode(trained, typed).inputs());
   }
 
   @Test

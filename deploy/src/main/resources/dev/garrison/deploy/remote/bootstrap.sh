@@ -39,7 +39,7 @@ find_java() {
   for garrison_candidate in "$@"; do
     [ -f "$garrison_candidate" ] && [ -x "$garrison_candidate" ] || continue
     garrison_version=$(version_of "$garrison_candidate")
-    if [ "${garrison_version:-0}" -ge 17 ]; then
+    if [ "${garrison_version:-0}" -ge 25 ]; then
       garrison_home=$(home_of "$garrison_candidate")
       if [ -x "$garrison_home/bin/java" ]; then
         JAVA_HOME=$garrison_home
@@ -57,7 +57,7 @@ choose_java() {
   if [ -z "$garrison_java" ]; then
     find_java "${JAVA_HOME:-/nowhere}/bin/java" "$(command -v java)" /usr/lib/jvm/*/bin/java /usr/java/*/bin/java \
       /opt/*/bin/java "$HOME"/.sdkman/candidates/java/*/bin/java /Library/Java/JavaVirtualMachines/*/Contents/Home/bin/java ||
-      fail "no Java 17 or newer${garrison_seen:+, only $garrison_seen}; install a JDK, or say where it is with --java"
+      fail "no Java 25 or newer${garrison_seen:+, only $garrison_seen}; install a JDK, or say where it is with --java"
     return
   fi
   garrison_missing='no such program'
@@ -71,7 +71,7 @@ choose_java() {
       ;;
   esac
   find_java "${1:-$garrison_java}" ||
-    fail "--java $garrison_java: ${garrison_seen:-$garrison_missing}; Garrison needs Java 17 or newer"
+    fail "--java $garrison_java: ${garrison_seen:-$garrison_missing}; Garrison needs Java 25 or newer"
 }
 
 sum_of() {

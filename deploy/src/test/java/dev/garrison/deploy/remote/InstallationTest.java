@@ -78,11 +78,11 @@ class InstallationTest extends ScriptedHosts {
   void aHostWithoutAFittingJvmSaysWhichItHas() throws Exception {
     java = script("old/bin/java", "#!/bin/sh\necho 'openjdk version \"11.0.2\" 2019' >&2\n");
     assertFailed(
-        "--java " + java + ": version 11 at " + java + "; Garrison needs Java 17 or newer");
+        "--java " + java + ": version 11 at " + java + "; Garrison needs Java 25 or newer");
     java = folder.resolve("nowhere");
-    assertFailed("--java " + java + ": no program bin/java there; Garrison needs Java 17 or newer");
+    assertFailed("--java " + java + ": no program bin/java there; Garrison needs Java 25 or newer");
     java = folder.resolve("nowhere/bin/java");
-    assertFailed("--java " + java + ": no such program; Garrison needs Java 17 or newer");
+    assertFailed("--java " + java + ": no such program; Garrison needs Java 25 or newer");
   }
 
   @Test
