@@ -61,7 +61,6 @@
     <jacoco.version>0.8.16</jacoco.version>
     <jfreechart.version>1.5.6</jfreechart.version>
     <jmh.version>1.37</jmh.version>
-    <jna.version>5.19.1</jna.version>
     <!-- From 1.10 on, jqwik restricts its use, and prints a notice of that into every test's output -->
     <jqwik.version>1.9.3</jqwik.version>
     <junit.version>5.14.5</junit.version>
@@ -393,12 +392,6 @@
         <artifactId>tensorflow-core-native</artifactId>
         <version>${tensorflow.version}</version>
         <classifier>${tensorflow.native}</classifier>
-      </dependency>
-      <dependency>
-        <!-- Calls whichever MPI library a machine has, without a compiler -->
-        <groupId>net.java.dev.jna</groupId>
-        <artifactId>jna</artifactId>
-        <version>${jna.version}</version>
       </dependency>
       <dependency>
         <groupId>me.tongfei</groupId>

@@ -1,29 +1,27 @@
 package dev.garrison.cluster.mpi;
 
+import static java.lang.foreign.MemorySegment.NULL;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
 import com.google.common.collect.Sets;
-import com.sun.jna.Library;
-import com.sun.jna.Native;
-import com.sun.jna.NativeLibrary;
-import com.sun.jna.Platform;
-import com.sun.jna.Pointer;
 import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.Rank;
 import dev.garrison.core.UserException;
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /**
- * Open MPI, or a library with MPICH's binary interface, through JNA. Handles are passed in 64 bits:
- * Open MPI's are addresses of globals, MPICH's are constants of which it reads the lower half.
+ * Open MPI, or a library with MPICH's binary interface. Handles are passed in 64 bits: Open MPI's
+ * are addresses of globals, MPICH's are constants of which it reads the lower half.
  */
 final class NativeMpi implements Communicator {
   private static final String LIBRARY = "GARRISON_MPI_LIBRARY";
-
-  /** RTLD_LAZY and RTLD_GLOBAL: Open MPI's own plugins look for its symbols. */
-  private static final int OPEN_FLAGS = Platform.isMac() ? 0x9 : 0x101;
 
   private static final int THREAD_FUNNELED = 1;
   private static final int TAG = 0;
@@ -31,12 +29,13 @@ final class NativeMpi implements Communicator {
   /** A message that matched no receive would stay in the library's memory. */
   private static final int ANY_TAG = -1;
 
+  private final SharedLibrary mpi;
   private final long world;
   private final long bytes;
   private final Rank rank;
-  private final int[] status = new int[16];
-  private final int[] flag = new int[1];
-  private final Set<long[]> receiving = Sets.newIdentityHashSet();
+  private final MemorySegment status = Arena.ofAuto().allocate(JAVA_LONG, 8);
+  private final MemorySegment answer = Arena.ofAuto().allocate(JAVA_INT);
+  private final Set<MemorySegment> receiving = Sets.newIdentityHashSet();
 
   /**
    * Loads the launcher's library and joins the other ranks.
@@ -44,53 +43,47 @@ final class NativeMpi implements Communicator {
    * @throws UserException if there is no library, or it is not the launcher's
    */
   NativeMpi(Map<String, String> environment, Rank launched) {
-    NativeLibrary library = load(environment);
-    Native.register(NativeMpi.class, library);
-    byte[] version = new byte[8192];
-    MPI_Get_library_version(version, flag);
-    boolean open = Native.toString(version).contains("Open MPI");
-    this.world = open ? global(library, "ompi_mpi_comm_world") : 0x44000000;
-    this.bytes = open ? global(library, "ompi_mpi_byte") : 0x4c00010d;
+    mpi = load(environment);
+    MemorySegment version = Arena.ofAuto().allocate(8192);
+    mpi.call("MPI_Get_library_version", version, answer);
+    boolean open = version.getString(0).contains("Open MPI");
+    world = open ? mpi.symbol("ompi_mpi_comm_world").address() : 0x44000000;
+    bytes = open ? mpi.symbol("ompi_mpi_byte").address() : 0x4c00010d;
+    long returnErrors = open ? mpi.symbol("ompi_mpi_errors_return").address() : 0x54000001;
     // Until the handler is set, MPI itself ends the process on an error
-    MPI_Init_thread(0, 0, THREAD_FUNNELED, flag);
-    int[] own = new int[1];
-    int[] size = new int[1];
-    MPI_Comm_rank(world, own);
-    MPI_Comm_size(world, size);
-    MPI_Comm_set_errhandler(world, open ? global(library, "ompi_mpi_errors_return") : 0x54000001);
-    this.rank = new Rank(own[0], size[0]);
-    if (size[0] != launched.size()) {
+    mpi.call("MPI_Init_thread", NULL, NULL, THREAD_FUNNELED, answer);
+    rank = new Rank(ofWorld("MPI_Comm_rank"), ofWorld("MPI_Comm_size"));
+    mpi.call("MPI_Comm_set_errhandler", world, returnErrors);
+    if (rank.size() != launched.size()) {
       throw UserException.option(
           "MPI",
           "%s sees %d of the %d ranks; name the launcher's own library in %s, or give srun --mpi=pmi2"
-              .formatted(library.getName(), size[0], launched.size(), LIBRARY));
+              .formatted(mpi.name(), rank.size(), launched.size(), LIBRARY));
     }
   }
 
-  private static NativeLibrary load(Map<String, String> environment) {
+  private static SharedLibrary load(Map<String, String> environment) {
     List<String> names =
         environment.containsKey(LIBRARY)
             ? List.of(environment.get(LIBRARY))
             : MpiLibraries.candidates(
-                MpiLibraries.names(environment, Platform.isMac()),
+                MpiLibraries.names(environment, SharedLibrary.MAC),
                 environment.getOrDefault("PATH", ""));
-    UserException missing =
-        UserException.option(
-            "MPI",
-            "cannot load %s; install MPI, or name its library in %s"
-                .formatted(String.join(" or ", names), LIBRARY));
     for (String name : names) {
-      try {
-        return NativeLibrary.getInstance(name, Map.of(Library.OPTION_OPEN_FLAGS, OPEN_FLAGS));
-      } catch (UnsatisfiedLinkError e) {
-        missing.addSuppressed(e);
+      SharedLibrary library = new SharedLibrary(name);
+      if (library.isLoaded()) {
+        return library;
       }
     }
-    throw missing;
+    throw UserException.option(
+        "MPI",
+        "cannot load %s; install MPI, or name its library in %s"
+            .formatted(String.join(" or ", names), LIBRARY));
   }
 
-  private static long global(NativeLibrary library, String name) {
-    return Pointer.nativeValue(library.getGlobalVariableAddress(name));
+  private int ofWorld(String function) {
+    mpi.call(function, world, answer);
+    return answer.get(JAVA_INT, 0);
   }
 
   @Override
@@ -100,85 +93,49 @@ final class NativeMpi implements Communicator {
 
   @Override
   public Transfer send(ByteBuffer message, int to) throws IOException {
-    long[] request = new long[1];
-    check(
-        MPI_Isend(
-            Native.getDirectBufferPointer(message),
-            message.limit(),
-            bytes,
-            to,
-            TAG,
-            world,
-            request));
+    MemorySegment request = Arena.ofAuto().allocate(JAVA_LONG);
+    check(mpi.call("MPI_Isend", whole(message), message.limit(), bytes, to, TAG, world, request));
     return () -> test(request);
   }
 
   @Override
   public Transfer receive(ByteBuffer room, int from) throws IOException {
-    long[] request = new long[1];
+    MemorySegment request = Arena.ofAuto().allocate(JAVA_LONG);
     check(
-        MPI_Irecv(
-            Native.getDirectBufferPointer(room),
-            room.capacity(),
-            bytes,
-            from,
-            ANY_TAG,
-            world,
-            request));
+        mpi.call("MPI_Irecv", whole(room), room.capacity(), bytes, from, ANY_TAG, world, request));
     receiving.add(request);
     return () -> test(request);
   }
 
-  private boolean test(long[] request) throws IOException {
-    int error = MPI_Test(request, flag, status);
-    if (error != 0 || flag[0] != 0) {
+  private static MemorySegment whole(ByteBuffer buffer) {
+    return MemorySegment.ofBuffer(buffer.duplicate().clear());
+  }
+
+  private boolean test(MemorySegment request) throws IOException {
+    int error = mpi.call("MPI_Test", request, answer, status);
+    boolean done = answer.get(JAVA_INT, 0) != 0;
+    if (error != 0 || done) {
       receiving.remove(request);
     }
     check(error);
-    return flag[0] != 0;
+    return done;
   }
 
   private void check(int error) throws IOException {
     if (error != 0) {
-      byte[] text = new byte[2048];
-      MPI_Error_string(error, text, flag);
-      throw new IOException(PeerText.clean(Native.toString(text)));
+      MemorySegment text = Arena.ofAuto().allocate(2048);
+      mpi.call("MPI_Error_string", error, text, answer);
+      throw new IOException(PeerText.clean(text.getString(0)));
     }
   }
 
   @Override
   public void finish() {
     // Errors change nothing any more
-    for (long[] request : receiving) {
-      MPI_Cancel(request);
-      MPI_Wait(request, status);
+    for (MemorySegment request : receiving) {
+      mpi.call("MPI_Cancel", request);
+      mpi.call("MPI_Wait", request, status);
     }
-    MPI_Finalize();
+    mpi.call("MPI_Finalize");
   }
-
-  private static native int MPI_Get_library_version(byte[] text, int[] length);
-
-  private static native int MPI_Init_thread(long argc, long argv, int required, int[] provided);
-
-  private static native int MPI_Comm_rank(long comm, int[] rank);
-
-  private static native int MPI_Comm_size(long comm, int[] size);
-
-  private static native int MPI_Comm_set_errhandler(long comm, long handler);
-
-  private static native int MPI_Isend(
-      Pointer buffer, int count, long type, int to, int tag, long comm, long[] request);
-
-  private static native int MPI_Irecv(
-      Pointer buffer, int count, long type, int from, int tag, long comm, long[] request);
-
-  private static native int MPI_Test(long[] request, int[] done, int[] status);
-
-  private static native int MPI_Cancel(long[] request);
-
-  private static native int MPI_Wait(long[] request, int[] status);
-
-  private static native int MPI_Error_string(int error, byte[] text, int[] length);
-
-  private static native int MPI_Finalize();
 }
