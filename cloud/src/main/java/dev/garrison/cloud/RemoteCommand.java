@@ -98,11 +98,10 @@ record RemoteCommand(SshClient ssh, String command, String input) {
       return ended.get();
     } catch (ExecutionException e) {
       Throwables.throwIfUnchecked(e.getCause());
-      // Java names the program once more, and a number; JDK 17 and 25 word that differently
+      // Java names the program once more, and a number
       String reason =
           Reason.of(e.getCause())
-              .replaceFirst(
-                  "^Cannot run program .*error(?:=\\d+, (.*)|: \\d+ \\((.*)\\) *)$", "$1$2");
+              .replaceFirst("^Cannot run program .*error: \\d+ \\((.*)\\) *$", "$1");
       throw UserException.option("ssh", ssh.program(), "cannot be run: " + reason)
           .withRemedy("install OpenSSH's client, or say where it is")
           .because(e);

@@ -18,7 +18,7 @@ import java.util.Locale;
 record TerminalConsent(boolean person, InputStream in) implements Consent {
   /** With this process's standard input. */
   static TerminalConsent ofThisProcess() throws IOException, InterruptedException {
-    // From Java 22 on, System.console() is there without a terminal, too
+    // System.console() would also ask for the output to be a terminal
     Process test =
         new ProcessBuilder("/bin/sh", "-c", "[ -t 0 ]")
             .redirectInput(ProcessBuilder.Redirect.INHERIT)

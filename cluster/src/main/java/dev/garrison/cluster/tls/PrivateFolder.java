@@ -4,13 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.google.common.io.MoreFiles;
 import com.sun.security.auth.module.UnixSystem;
-import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.ProcessLock;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -36,25 +34,7 @@ public record PrivateFolder(Path path, long owner) {
 
   /** A folder that the user of this process must own. */
   public PrivateFolder(Path path) {
-    this(path, POSIX ? ownId() : 0);
-  }
-
-  private static long ownId() {
-    UnixSystem user = new UnixSystem();
-    if (user.getUsername() != null) {
-      return user.getUid();
-    }
-    // JDK 17 takes a user without a passwd entry for root (JDK-8274721)
-    try {
-      Path made = Files.createTempFile("garrison-", "");
-      try {
-        return Integer.toUnsignedLong((Integer) Files.getAttribute(made, "unix:uid"));
-      } finally {
-        Files.delete(made);
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(Reason.withFile(e), e);
-    }
+    this(path, POSIX ? new UnixSystem().getUid() : 0);
   }
 
   /** Creates the folder if necessary, and checks whose it is. */

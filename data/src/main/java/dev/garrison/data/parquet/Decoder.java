@@ -82,7 +82,7 @@ record Decoder(ColumnType type, Function<ColumnReader, Object> value) {
     } else if (converted == ConvertedType.TIME_MILLIS || converted == ConvertedType.TIME_MICROS) {
       return time(stored == Type.INT32 ? ChronoUnit.MILLIS : ChronoUnit.MICROS);
     } else if (logical.isSetFLOAT16()) {
-      return number(in -> half(littleEndian(in).getShort()));
+      return number(in -> (double) Float.float16ToFloat(littleEndian(in).getShort()));
     } else if (logical.isSetUUID()) {
       return new Decoder(ColumnType.TEXT, in -> uuid(ByteBuffer.wrap(in.getBinary().getBytes())));
     } else if (stored == Type.INT96) {
@@ -140,17 +140,6 @@ record Decoder(ColumnType type, Function<ColumnReader, Object> value) {
       }
     }
     return value;
-  }
-
-  private static double half(short bits) {
-    int exponent = (bits >> 10) & 31;
-    int fraction = bits & 1023;
-    if (exponent == 31) {
-      return fraction == 0 ? bits * Double.POSITIVE_INFINITY : Double.NaN;
-    }
-    double size =
-        Math.scalb((double) (exponent == 0 ? 2 * fraction : 1024 + fraction), exponent - 25);
-    return bits < 0 ? -size : size;
   }
 
   private static ChronoUnit unit(TimeUnit unit) {

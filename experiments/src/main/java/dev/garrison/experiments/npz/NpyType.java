@@ -44,7 +44,9 @@ record NpyType(char kind, int size, ByteOrder order) {
   /** The next value of a buffer in this type's byte order. */
   double number(ByteBuffer in) {
     if (kind == 'f') {
-      return size == 8 ? in.getDouble() : size == 4 ? in.getFloat() : half(in.getShort());
+      return size == 8
+          ? in.getDouble()
+          : size == 4 ? in.getFloat() : Float.float16ToFloat(in.getShort());
     }
     boolean signed = kind == 'i';
     return switch (size) {
@@ -66,18 +68,5 @@ record NpyType(char kind, int size, ByteOrder order) {
     in.get(bytes);
     return CharMatcher.is('\0')
         .trimTrailingFrom(charset.newDecoder().decode(ByteBuffer.wrap(bytes)));
-  }
-
-  /** IEEE 754 binary16. */
-  private static double half(short bits) {
-    int exponent = (bits >> 10) & 31;
-    double fraction = bits & 1023;
-    double magnitude =
-        switch (exponent) {
-          case 0 -> Math.scalb(fraction, -24);
-          case 31 -> fraction == 0 ? Double.POSITIVE_INFINITY : Double.NaN;
-          default -> Math.scalb(1024 + fraction, exponent - 25);
-        };
-    return bits < 0 ? -magnitude : magnitude;
   }
 }
