@@ -98,10 +98,8 @@ public final class Bulyan implements Aggregator {
       rows.excludeAllBut(Arrays.stream(rounds).flatMapToInt(Arrays::stream).toArray());
       float[][][] groups = Arrays.stream(rounds).map(rows::select).toArray(float[][][]::new);
       mixtures.combine(groups, 2 * f, out);
-      rows.weigh(
-          () ->
-              ColumnInfluence.NEAR_UPPER_MEDIAN.ofMeans(
-                  rows.all(), groups, 2 * f, proposals.step()));
+      rows.weigh(() ->
+          ColumnInfluence.NEAR_UPPER_MEDIAN.ofMeans(rows.all(), groups, 2 * f, proposals.step()));
     }
   }
 

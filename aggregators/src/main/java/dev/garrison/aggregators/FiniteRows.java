@@ -184,9 +184,8 @@ class FiniteRows {
 
   /** Notes the weight of each finite row in the result. */
   void weigh(Influence influence) {
-    proposals.weigh(
-        () ->
-            Influence.ofSome(proposals.count(), Arrays.copyOf(index, count), influence.weights()));
+    proposals.weigh(() ->
+        Influence.ofSome(proposals.count(), Arrays.copyOf(index, count), influence.weights()));
   }
 
   /** Notes that the result is the mean of the rows with these numbers, and excludes the others. */

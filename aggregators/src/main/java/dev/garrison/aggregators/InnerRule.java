@@ -39,14 +39,12 @@ final class InnerRule {
             .formatted(cohort.n() - cohort.f(), cohort.n());
     List<Aggregator> rules =
         IntStream.rangeClosed(0, cohort.f())
-            .mapToObj(
-                gone ->
-                    create(
-                        owner,
-                        rule,
-                        context.with(
-                            Cohort.class, new Cohort(cohort.n() - gone, cohort.f() - gone)),
-                        origin))
+            .mapToObj(gone ->
+                create(
+                    owner,
+                    rule,
+                    context.with(Cohort.class, new Cohort(cohort.n() - gone, cohort.f() - gone)),
+                    origin))
             .toList();
     if (rules.get(0) instanceof Stateful) {
       throw new IllegalArgumentException("needs a rule without a memory, got " + rule.name());

@@ -391,11 +391,10 @@ public final class Proposals {
   public Optional<double[]> influence(Aggregator rule) {
     return notedBy(rule)
         .map(Influence::weights)
-        .map(
-            weights -> {
-              double total = Arrays.stream(weights).sum();
-              return Arrays.stream(weights).map(weight -> total > 0 ? weight / total : 0).toArray();
-            });
+        .map(weights -> {
+          double total = Arrays.stream(weights).sum();
+          return Arrays.stream(weights).map(weight -> total > 0 ? weight / total : 0).toArray();
+        });
   }
 
   /** Returns the factor by which clamping has lowered all shares of {@link #influence} together. */

@@ -136,9 +136,8 @@ public final class Reputation implements PreAggregator, Ledger, Stateful {
     IntToDoubleFunction far = unusual(i -> Math.sqrt(squared[i]), active);
     IntToDoubleFunction askew = unusual(i -> 1 - products.cosine(i), active);
     finite.stream()
-        .forEach(
-            i ->
-                present[i].evidence += (float) (far.applyAsDouble(i) + askew.applyAsDouble(i) / 2));
+        .forEach(i ->
+            present[i].evidence += (float) (far.applyAsDouble(i) + askew.applyAsDouble(i) / 2));
   }
 
   /** Rises from 0 at three deviations above the active rows' median to 1 at six. */
@@ -197,13 +196,12 @@ public final class Reputation implements PreAggregator, Ledger, Stateful {
   @SuppressWarnings("EnumOrdinal")
   public Map<String, float[]> state() {
     Map<String, float[]> all = new HashMap<>();
-    accounts.forEach(
-        (id, one) ->
-            all.put(
-                "" + id,
-                new float[] {
-                  one.score, one.status.ordinal(), one.stepsLeft, one.strikes, one.evidence
-                }));
+    accounts.forEach((id, one) ->
+        all.put(
+            "" + id,
+            new float[] {
+              one.score, one.status.ordinal(), one.stepsLeft, one.strikes, one.evidence
+            }));
     return all;
   }
 
@@ -211,15 +209,14 @@ public final class Reputation implements PreAggregator, Ledger, Stateful {
   @SuppressWarnings("EnumOrdinal")
   public void restore(Map<String, float[]> state) {
     accounts.clear();
-    state.forEach(
-        (id, values) -> {
-          Account one = account(Integer.parseInt(id));
-          one.score = values[0];
-          one.status = Status.values()[(int) values[1]];
-          one.stepsLeft = (int) values[2];
-          one.strikes = (int) values[3];
-          one.evidence = values[4];
-        });
+    state.forEach((id, values) -> {
+      Account one = account(Integer.parseInt(id));
+      one.score = values[0];
+      one.status = Status.values()[(int) values[1]];
+      one.stepsLeft = (int) values[2];
+      one.strikes = (int) values[3];
+      one.evidence = values[4];
+    });
   }
 
   @Override

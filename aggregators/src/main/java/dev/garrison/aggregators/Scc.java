@@ -125,12 +125,11 @@ public final class Scc implements Aggregator, Stateful {
       Shuffles.shuffle(order, starts[run], starts[run + 1], random);
     }
     return IntStream.range(0, starts[1])
-        .mapToObj(
-            j ->
-                IntStream.range(0, size)
-                    .filter(run -> starts[run] + j < starts[run + 1])
-                    .map(run -> order[starts[run] + j])
-                    .toArray())
+        .mapToObj(j ->
+            IntStream.range(0, size)
+                .filter(run -> starts[run] + j < starts[run + 1])
+                .map(run -> order[starts[run] + j])
+                .toArray())
         .toArray(int[][]::new);
   }
 

@@ -116,9 +116,8 @@ final class SortingStep {
 
   /** Notes the weight of each row in the result for the means of groups. */
   void weigh(Proposals proposals, float[][][] groups) {
-    proposals.weigh(
-        () ->
-            influence.ofMeans(
-                proposals.rows(), groups, trimmed.applyAsInt(groups.length), proposals.step()));
+    proposals.weigh(() ->
+        influence.ofMeans(
+            proposals.rows(), groups, trimmed.applyAsInt(groups.length), proposals.step()));
   }
 }

@@ -60,12 +60,11 @@ public final class StepNotes implements NoteSink {
     }
     notes.clear();
     List<Note> means = new ArrayList<>();
-    byKey.forEach(
-        (key, values) ->
-            means.add(
-                values.getCount() == 0
-                    ? key
-                    : new Note(key.name(), key.worker(), values.getAverage())));
+    byKey.forEach((key, values) ->
+        means.add(
+            values.getCount() == 0
+                ? key
+                : new Note(key.name(), key.worker(), values.getAverage())));
     return means;
   }
 }

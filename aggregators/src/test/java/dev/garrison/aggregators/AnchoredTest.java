@@ -111,19 +111,18 @@ class AnchoredTest extends AggregatorContract {
     Map<String, float[]> hostile = hostileRows(D);
     hostile.keySet().removeAll(List.of("zero", "denormal"));
     hostile.put("long", Rows.filled(D, 1e6f));
-    hostile.forEach(
-        (name, row) -> {
-          Anchored rule = afterSomeSteps(clamp);
-          float[] before = rule.state().get("worker4");
-          Random random = new Random(4);
-          float[][] rows = noise(random);
-          rows[4] = row;
-          assertTrue(Vectors.allFinite(rule.aggregate(rows)), name);
-          assertArrayEquals(before, rule.state().get("worker4"), name);
+    hostile.forEach((name, row) -> {
+      Anchored rule = afterSomeSteps(clamp);
+      float[] before = rule.state().get("worker4");
+      Random random = new Random(4);
+      float[][] rows = noise(random);
+      rows[4] = row;
+      assertTrue(Vectors.allFinite(rule.aggregate(rows)), name);
+      assertArrayEquals(before, rule.state().get("worker4"), name);
 
-          rule.aggregate(noise(random));
-          assertFalse(Arrays.equals(before, rule.state().get("worker4")), name);
-        });
+      rule.aggregate(noise(random));
+      assertFalse(Arrays.equals(before, rule.state().get("worker4")), name);
+    });
   }
 
   @Test

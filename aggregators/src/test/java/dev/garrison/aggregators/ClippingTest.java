@@ -21,11 +21,10 @@ class ClippingTest extends PreAggregatorContract {
   @Override
   protected double[][] oracle(double[][] rows, int f, long step) {
     return Arrays.stream(rows)
-        .map(
-            row -> {
-              double factor = Math.min(1, 5 / norm(row));
-              return Arrays.stream(row).map(x -> x * factor).toArray();
-            })
+        .map(row -> {
+          double factor = Math.min(1, 5 / norm(row));
+          return Arrays.stream(row).map(x -> x * factor).toArray();
+        })
         .toArray(double[][]::new);
   }
 

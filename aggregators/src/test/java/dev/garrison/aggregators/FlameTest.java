@@ -41,12 +41,8 @@ class FlameTest extends AggregatorContract {
       for (int first = 0; first < n; first++) {
         List<Integer> linked =
             ImmutableList.copyOf(
-                Traverser.<Integer>forGraph(
-                        i ->
-                            IntStream.range(0, n)
-                                .filter(j -> apart[i][j] <= reach)
-                                .boxed()
-                                .toList())
+                Traverser.<Integer>forGraph(i ->
+                        IntStream.range(0, n).filter(j -> apart[i][j] <= reach).boxed().toList())
                     .breadthFirst(first));
         if (2 * linked.size() > n) {
           return Rows.mean(

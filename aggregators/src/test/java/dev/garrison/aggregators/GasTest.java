@@ -95,17 +95,16 @@ class GasTest extends AggregatorContract {
             "average", sorted -> Stats.meanOf(sorted));
     for (int d : new int[] {140_000, 140_003}) {
       float[][] rows = Rows.random(d, 9, d);
-      rules.forEach(
-          (name, ofSorted) -> {
-            float[] out = new float[d];
-            new Gas(new Cohort(9, 3), new Seed(1), REGISTRY, PluginSpec.of(name), 7)
-                .aggregate(Proposals.of(rows), out);
-            assertArrayEquals(
-                oracle(Rows.wide(rows), 3, ofSorted),
-                Rows.wide(new float[][] {out})[0],
-                1e-5,
-                name + ", seed and d " + d);
-          });
+      rules.forEach((name, ofSorted) -> {
+        float[] out = new float[d];
+        new Gas(new Cohort(9, 3), new Seed(1), REGISTRY, PluginSpec.of(name), 7)
+            .aggregate(Proposals.of(rows), out);
+        assertArrayEquals(
+            oracle(Rows.wide(rows), 3, ofSorted),
+            Rows.wide(new float[][] {out})[0],
+            1e-5,
+            name + ", seed and d " + d);
+      });
     }
   }
 

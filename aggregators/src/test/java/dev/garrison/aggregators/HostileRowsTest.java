@@ -89,10 +89,9 @@ class HostileRowsTest {
         // Its means are those of bucketing, and its number of rows depends on the workers' ids
         .filter(plugin -> plugin.type() != Buffers.class)
         // These promises are about one step; what remembers workers has tests of its own
-        .filter(
-            plugin ->
-                !List.of(Reputation.class, ServerMomentum.class, Foolsgold.class, Anchored.class)
-                    .contains(plugin.type()))
+        .filter(plugin ->
+            !List.of(Reputation.class, ServerMomentum.class, Foolsgold.class, Anchored.class)
+                .contains(plugin.type()))
         .map(PluginDescription::name)
         .toList();
   }

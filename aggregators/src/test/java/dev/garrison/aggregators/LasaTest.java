@@ -39,14 +39,13 @@ class LasaTest extends AggregatorContract {
         Arrays.stream(rows).map(row -> Rows.clipped(row, limit)).toArray(double[][]::new);
     List<double[]> large =
         Arrays.stream(clipped)
-            .map(
-                row ->
-                    Arrays.stream(row)
-                        .boxed()
-                        .sorted(Comparator.comparingDouble(Math::abs))
-                        .skip((int) (0.3 * row.length))
-                        .mapToDouble(x -> x)
-                        .toArray())
+            .map(row ->
+                Arrays.stream(row)
+                    .boxed()
+                    .sorted(Comparator.comparingDouble(Math::abs))
+                    .skip((int) (0.3 * row.length))
+                    .mapToDouble(x -> x)
+                    .toArray())
             .toList();
     double[] norms = large.stream().mapToDouble(Rows::norm).toArray();
     double[] signs =

@@ -18,13 +18,12 @@ class NnmTest extends PreAggregatorContract {
   @Override
   protected double[][] oracle(double[][] rows, int f, long step) {
     return Arrays.stream(rows)
-        .map(
-            row ->
-                Rows.mean(
-                    Arrays.stream(rows)
-                        .sorted(Comparator.comparingDouble(x -> Rows.squaredDistance(row, x)))
-                        .limit(rows.length - f)
-                        .toArray(double[][]::new)))
+        .map(row ->
+            Rows.mean(
+                Arrays.stream(rows)
+                    .sorted(Comparator.comparingDouble(x -> Rows.squaredDistance(row, x)))
+                    .limit(rows.length - f)
+                    .toArray(double[][]::new)))
         .toArray(double[][]::new);
   }
 

@@ -154,18 +154,17 @@ public abstract class PreAggregatorContract {
   @Test
   final void finiteRowsStayFinite() {
     AggregatorContract.hostileRows(9000)
-        .forEach(
-            (name, hostile) -> {
-              if (allFinite(hostile)) {
-                float[][] rows = Rows.random(5, N, hostile.length);
-                rows[2] = hostile;
-                rows[5] = hostile.clone();
-                rows[9] = Rows.filled(hostile.length, -Float.MAX_VALUE);
-                for (float[] row : apply(rows)) {
-                  assertTrue(allFinite(row), name);
-                }
-              }
-            });
+        .forEach((name, hostile) -> {
+          if (allFinite(hostile)) {
+            float[][] rows = Rows.random(5, N, hostile.length);
+            rows[2] = hostile;
+            rows[5] = hostile.clone();
+            rows[9] = Rows.filled(hostile.length, -Float.MAX_VALUE);
+            for (float[] row : apply(rows)) {
+              assertTrue(allFinite(row), name);
+            }
+          }
+        });
   }
 
   @Test

@@ -31,11 +31,10 @@ class RobustLearningRateTest extends AggregatorContract implements WeightedContr
 
   private static double[] voted(double[] base, double[][] rows, int theta) {
     return IntStream.range(0, base.length)
-        .mapToDouble(
-            k ->
-                Math.abs(Arrays.stream(rows).mapToDouble(row -> Math.signum(row[k])).sum()) >= theta
-                    ? base[k]
-                    : -base[k])
+        .mapToDouble(k ->
+            Math.abs(Arrays.stream(rows).mapToDouble(row -> Math.signum(row[k])).sum()) >= theta
+                ? base[k]
+                : -base[k])
         .toArray();
   }
 

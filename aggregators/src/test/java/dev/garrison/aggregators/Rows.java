@@ -99,11 +99,10 @@ final class Rows {
   static double meanNearest(double[] sorted, double centre, int m) {
     return Arrays.stream(sorted)
         .boxed()
-        .sorted(
-            (a, b) -> {
-              int byDistance = Double.compare(Math.abs(a - centre), Math.abs(b - centre));
-              return byDistance != 0 ? byDistance : Double.compare(a, b);
-            })
+        .sorted((a, b) -> {
+          int byDistance = Double.compare(Math.abs(a - centre), Math.abs(b - centre));
+          return byDistance != 0 ? byDistance : Double.compare(a, b);
+        })
         .limit(m)
         .mapToDouble(Double::doubleValue)
         .average()
@@ -130,14 +129,11 @@ final class Rows {
   static double[] weighted(double[][] rows, double[] weights) {
     double total = Arrays.stream(weights).sum();
     return IntStream.range(0, rows[0].length)
-        .mapToDouble(
-            c ->
-                total == 0
-                    ? 0
-                    : IntStream.range(0, rows.length)
-                            .mapToDouble(i -> weights[i] * rows[i][c])
-                            .sum()
-                        / total)
+        .mapToDouble(c ->
+            total == 0
+                ? 0
+                : IntStream.range(0, rows.length).mapToDouble(i -> weights[i] * rows[i][c]).sum()
+                    / total)
         .toArray();
   }
 

@@ -142,12 +142,11 @@ class RuleCallsTest {
     checks.limitCopies(0);
     List<List<float[]>> history = new ArrayList<>();
     Aggregator rule =
-        checks.build(
-            () ->
-                (proposals, out) -> {
-                  history.add(List.of(proposals.rows()));
-                  Arrays.fill(out, history.get(0).get(0)[0]);
-                });
+        checks.build(() ->
+            (proposals, out) -> {
+              history.add(List.of(proposals.rows()));
+              Arrays.fill(out, history.get(0).get(0)[0]);
+            });
     String message = assertThrows(UserException.class, () -> results(rule, 1)).getMessage();
     assertTrue(message.contains("keeps a row"), message);
   }
@@ -157,12 +156,11 @@ class RuleCallsTest {
     checks.limitCopies(0);
     List<Map.Entry<Integer, float[]>> history = new ArrayList<>();
     Aggregator rule =
-        checks.build(
-            () ->
-                (proposals, out) -> {
-                  history.add(Map.entry(proposals.worker(0), proposals.row(0)));
-                  Arrays.fill(out, history.get(0).getValue()[0]);
-                });
+        checks.build(() ->
+            (proposals, out) -> {
+              history.add(Map.entry(proposals.worker(0), proposals.row(0)));
+              Arrays.fill(out, history.get(0).getValue()[0]);
+            });
     String message = assertThrows(UserException.class, () -> results(rule, 1)).getMessage();
     assertTrue(message.contains("keeps a row"), message);
     assertEquals(List.of(), warnings);
@@ -172,12 +170,11 @@ class RuleCallsTest {
   void anUnreadableContainerGetsAWarningOnlyWhereRowsAreNotCopied() {
     CompletableFuture<float[]> first = new CompletableFuture<>();
     Aggregator rule =
-        checks.build(
-            () ->
-                (proposals, out) -> {
-                  first.complete(proposals.row(0));
-                  Arrays.fill(out, first.join()[0]);
-                });
+        checks.build(() ->
+            (proposals, out) -> {
+              first.complete(proposals.row(0));
+              Arrays.fill(out, first.join()[0]);
+            });
     results(rule, 1);
     assertEquals(List.of(), warnings);
     checks.limitCopies(0);
@@ -189,14 +186,13 @@ class RuleCallsTest {
   @Test
   void aRuleThatTakesItsOutputForItsMemoryIsStopped() {
     Aggregator rule =
-        checks.build(
-            () ->
-                new Aggregator() {
-                  @Override
-                  public void aggregate(Proposals proposals, float[] out) {
-                    out[0] = proposals.row(0)[0] + (proposals.step() == 0 ? 0 : 0.9f * out[0]);
-                  }
-                });
+        checks.build(() ->
+            new Aggregator() {
+              @Override
+              public void aggregate(Proposals proposals, float[] out) {
+                out[0] = proposals.row(0)[0] + (proposals.step() == 0 ? 0 : 0.9f * out[0]);
+              }
+            });
     String message = assertThrows(UserException.class, () -> results(rule, 1)).getMessage();
     assertTrue(message.contains("uses what they held before"), message);
   }
@@ -204,18 +200,17 @@ class RuleCallsTest {
   @Test
   void aRuleThatReadsItsOutputHarmlesslyKeepsItsResults() {
     Aggregator rule =
-        checks.build(
-            () ->
-                new Aggregator() {
-                  private float sum;
+        checks.build(() ->
+            new Aggregator() {
+              private float sum;
 
-                  @Override
-                  public void aggregate(Proposals proposals, float[] out) {
-                    out[0] += proposals.row(0)[0] - out[0];
-                    sum += out[0];
-                    out[0] = sum;
-                  }
-                });
+              @Override
+              public void aggregate(Proposals proposals, float[] out) {
+                out[0] += proposals.row(0)[0] - out[0];
+                sum += out[0];
+                out[0] = sum;
+              }
+            });
     assertEquals(List.of(1f, 3f, 6f, 10f, 15f, 21f), results(rule, 1));
     assertEquals(List.of(), warnings);
   }

@@ -27,13 +27,12 @@ final class RulePromises {
           // Nor is this: a mean with some signs changed is no longer than the longest row
           Map.entry(
               "robust-learning-rate",
-              noLongerThan(
-                  seen ->
-                      Arrays.stream(seen.rows())
-                          .mapToDouble(SeenRows::norm)
-                          .filter(Double::isFinite)
-                          .max()
-                          .orElseThrow())),
+              noLongerThan(seen ->
+                  Arrays.stream(seen.rows())
+                      .mapToDouble(SeenRows::norm)
+                      .filter(Double::isFinite)
+                      .max()
+                      .orElseThrow())),
           // Fewer than half of the values are bad: the middle ones lie between good ones
           Map.entry("median", withinGoodValues(seen -> 0)),
           // At most f bad values lie outside the good ones on either side, and f go

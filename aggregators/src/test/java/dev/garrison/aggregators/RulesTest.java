@@ -58,16 +58,12 @@ class RulesTest {
             registry.list(PreAggregator.KIND).stream().map(step -> step.name() + " median"))
         .filter(spec -> !spec.equals("decode"))
         .map(spec -> spec.equals("robust-learning-rate") ? spec + ",theta:2" : spec)
-        .forEach(
-            spec -> {
-              float value = others.getOrDefault(spec, 0.25f);
-              // Means round
-              assertArrayEquals(
-                  new float[] {value, -value},
-                  Rules.of(spec, context).aggregate(rows),
-                  1e-6f,
-                  spec);
-            });
+        .forEach(spec -> {
+          float value = others.getOrDefault(spec, 0.25f);
+          // Means round
+          assertArrayEquals(
+              new float[] {value, -value}, Rules.of(spec, context).aggregate(rows), 1e-6f, spec);
+        });
     Copies code = new Cyclic(1, false).copies(15);
     Arrays.fill(rows, new float[] {(float) code.code().stream().mapToDouble(w -> 2 * w).sum()});
     rows[4] = new float[] {77};
@@ -92,11 +88,9 @@ class RulesTest {
     float[][] rows = Rows.parse("1 1 9 9; 2 1 1 1; 1 2 2 1; 9 9 1 2; 2 2 2 2");
     RuleContext layers =
         RuleContext.of(5, 1)
-            .withRanges(
-                d ->
-                    List.of(
-                        new ParameterRanges.Span(0, 2, true),
-                        new ParameterRanges.Span(2, d, true)));
+            .withRanges(d ->
+                List.of(
+                    new ParameterRanges.Span(0, 2, true), new ParameterRanges.Span(2, d, true)));
     float[] expected = Rules.of("lasa", layers).aggregate(rows);
     assertFalse(Arrays.equals(expected, Rules.of("lasa", 5, 1).aggregate(rows)));
     assertArrayEquals(expected, Rules.of("in-parts,parts:1,rule:lasa", layers).aggregate(rows));

@@ -41,13 +41,12 @@ class SccTest extends AggregatorContract {
       double[] move =
           Rows.mean(
               IntStream.of(bucket)
-                  .mapToObj(
-                      i ->
-                          Rows.clipped(
-                              IntStream.range(0, v.length)
-                                  .mapToDouble(c -> rows[i][c] - v[c])
-                                  .toArray(),
-                              1))
+                  .mapToObj(i ->
+                      Rows.clipped(
+                          IntStream.range(0, v.length)
+                              .mapToDouble(c -> rows[i][c] - v[c])
+                              .toArray(),
+                          1))
                   .toArray(double[][]::new));
       Arrays.setAll(v, c -> v[c] + move[c]);
     }
@@ -74,10 +73,8 @@ class SccTest extends AggregatorContract {
     rule.restore(Map.of("worker0", new float[] {1, 0}));
     long unshuffled =
         LongStream.range(0, 99)
-            .filter(
-                step ->
-                    Arrays.equals(
-                        rule.deal(new int[] {2, 1, 3, 0}, false, step)[0], new int[] {2, 3}))
+            .filter(step ->
+                Arrays.equals(rule.deal(new int[] {2, 1, 3, 0}, false, step)[0], new int[] {2, 3}))
             .findFirst()
             .orElseThrow();
     assertArrayEquals(

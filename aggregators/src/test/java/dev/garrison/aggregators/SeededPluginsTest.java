@@ -48,10 +48,9 @@ class SeededPluginsTest {
             "sign-sgd", MajorityVote.class,
             "median-of-means", MedianOfMeans.class,
             "condense", Condense.class)
-        .forEach(
-            (name, type) ->
-                assertInstanceOf(
-                    type, registry.create(Aggregator.KIND, PluginSpec.of(name), BINDINGS)));
+        .forEach((name, type) ->
+            assertInstanceOf(
+                type, registry.create(Aggregator.KIND, PluginSpec.of(name), BINDINGS)));
   }
 
   @Test
@@ -61,10 +60,9 @@ class SeededPluginsTest {
             "bucketing", Bucketing.class,
             "arc", Arc.class,
             "clipping", Clipping.class)
-        .forEach(
-            (name, type) ->
-                assertInstanceOf(
-                    type, registry.create(PreAggregator.KIND, PluginSpec.of(name), BINDINGS)));
+        .forEach((name, type) ->
+            assertInstanceOf(
+                type, registry.create(PreAggregator.KIND, PluginSpec.of(name), BINDINGS)));
   }
 
   @Test

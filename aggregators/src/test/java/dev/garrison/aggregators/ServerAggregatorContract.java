@@ -55,12 +55,11 @@ public abstract class ServerAggregatorContract extends AggregatorContract {
    * the bias.
    */
   public static final ParameterRanges RANGES =
-      ParameterRanges.ofLayout(
-          d -> {
-            var kernel = new ParameterRanges.Tensor("dense/kernel", List.of(d - 1, 1), 0, d - 1);
-            var bias = new ParameterRanges.Tensor("dense/bias", List.of(1), d - 1, d);
-            return d == 1 ? List.of(bias) : List.of(kernel, bias);
-          });
+      ParameterRanges.ofLayout(d -> {
+        var kernel = new ParameterRanges.Tensor("dense/kernel", List.of(d - 1, 1), 0, d - 1);
+        var bias = new ParameterRanges.Tensor("dense/bias", List.of(1), d - 1, d);
+        return d == 1 ? List.of(bias) : List.of(kernel, bias);
+      });
 
   /** Takes the arguments of {@link AggregatorContract}. */
   protected ServerAggregatorContract(

@@ -74,10 +74,8 @@ class VectorWiseNamesTest {
             "dnc: needs c * f < n, got c=6.0, f=2, n=11",
             "geomed,nu:0",
             "geometric-median: needs nu > 0, got 0.0");
-    mistakes.forEach(
-        (spec, message) ->
-            assertEquals(
-                message, assertThrows(UserException.class, () -> create(spec)).getMessage()));
+    mistakes.forEach((spec, message) ->
+        assertEquals(message, assertThrows(UserException.class, () -> create(spec)).getMessage()));
   }
 
   @Test
@@ -87,13 +85,12 @@ class VectorWiseNamesTest {
         Map.of(
             "fltrust", "the server's own gradient on examples it trusts (TrustedGradient)",
             "monna", "workers declared trusted (TrustedWorkers)");
-    missing.forEach(
-        (rule, what) ->
-            assertEquals(
-                rule + ": needs " + what + ", which is not provided here; provided: Cohort",
-                assertThrows(
-                        UserException.class,
-                        () -> registry.create(Aggregator.KIND, PluginSpec.of(rule), bindings))
-                    .getMessage()));
+    missing.forEach((rule, what) ->
+        assertEquals(
+            rule + ": needs " + what + ", which is not provided here; provided: Cohort",
+            assertThrows(
+                    UserException.class,
+                    () -> registry.create(Aggregator.KIND, PluginSpec.of(rule), bindings))
+                .getMessage()));
   }
 }

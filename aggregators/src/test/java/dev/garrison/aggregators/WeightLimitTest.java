@@ -90,14 +90,13 @@ class WeightLimitTest {
   private static boolean holdsForAnyDraw(Weights weights, int all, int n, int f) {
     return IntStream.range(0, 1 << all)
         .filter(set -> Integer.bitCount(set) == n)
-        .allMatch(
-            set -> {
-              long[] drawn =
-                  IntStream.range(0, all)
-                      .filter(i -> (set >> i & 1) == 1)
-                      .mapToLong(weights::of)
-                      .toArray();
-              return 2 * WeightedContract.heaviest(drawn, f) < Arrays.stream(drawn).sum();
-            });
+        .allMatch(set -> {
+          long[] drawn =
+              IntStream.range(0, all)
+                  .filter(i -> (set >> i & 1) == 1)
+                  .mapToLong(weights::of)
+                  .toArray();
+          return 2 * WeightedContract.heaviest(drawn, f) < Arrays.stream(drawn).sum();
+        });
   }
 }

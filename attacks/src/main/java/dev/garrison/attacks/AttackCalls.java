@@ -87,10 +87,9 @@ public final class AttackCalls {
       for (int i = 0; i < out.length; i++) {
         if (fill != 0 && zeroGaps(forged[i], fill) && real) {
           PluginGuard.of(plugin)
-              .ifPresent(
-                  guard ->
-                      guard.warn(
-                          "writes only a part of a forged row, so the rest is zero; write every element"));
+              .ifPresent(guard ->
+                  guard.warn(
+                      "writes only a part of a forged row, so the rest is zero; write every element"));
         }
       }
       return forged;

@@ -179,13 +179,12 @@ final class DefenceSearch {
     int k = whole.length;
     float[][] rows = sample.gather(whole, columns + k);
     return span.coordinatesWithout(whole, rows)
-        .map(
-            rest -> {
-              for (int i = 0; i < k; i++) {
-                System.arraycopy(rest[i], 0, rows[i], columns, k);
-              }
-              return rows;
-            });
+        .map(rest -> {
+          for (int i = 0; i < k; i++) {
+            System.arraycopy(rest[i], 0, rows[i], columns, k);
+          }
+          return rows;
+        });
   }
 
   private static double squaredDistance(float[] a, float[] b) {

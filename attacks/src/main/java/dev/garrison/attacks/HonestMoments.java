@@ -68,13 +68,12 @@ final class HonestMoments {
   /** The work that writes μ and σ of a block of columns. */
   static ColumnBlocks.Body writing(Proposals honest, float[] mean, float[] deviation) {
     float[][] rows = honest.rows();
-    return inStrips(
-        strip -> {
-          strip.mean(rows);
-          strip.deviation(rows);
-          Vectors.narrow(strip.mean, mean, strip.from, strip.columns);
-          strip.combine(0, 1, deviation);
-        });
+    return inStrips(strip -> {
+      strip.mean(rows);
+      strip.deviation(rows);
+      Vectors.narrow(strip.mean, mean, strip.from, strip.columns);
+      strip.combine(0, 1, deviation);
+    });
   }
 
   private static void forEach(int d, Consumer<Strip> work) {

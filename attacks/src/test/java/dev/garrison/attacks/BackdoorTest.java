@@ -176,12 +176,12 @@ class BackdoorTest extends LocalAttackContract {
       delimiter = '|',
       textBlock =
           """
-      share:0.1 | of 8 examples in a batch is none
-      source:3 | source and target are both 3
-      mask-ratio:0.5 | give neurotoxin:true
-      first:3,last:2 | needs last >= first
-      distributed:true | has 2 parts and needs as many attackers, got 1
-      """)
+          share:0.1 | of 8 examples in a batch is none
+          source:3 | source and target are both 3
+          mask-ratio:0.5 | give neurotoxin:true
+          first:3,last:2 | needs last >= first
+          distributed:true | has 2 parts and needs as many attackers, got 1
+          """)
   void refuses(String arguments, String reason) {
     String said =
         assertThrows(UserException.class, () -> onTable(arguments).poison(0, new Batch(TABLE, 8)))

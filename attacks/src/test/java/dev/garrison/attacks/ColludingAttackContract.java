@@ -144,19 +144,18 @@ abstract class ColludingAttackContract {
     ForkJoinPool oneThread = new ForkJoinPool(1);
     long bytes =
         oneThread
-            .submit(
-                () -> {
-                  ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-                  // Vectors are objects until the compiler has got to the kernel, which takes a
-                  // while on a busy machine
-                  long least = Long.MAX_VALUE;
-                  for (int step = 0; step < 2000 && least >= d / 4; step++) {
-                    long before = threads.getCurrentThreadAllocatedBytes();
-                    attack.forge(view, forged);
-                    least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
-                  }
-                  return least;
-                })
+            .submit(() -> {
+              ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+              // Vectors are objects until the compiler has got to the kernel, which takes a
+              // while on a busy machine
+              long least = Long.MAX_VALUE;
+              for (int step = 0; step < 2000 && least >= d / 4; step++) {
+                long before = threads.getCurrentThreadAllocatedBytes();
+                attack.forge(view, forged);
+                least = Math.min(least, threads.getCurrentThreadAllocatedBytes() - before);
+              }
+              return least;
+            })
             .join();
     oneThread.shutdown();
     // Two bits per coordinate: far less than any array of length d, more than a stream's parts and

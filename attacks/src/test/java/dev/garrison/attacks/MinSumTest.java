@@ -58,17 +58,16 @@ class MinSumTest extends ColludingAttackContract {
     // √75
     float[][] honest = {{3, -4, 5}, {3, -4, -5}};
     Map.of("min-sum", 5f, "min-max", (float) Math.sqrt(75))
-        .forEach(
-            (name, move) -> {
-              float each = move / (float) Math.sqrt(2);
-              assertArrayEquals(
-                  new float[] {3 - .6f * move, -4 + .8f * move, 0},
-                  Views.forged(AttackPlugins.create(name + ",direction:unit"), honest),
-                  1e-5f);
-              assertArrayEquals(
-                  new float[] {3 - each, -4 + each, 0},
-                  Views.forged(AttackPlugins.create(name + ",direction:sign"), honest),
-                  1e-5f);
-            });
+        .forEach((name, move) -> {
+          float each = move / (float) Math.sqrt(2);
+          assertArrayEquals(
+              new float[] {3 - .6f * move, -4 + .8f * move, 0},
+              Views.forged(AttackPlugins.create(name + ",direction:unit"), honest),
+              1e-5f);
+          assertArrayEquals(
+              new float[] {3 - each, -4 + each, 0},
+              Views.forged(AttackPlugins.create(name + ",direction:sign"), honest),
+              1e-5f);
+        });
   }
 }

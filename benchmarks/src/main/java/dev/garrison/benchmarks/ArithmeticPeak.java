@@ -19,16 +19,15 @@ final class ArithmeticPeak {
     float[][] values = Rows.random(blocks, LENGTH);
     float[][] sums = new float[blocks][LENGTH];
     double best =
-        RuleTimer.times(
-            () ->
-                ColumnBlocks.forEach(
-                    blocks,
-                    1,
-                    (from, to, block) -> {
-                      for (int k = 0; k < REPEATS; k++) {
-                        terms(values[block], sums[block]);
-                      }
-                    }))[0];
+        RuleTimer.times(() ->
+            ColumnBlocks.forEach(
+                blocks,
+                1,
+                (from, to, block) -> {
+                  for (int k = 0; k < REPEATS; k++) {
+                    terms(values[block], sums[block]);
+                  }
+                }))[0];
     return (double) blocks * REPEATS * SUMS * LENGTH / best;
   }
 

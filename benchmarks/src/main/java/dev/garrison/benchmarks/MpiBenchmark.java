@@ -77,38 +77,36 @@ public final class MpiBenchmark extends ConsoleProgram {
               nodes(workers, Optional.empty(), all),
               "TCP, TLS",
               nodes(workers, Optional.of(CertificateAuthority.create("be")), all))
-          .forEach(
-              (name, routes) -> {
-                RemotePool pool =
-                    new RemotePool(
-                        routes,
-                        run,
-                        FixedTimeout.none(),
-                        workers,
-                        0,
-                        Optional.empty(),
-                        () -> false,
-                        Optional.of(Duration.ofMinutes(2)),
-                        Optional.empty());
-                all.register(pool::close);
-                pool.awaitReady(Duration.ZERO);
-                pools.put(name, pool);
-              });
+          .forEach((name, routes) -> {
+            RemotePool pool =
+                new RemotePool(
+                    routes,
+                    run,
+                    FixedTimeout.none(),
+                    workers,
+                    0,
+                    Optional.empty(),
+                    () -> false,
+                    Optional.of(Duration.ofMinutes(2)),
+                    Optional.empty());
+            all.register(pool::close);
+            pool.awaitReady(Duration.ZERO);
+            pools.put(name, pool);
+          });
       System.out.printf(
           "d=%d, %d workers, java %s; median (minimum to maximum) of %d steps%n",
           d, workers, Runtime.version(), steps);
       measure(pools, d, steps)
-          .forEach(
-              (name, times) -> {
-                Collections.sort(times);
-                System.out.printf(
-                    "%s: %.0f ms (%.0f to %.0f), %.2f GB/s%n",
-                    name,
-                    times.get(steps / 2),
-                    times.get(0),
-                    times.get(steps - 1),
-                    8e-6 * d * workers / times.get(steps / 2));
-              });
+          .forEach((name, times) -> {
+            Collections.sort(times);
+            System.out.printf(
+                "%s: %.0f ms (%.0f to %.0f), %.2f GB/s%n",
+                name,
+                times.get(steps / 2),
+                times.get(0),
+                times.get(steps - 1),
+                8e-6 * d * workers / times.get(steps / 2));
+          });
     }
   }
 
@@ -120,11 +118,10 @@ public final class MpiBenchmark extends ConsoleProgram {
         if (step == 0) {
           times.clear();
         }
-        pools.forEach(
-            (name, pool) ->
-                times
-                    .computeIfAbsent(name, absent -> new ArrayList<>())
-                    .add(WireBenchmark.median(1, () -> WireBenchmark.step(pool, 0, parameters))));
+        pools.forEach((name, pool) ->
+            times
+                .computeIfAbsent(name, absent -> new ArrayList<>())
+                .add(WireBenchmark.median(1, () -> WireBenchmark.step(pool, 0, parameters))));
       }
     }
     return times;

@@ -65,17 +65,16 @@ final class RuleTimer {
 
   /** Milliseconds to read all rows once, with all threads. */
   double floor(float[][] rows) {
-    return times(
-        () ->
-            ColumnBlocks.forEach(
-                rows[0].length,
-                (from, to, block) -> {
-                  for (float[] row : rows) {
-                    if (!Vectors.allFinite(row, from, to)) {
-                      throw new IllegalStateException("random rows are finite");
-                    }
-                  }
-                }))[1];
+    return times(() ->
+        ColumnBlocks.forEach(
+            rows[0].length,
+            (from, to, block) -> {
+              for (float[] row : rows) {
+                if (!Vectors.allFinite(row, from, to)) {
+                  throw new IllegalStateException("random rows are finite");
+                }
+              }
+            }))[1];
   }
 
   /**

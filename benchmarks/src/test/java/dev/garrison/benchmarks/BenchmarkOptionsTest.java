@@ -34,11 +34,10 @@ class BenchmarkOptionsTest {
             CodecBenchmark.program(),
             PeerBenchmark.program(),
             MpiBenchmark.program())
-        .flatMap(
-            program ->
-                program.syntax().options().getOptions().stream()
-                    .filter(option -> option.hasArg() && !option.hasOptionalArg())
-                    .map(option -> Arguments.of(program, option.getLongOpt())));
+        .flatMap(program ->
+            program.syntax().options().getOptions().stream()
+                .filter(option -> option.hasArg() && !option.hasOptionalArg())
+                .map(option -> Arguments.of(program, option.getLongOpt())));
   }
 
   /** An option that nobody reads would let the measurement begin. */
@@ -64,12 +63,11 @@ class BenchmarkOptionsTest {
   @Tag("gate")
   void scalingHeedsTheSizesAndSaysHowLongItTakes() {
     Outcome outcome =
-        Outcome.of(
-            () ->
-                RuleBenchmark.program()
-                    .run(
-                        ("--n 5 --d 99 --only median,kardam --scaling " + folder + "/figure.png")
-                            .split(" ")));
+        Outcome.of(() ->
+            RuleBenchmark.program()
+                .run(
+                    ("--n 5 --d 99 --only median,kardam --scaling " + folder + "/figure.png")
+                        .split(" ")));
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(
         outcome.out().matches("(?s).*1 sizes: this takes about .*n=5 f=1 d=99:.*"), outcome.out());

@@ -18,11 +18,10 @@ enum Addresses {
    */
   String of(Machine machine) {
     Optional<String> address = this == PRIVATE ? machine.privateAddress() : machine.publicAddress();
-    return address.orElseThrow(
-        () ->
-            this == PRIVATE
-                ? new UserException(machine.id() + ": Amazon names no private address")
-                : new UserException(
-                    machine.id() + ": has no public address; take the private one with --private"));
+    return address.orElseThrow(() ->
+        this == PRIVATE
+            ? new UserException(machine.id() + ": Amazon names no private address")
+            : new UserException(
+                machine.id() + ": has no public address; take the private one with --private"));
   }
 }

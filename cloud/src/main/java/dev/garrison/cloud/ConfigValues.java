@@ -36,13 +36,12 @@ record ConfigValues(
       throw json.expected("a JSON object like {\"name\": \"demo\"}");
     }
     json.members()
-        .forEach(
-            (key, value) -> {
-              if (!known.contains(key)) {
-                throw new UserException(
-                    value.located(file + ": unknown key \"" + key + "\"" + meant(key, known)));
-              }
-            });
+        .forEach((key, value) -> {
+          if (!known.contains(key)) {
+            throw new UserException(
+                value.located(file + ": unknown key \"" + key + "\"" + meant(key, known)));
+          }
+        });
     return new ConfigValues(file, json.members(), defaults);
   }
 
@@ -122,9 +121,8 @@ record ConfigValues(
       throw new UserException(where + " leads back to " + other);
     }
     return value(other, path)
-        .orElseThrow(
-            () ->
-                new UserException(
-                    where + ": there is no key \"" + other + "\"" + meant(other, given.keySet())));
+        .orElseThrow(() ->
+            new UserException(
+                where + ": there is no key \"" + other + "\"" + meant(other, given.keySet())));
   }
 }

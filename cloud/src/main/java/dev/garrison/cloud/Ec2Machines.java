@@ -41,29 +41,24 @@ record Ec2Machines(Ec2Client client, Region region, CloudConfig config) implemen
   /** All machines of the cluster, also those that ended within the last hour, in their order. */
   ImmutableList<Machine> all() {
     Filter mine = Filter.builder().name("tag:" + Machine.CLUSTER_TAG).values(config.name()).build();
-    return call(
-        ec2 ->
-            ec2.describeInstancesPaginator(request -> request.filters(mine)).reservations().stream()
-                .flatMap(reservation -> reservation.instances().stream())
-                // Again: clouds that resemble Amazon's may not know the filter
-                .filter(
-                    instance ->
-                        config.name().equals(Machine.tags(instance).get(Machine.CLUSTER_TAG)))
-                .map(Machine::of)
-                .sorted(Machine.ORDER)
-                .collect(toImmutableList()));
+    return call(ec2 ->
+        ec2.describeInstancesPaginator(request -> request.filters(mine)).reservations().stream()
+            .flatMap(reservation -> reservation.instances().stream())
+            // Again: clouds that resemble Amazon's may not know the filter
+            .filter(
+                instance -> config.name().equals(Machine.tags(instance).get(Machine.CLUSTER_TAG)))
+            .map(Machine::of)
+            .sorted(Machine.ORDER)
+            .collect(toImmutableList()));
   }
 
   /** Those of these running machines that Amazon has checked and found in order. */
   ImmutableSet<String> inOrder(List<String> ids) {
     return Lists.partition(ids, IDS_IN_A_CALL).stream()
-        .flatMap(
-            some ->
-                ifKnown(
-                    ec2 ->
-                        ec2.describeInstanceStatus(request -> request.instanceIds(some))
-                            .instanceStatuses())
-                    .stream())
+        .flatMap(some ->
+            ifKnown(ec2 ->
+                ec2.describeInstanceStatus(request -> request.instanceIds(some)).instanceStatuses())
+                .stream())
         .filter(Ec2Machines::isInOrder)
         .map(InstanceStatus::instanceId)
         .collect(toImmutableSet());
@@ -106,14 +101,13 @@ record Ec2Machines(Ec2Client client, Region region, CloudConfig config) implemen
     config.subnet().ifPresent(request::subnetId);
     config
         .securityGroup()
-        .ifPresent(
-            group -> {
-              if (group.startsWith("sg-")) {
-                request.securityGroupIds(group);
-              } else {
-                request.securityGroups(group);
-              }
-            });
+        .ifPresent(group -> {
+          if (group.startsWith("sg-")) {
+            request.securityGroupIds(group);
+          } else {
+            request.securityGroups(group);
+          }
+        });
     if (config.spot()) {
       request.instanceMarketOptions(this::bid);
     }
@@ -125,11 +119,10 @@ record Ec2Machines(Ec2Client client, Region region, CloudConfig config) implemen
   private void bid(InstanceMarketOptionsRequest.Builder market) {
     market
         .marketType(MarketType.SPOT)
-        .spotOptions(
-            spot -> {
-              spot.spotInstanceType(SpotInstanceType.ONE_TIME);
-              config.spotPrice().ifPresent(price -> spot.maxPrice(price.toPlainString()));
-            });
+        .spotOptions(spot -> {
+          spot.spotInstanceType(SpotInstanceType.ONE_TIME);
+          config.spotPrice().ifPresent(price -> spot.maxPrice(price.toPlainString()));
+        });
   }
 
   private TagSpecification tags(Role role) {
@@ -150,14 +143,13 @@ record Ec2Machines(Ec2Client client, Region region, CloudConfig config) implemen
   /** Ends machines for good; returns those for which Amazon has accepted that. */
   List<String> end(List<String> ids) {
     return Lists.partition(ids, IDS_IN_A_CALL).stream()
-        .flatMap(
-            some ->
-                ifKnown(
-                    ec2 -> {
-                      ec2.terminateInstances(request -> request.instanceIds(some));
-                      return some;
-                    })
-                    .stream())
+        .flatMap(some ->
+            ifKnown(
+                ec2 -> {
+                  ec2.terminateInstances(request -> request.instanceIds(some));
+                  return some;
+                })
+                .stream())
         .toList();
   }
 

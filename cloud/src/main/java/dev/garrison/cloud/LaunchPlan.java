@@ -74,14 +74,10 @@ record LaunchPlan(CloudConfig config, int masters, int workers) {
   private String cost() {
     return config
         .spotPrice()
-        .map(
-            price ->
-                "up to $"
-                    + price
-                        .multiply(BigDecimal.valueOf(missing()))
-                        .stripTrailingZeros()
-                        .toPlainString()
-                    + " an hour")
+        .map(price ->
+            "up to $"
+                + price.multiply(BigDecimal.valueOf(missing())).stripTrailingZeros().toPlainString()
+                + " an hour")
         .orElse("see Amazon's price list, https://aws.amazon.com/ec2/pricing/");
   }
 }

@@ -36,21 +36,20 @@ public final class Main extends ConsoleProgram {
    * @return exit status
    */
   static int run(Consent consent, Watch watch, String... words) throws InterruptedException {
-    return Program.<InterruptedException>run(
-        () -> {
-          if (words.length == 0) {
-            throw new UserException("VERB: missing; say what to do, like list; see --help");
-          }
-          if (List.of("-h", "--help").contains(words[0])) {
-            System.out.print(CloudHelp.text(Terminal.pageWidth()));
-            return 0;
-          }
-          Verb verb = Verb.parse(words[0]);
-          Arguments arguments = verb.syntax().parse(Arrays.copyOfRange(words, 1, words.length));
-          return verb.syntax()
-              .<InterruptedException>helpOr(
-                  arguments,
-                  given -> new CloudCommand(CloudRequest.read(verb, given), consent, watch).run());
-        });
+    return Program.<InterruptedException>run(() -> {
+      if (words.length == 0) {
+        throw new UserException("VERB: missing; say what to do, like list; see --help");
+      }
+      if (List.of("-h", "--help").contains(words[0])) {
+        System.out.print(CloudHelp.text(Terminal.pageWidth()));
+        return 0;
+      }
+      Verb verb = Verb.parse(words[0]);
+      Arguments arguments = verb.syntax().parse(Arrays.copyOfRange(words, 1, words.length));
+      return verb.syntax()
+          .<InterruptedException>helpOr(
+              arguments,
+              given -> new CloudCommand(CloudRequest.read(verb, given), consent, watch).run());
+    });
   }
 }

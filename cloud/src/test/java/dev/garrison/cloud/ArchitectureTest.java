@@ -36,16 +36,15 @@ class ArchitectureTest {
 
   @Test
   void onlyTheEntryPointEndsTheProcessAndNoClassBuildsAGson() {
-    ArchConfiguration.withThreadLocalScope(
-        configuration -> {
-          // The SDK's thousands of classes say nothing about this
-          configuration.setResolveMissingDependenciesFromClassPath(false);
-          Architecture.assertOneJsonMapper(Architecture.under("dev.garrison.cloud"));
-          Architecture.assertOnlyProgramsExit(
-              new ClassFileImporter()
-                  .withImportOption(new ImportOption.DoNotIncludeTests())
-                  .importPackagesOf(Main.class),
-              Main.class);
-        });
+    ArchConfiguration.withThreadLocalScope(configuration -> {
+      // The SDK's thousands of classes say nothing about this
+      configuration.setResolveMissingDependenciesFromClassPath(false);
+      Architecture.assertOneJsonMapper(Architecture.under("dev.garrison.cloud"));
+      Architecture.assertOnlyProgramsExit(
+          new ClassFileImporter()
+              .withImportOption(new ImportOption.DoNotIncludeTests())
+              .importPackagesOf(Main.class),
+          Main.class);
+    });
   }
 }

@@ -184,9 +184,8 @@ final class FakeEc2 implements AutoCloseable {
           new FakeMachine(number, reservations, count - 1 - i, form.get("InstanceType"), tags));
     }
     // Amazon may choose another zone each time
-    asked.forEach(
-        machine ->
-            machine.zone = form.getOrDefault("Placement.AvailabilityZone", "zone-" + reservations));
+    asked.forEach(machine ->
+        machine.zone = form.getOrDefault("Placement.AvailabilityZone", "zone-" + reservations));
     machines.addAll(asked);
     reservations++;
     return asked;
@@ -200,11 +199,10 @@ final class FakeEc2 implements AutoCloseable {
         Optional.ofNullable(form.get("Filter.1.Name")).map(name -> name.replaceFirst("^tag:", ""));
     List<FakeMachine> seen =
         machines.stream()
-            .filter(
-                machine ->
-                    !filters
-                        || tag.isEmpty()
-                        || form.get("Filter.1.Value.1").equals(machine.tags.get(tag.get())))
+            .filter(machine ->
+                !filters
+                    || tag.isEmpty()
+                    || form.get("Filter.1.Value.1").equals(machine.tags.get(tag.get())))
             .toList();
     int first = Integer.parseInt(form.getOrDefault("NextToken", "0"));
     int end = Math.min(first + PAGE, reservations);

@@ -89,9 +89,8 @@ final class FakeMachine {
       }
     }
     xml.append("<tagSet>");
-    tags.forEach(
-        (key, value) ->
-            xml.append("<item>" + element("key", key) + element("value", value) + "</item>"));
+    tags.forEach((key, value) ->
+        xml.append("<item>" + element("key", key) + element("value", value) + "</item>"));
     return xml.append("</tagSet>").toString();
   }
 }

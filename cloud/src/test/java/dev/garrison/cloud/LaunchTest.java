@@ -139,7 +139,8 @@ class LaunchTest {
                 demo in us-west-2
                 there: 1 master, 1 worker
                 to ask for: 2 workers, m5.2xlarge, spot, up to $0.155 an hour each
-                cost: up to $0.31 an hour;"""),
+                cost: up to $0.31 an hour;\
+                """),
         again.err());
     assertEquals(6, cloud.ec2.machines().size());
   }

@@ -59,10 +59,8 @@ final class TestCloud implements AutoCloseable {
   Outcome run(String verb, String... more) {
     List<String> words = new ArrayList<>(List.of(verb, config.toString(), "--endpoint", ec2.url()));
     words.addAll(List.of(more));
-    return Outcome.of(
-        () ->
-            Main.run(
-                this::answer, new Watch(Duration.ZERO, patience), words.toArray(String[]::new)));
+    return Outcome.of(() ->
+        Main.run(this::answer, new Watch(Duration.ZERO, patience), words.toArray(String[]::new)));
   }
 
   private boolean answer(String question) {

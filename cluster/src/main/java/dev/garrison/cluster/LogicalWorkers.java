@@ -63,10 +63,8 @@ public final class LogicalWorkers {
     Assignments assignments = Assignments.of(experiment, settings);
     UpdateSpec update =
         UpdateSpec.in(registry)
-            .orElseGet(
-                () ->
-                    UpdateSpec.of(
-                        settings.clip(), settings.momentum(), ChosenCodec.FLOAT32.spec()));
+            .orElseGet(() ->
+                UpdateSpec.of(settings.clip(), settings.momentum(), ChosenCodec.FLOAT32.spec()));
     if (update.privacy().isPresent() && !settings.code().isEmpty()) {
       throw new UserException("private gradients do not go with coded rows");
     }

@@ -46,9 +46,8 @@ public final class WorkerTallies {
   /** All counts so far, by worker id. */
   public ImmutableList<WorkerCounts> counts() {
     return IntStream.range(0, workers)
-        .mapToObj(
-            id ->
-                new WorkerCounts(onTime.get(id), late.get(id), missing.get(id), malformed.get(id)))
+        .mapToObj(id ->
+            new WorkerCounts(onTime.get(id), late.get(id), missing.get(id), malformed.get(id)))
         .collect(ImmutableList.toImmutableList());
   }
 }

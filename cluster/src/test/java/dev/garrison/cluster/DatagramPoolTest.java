@@ -63,16 +63,15 @@ class DatagramPoolTest extends WorkerPoolContract {
   @Test
   void datagramsThatAreAllLostAreCountedToo() {
     try (FakeNode node =
-            new FakeNode(
-                (line, message) -> {
-                  if (message.hasOpen()) {
-                    line.ready();
-                  }
-                  message
-                      .getStep()
-                      .getWorkersList()
-                      .forEach(worker -> line.answered(worker, 0, worker == 0));
-                });
+            new FakeNode((line, message) -> {
+              if (message.hasOpen()) {
+                line.ready();
+              }
+              message
+                  .getStep()
+                  .getWorkersList()
+                  .forEach(worker -> line.answered(worker, 0, worker == 0));
+            });
         RemotePool pool =
             TestRuns.pool(
                 ImmutableList.of(node.address(TestNodes.slot(0))),

@@ -72,27 +72,25 @@ class LyingStateTest {
   }
 
   private FakeNode special(ObjLongConsumer<Line> answer) {
-    return new FakeNode(
-        (line, message) -> {
-          if (message.hasOpen()) {
-            connections.incrementAndGet();
-            line.ready();
-          } else if (message.hasStateAsked()) {
-            requests.incrementAndGet();
-            answer.accept(line, message.getStateAsked().getRequest());
-          }
-        });
+    return new FakeNode((line, message) -> {
+      if (message.hasOpen()) {
+        connections.incrementAndGet();
+        line.ready();
+      } else if (message.hasStateAsked()) {
+        requests.incrementAndGet();
+        answer.accept(line, message.getStateAsked().getRequest());
+      }
+    });
   }
 
   private static FakeNode stateless() {
-    return new FakeNode(
-        (line, message) -> {
-          if (message.hasOpen()) {
-            line.ready();
-          } else if (message.hasStateAsked()) {
-            line.stateSent(message.getStateAsked().getRequest());
-          }
-        });
+    return new FakeNode((line, message) -> {
+      if (message.hasOpen()) {
+        line.ready();
+      } else if (message.hasStateAsked()) {
+        line.stateSent(message.getStateAsked().getRequest());
+      }
+    });
   }
 
   private static float[] ones(int length) {

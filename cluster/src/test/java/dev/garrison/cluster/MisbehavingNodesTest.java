@@ -366,14 +366,13 @@ class MisbehavingNodesTest {
     CountDownLatch dialledTwice = new CountDownLatch(2);
     byte[] much = new byte[FrameMarshaller.LONGEST];
     try (FakeNode fake =
-            new FakeNode(
-                (line, message) -> {
-                  dialledTwice.countDown();
-                  // Just over 16 MiB
-                  for (int i = 0; i < 64; i++) {
-                    line.bytes(much);
-                  }
-                });
+            new FakeNode((line, message) -> {
+              dialledTwice.countDown();
+              // Just over 16 MiB
+              for (int i = 0; i < 64; i++) {
+                line.bytes(much);
+              }
+            });
         RemotePool pool = pool(fake, 0, TestRuns.LONG)) {
       dialledTwice.await();
       assertTrue(pool.counts().get(3).malformed() > 0);
@@ -419,23 +418,21 @@ class MisbehavingNodesTest {
   @Test
   void aNodeThatLiesAboutItsMemoryIsGivenTheLastOne() {
     BiConsumer<Line, ToNode> liar =
-        at(
-            (line, step) -> {
-              line.vector(2, step, proposal(1, step));
-              line.answered(1, step, true);
-            });
+        at((line, step) -> {
+          line.vector(2, step, proposal(1, step));
+          line.answered(1, step, true);
+        });
     try (FakeNode fake =
-            new FakeNode(
-                (line, message) -> {
-                  if (message.hasStateAsked()) {
-                    long request = message.getStateAsked().getRequest();
-                    line.stateVector(1, "momentum", 1, 6);
-                    line.vector(6, request, 1);
-                    line.stateSent(request);
-                  } else {
-                    liar.accept(line, message);
-                  }
-                });
+            new FakeNode((line, message) -> {
+              if (message.hasStateAsked()) {
+                long request = message.getStateAsked().getRequest();
+                line.stateVector(1, "momentum", 1, 6);
+                line.vector(6, request, 1);
+                line.stateSent(request);
+              } else {
+                liar.accept(line, message);
+              }
+            });
         RemotePool pool = pool(fake, 0.5f, TestRuns.LONG)) {
       pool.awaitReady(TestRuns.LONG);
       float[][] rows = WorkerPoolContract.rows(pool, 0);
@@ -451,23 +448,22 @@ class MisbehavingNodesTest {
   void aNodeThatAlwaysDriftsGetsTheParametersOnceAStep() {
     int steps = 20;
     try (FakeNode fake =
-            new FakeNode(
-                (line, message) -> {
-                  if (message.hasOpen()) {
-                    line.ready();
-                  } else if (message.hasStep() || message.hasChanged()) {
-                    long step =
-                        message.hasStep()
-                            ? message.getStep().getStep()
-                            : message.getChanged().getStep();
-                    for (int i = 0; i < 1000; i++) {
-                      line.drifted(step - 1);
-                      line.drifted(step);
-                    }
-                    line.answered(1, step, false);
-                    line.answered(3, step, false);
-                  }
-                });
+            new FakeNode((line, message) -> {
+              if (message.hasOpen()) {
+                line.ready();
+              } else if (message.hasStep() || message.hasChanged()) {
+                long step =
+                    message.hasStep()
+                        ? message.getStep().getStep()
+                        : message.getChanged().getStep();
+                for (int i = 0; i < 1000; i++) {
+                  line.drifted(step - 1);
+                  line.drifted(step);
+                }
+                line.answered(1, step, false);
+                line.answered(3, step, false);
+              }
+            });
         RemotePool pool = signs(fake)) {
       pool.awaitReady(TestRuns.LONG);
       Optional<Change> change = Optional.empty();
@@ -505,11 +501,10 @@ class MisbehavingNodesTest {
   void theStepAfterALongMemoryHasEveryWorker() {
     try (FakeNode fake =
             new FakeNode(
-                at(
-                    (line, step) -> {
-                      line.vector(2, step, proposal(1, step));
-                      line.answered(1, step, true);
-                    }));
+                at((line, step) -> {
+                  line.vector(2, step, proposal(1, step));
+                  line.answered(1, step, true);
+                }));
         RemotePool pool = pool(fake, 0, TestRuns.LONG)) {
       pool.awaitReady(TestRuns.LONG);
       // More than fits the network's buffers: it is still on its way when the step begins
@@ -524,15 +519,14 @@ class MisbehavingNodesTest {
     AtomicInteger asked = new AtomicInteger();
     CountDownLatch dialledTwice = new CountDownLatch(2);
     try (FakeNode fake =
-            new FakeNode(
-                (line, message) -> {
-                  if (message.hasOpen()) {
-                    line.ready();
-                    dialledTwice.countDown();
-                  } else if (message.hasStateAsked()) {
-                    asked.getAndIncrement();
-                  }
-                });
+            new FakeNode((line, message) -> {
+              if (message.hasOpen()) {
+                line.ready();
+                dialledTwice.countDown();
+              } else if (message.hasStateAsked()) {
+                asked.getAndIncrement();
+              }
+            });
         RemotePool pool = pool(fake, 0.5f, TestRuns.LONG)) {
       pool.awaitReady(TestRuns.LONG);
       assertEquals(5, pool.state().size());

@@ -77,9 +77,8 @@ public final class ToyExperiment implements Experiment {
   public Partition partition() {
     return (data, workers, seed) ->
         IntStream.range(0, workers)
-            .mapToObj(
-                worker ->
-                    IntStream.range(0, data.size()).filter(i -> i % workers == worker).toArray())
+            .mapToObj(worker ->
+                IntStream.range(0, data.size()).filter(i -> i % workers == worker).toArray())
             .toArray(int[][]::new);
   }
 

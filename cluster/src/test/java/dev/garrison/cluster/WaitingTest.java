@@ -23,11 +23,10 @@ class WaitingTest {
     for (int second = 1; second <= seconds; second++) {
       clock.addAndGet(SECOND);
       int now = second;
-      waiting.look(
-          () -> {
-            said.add(now);
-            return "waiting for a test";
-          });
+      waiting.look(() -> {
+        said.add(now);
+        return "waiting for a test";
+      });
     }
     return said;
   }

@@ -29,11 +29,11 @@ public final class UnevenData {
         Files.writeString(
             folder.resolve("schema.json"),
             """
-        {"format": 1, "inputs": "table",
-         "columns": [{"name": "x", "kind": "number", "mean": 0, "deviation": 1},
-                     {"name": "z", "kind": "number", "mean": 0, "deviation": 1}],
-         "label": {"name": "y", "kind": "class", "classes": ["a", "b"]}}
-        """);
+            {"format": 1, "inputs": "table",
+             "columns": [{"name": "x", "kind": "number", "mean": 0, "deviation": 1},
+                         {"name": "z", "kind": "number", "mean": 0, "deviation": 1}],
+             "label": {"name": "y", "kind": "class", "classes": ["a", "b"]}}
+            """);
     return "--schema %s --site-data %scsv,file:%s --nb-workers 4 --f 1 --model jvm-logistic --lr 3 --max-step 20"
         .formatted(schema, ("csv,file:" + usual + " ").repeat(3), odd);
   }

@@ -52,37 +52,33 @@ record HostLines(String source, String text) {
 
   /** Lines of the form {@code HOST} or {@code HOST:PORT}. */
   List<String> addresses() {
-    return hosts(
-        line -> {
-          int number = number(line);
-          if (number > 0 && number <= USUAL_SLOTS) {
-            throw new UserException(
-                "\"%s\" is MPICH's form for %d slots, and @FILE reads ports; write hostfile:FILE"
-                    .formatted(Escape.excerpt(line), number));
-          }
-          return List.of(checked(line));
-        });
+    return hosts(line -> {
+      int number = number(line);
+      if (number > 0 && number <= USUAL_SLOTS) {
+        throw new UserException(
+            "\"%s\" is MPICH's form for %d slots, and @FILE reads ports; write hostfile:FILE"
+                .formatted(Escape.excerpt(line), number));
+      }
+      return List.of(checked(line));
+    });
   }
 
   /** The host of each slot, in Open MPI's or MPICH's form. */
   List<String> slots() {
-    return hosts(
-        line -> {
-          if (number(line) >= USUAL_PORTS) {
-            throw new UserException(
-                "\"%s\" names a port, and hostfile:FILE reads slots; write @FILE"
-                    .formatted(Escape.excerpt(line)));
-          }
-          Matcher slots = SLOTS.matcher(line);
-          if (!slots.matches()) {
-            throw new UserException(
-                "expected HOST, HOST slots=N or HOST:N, got \"%s\""
-                    .formatted(Escape.excerpt(line)));
-          }
-          return Collections.nCopies(
-              slots.group(2) == null ? 1 : Integer.parseInt(slots.group(2)),
-              checked(slots.group(1)));
-        });
+    return hosts(line -> {
+      if (number(line) >= USUAL_PORTS) {
+        throw new UserException(
+            "\"%s\" names a port, and hostfile:FILE reads slots; write @FILE"
+                .formatted(Escape.excerpt(line)));
+      }
+      Matcher slots = SLOTS.matcher(line);
+      if (!slots.matches()) {
+        throw new UserException(
+            "expected HOST, HOST slots=N or HOST:N, got \"%s\"".formatted(Escape.excerpt(line)));
+      }
+      return Collections.nCopies(
+          slots.group(2) == null ? 1 : Integer.parseInt(slots.group(2)), checked(slots.group(1)));
+    });
   }
 
   /** The N of {@code HOST:N}, or 0. */

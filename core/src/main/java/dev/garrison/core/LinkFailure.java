@@ -42,12 +42,8 @@ final class LinkFailure {
   static Optional<String> behind(Throwable failure) {
     return Throwables.getCausalChain(failure).stream()
         .filter(LinkFailure::isMismatch)
-        .flatMap(
-            cause ->
-                culprit(cause)
-                    .filter(LinkFailure::isUsers)
-                    .map(name -> message(name, cause))
-                    .stream())
+        .flatMap(cause ->
+            culprit(cause).filter(LinkFailure::isUsers).map(name -> message(name, cause)).stream())
         .findFirst();
   }
 

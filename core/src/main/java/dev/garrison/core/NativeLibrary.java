@@ -45,10 +45,9 @@ public final class NativeLibrary {
       Throwable failure, ToLongFunction<File> freeBytes, Predicate<File> allowsPrograms) {
     // After the first attempt, only the text of its error is left
     if (Throwables.getCausalChain(failure).stream()
-        .noneMatch(
-            cause ->
-                cause instanceof LinkageError
-                    && String.valueOf(cause.getMessage()).contains("no jnitensorflow"))) {
+        .noneMatch(cause ->
+            cause instanceof LinkageError
+                && String.valueOf(cause.getMessage()).contains("no jnitensorflow"))) {
       return Optional.empty();
     }
     return folder().flatMap(folder -> problemOf(folder, freeBytes, allowsPrograms));

@@ -105,10 +105,9 @@ public class OptionValues {
   /** An option's value as an integer of 64 bits. */
   public long whole(String option, long fallback) {
     return text(option)
-        .map(
-            value ->
-                Optional.ofNullable(Longs.tryParse(WholeNumbers.plain(value)))
-                    .orElseThrow(() -> UserException.expected(option, "an integer", value)))
+        .map(value ->
+            Optional.ofNullable(Longs.tryParse(WholeNumbers.plain(value)))
+                .orElseThrow(() -> UserException.expected(option, "an integer", value)))
         .orElse(fallback);
   }
 
@@ -230,11 +229,10 @@ public class OptionValues {
   /** The words of a command line that says the same. */
   public List<String> words() {
     List<String> words = new ArrayList<>();
-    values.forEach(
-        (option, given) -> {
-          words.add("--" + option);
-          words.addAll(given);
-        });
+    values.forEach((option, given) -> {
+      words.add("--" + option);
+      words.addAll(given);
+    });
     return words;
   }
 }

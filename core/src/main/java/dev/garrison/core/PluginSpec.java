@@ -79,11 +79,10 @@ public record PluginSpec(String name, ImmutableMap<String, String> args) {
   @Override
   public String toString() {
     StringBuilder text = new StringBuilder(name);
-    args.forEach(
-        (key, value) -> {
-          boolean wrap = value.indexOf(',') >= 0 || value.indexOf('(') >= 0;
-          text.append(',').append(key).append(':').append(wrap ? "(" + value + ")" : value);
-        });
+    args.forEach((key, value) -> {
+      boolean wrap = value.indexOf(',') >= 0 || value.indexOf('(') >= 0;
+      text.append(',').append(key).append(':').append(wrap ? "(" + value + ")" : value);
+    });
     return text.toString();
   }
 

@@ -19,12 +19,11 @@ public final class StateNames {
   public static Map<String, float[]> unprefix(String part, Map<String, float[]> state) {
     Map<String, float[]> own = new HashMap<>();
     String start = part + "/";
-    state.forEach(
-        (name, values) -> {
-          if (name.startsWith(start)) {
-            own.put(name.substring(start.length()), values);
-          }
-        });
+    state.forEach((name, values) -> {
+      if (name.startsWith(start)) {
+        own.put(name.substring(start.length()), values);
+      }
+    });
     return own;
   }
 

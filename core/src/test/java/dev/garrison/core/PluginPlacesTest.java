@@ -63,14 +63,12 @@ class PluginPlacesTest {
     try {
       List<? extends Future<?>> loads =
           IntStream.range(0, 80)
-              .mapToObj(
-                  k ->
-                      threads.submit(
-                          () -> {
-                            try (PluginRegistry registry = load(jar)) {
-                              assertEquals(3 + plugins, registry.list(Greeting.KIND).size());
-                            }
-                          }))
+              .mapToObj(k ->
+                  threads.submit(() -> {
+                    try (PluginRegistry registry = load(jar)) {
+                      assertEquals(3 + plugins, registry.list(Greeting.KIND).size());
+                    }
+                  }))
               .toList();
       for (Future<?> load : loads) {
         load.get();

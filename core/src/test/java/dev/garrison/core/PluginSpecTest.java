@@ -108,13 +108,12 @@ class PluginSpecTest {
             () -> values(words).list().ofMinSize(1).ofMaxSize(3).map(v -> String.join(",", v)));
     return Arbitraries.maps(Arbitraries.strings().alpha().ofMinLength(1).ofMaxLength(3), values)
         .ofMaxSize(3)
-        .map(
-            args ->
-                PluginSpec.of("name")
-                    .with(
-                        args.entrySet().stream()
-                            .map(arg -> arg.getKey() + ":" + arg.getValue())
-                            .collect(Collectors.toList())));
+        .map(args ->
+            PluginSpec.of("name")
+                .with(
+                    args.entrySet().stream()
+                        .map(arg -> arg.getKey() + ":" + arg.getValue())
+                        .collect(Collectors.toList())));
   }
 
   private static Arbitrary<String> values(Arbitrary<String> words) {

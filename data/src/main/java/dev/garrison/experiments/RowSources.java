@@ -121,9 +121,8 @@ public final class RowSources {
 
   /** Adds the sources to a fingerprint, since they decide which worker has a row. */
   public void addTo(Hasher fingerprint) {
-    names.forEach(
-        name ->
-            fingerprint.putInt(name.length()).putUnencodedChars(name).putInt(rejected.count(name)));
+    names.forEach(name ->
+        fingerprint.putInt(name.length()).putUnencodedChars(name).putInt(rejected.count(name)));
     IntStream.of(byRow).forEach(fingerprint::putInt);
   }
 }

@@ -54,12 +54,11 @@ record ClusterMembers(
   static ImmutableMap<TaskId, HostAndPort> addresses(ClusterSpec spec) {
     ImmutableMap.Builder<TaskId, HostAndPort> addresses = ImmutableMap.builder();
     spec.jobs()
-        .forEach(
-            (job, nodes) -> {
-              for (int i = 0; i < nodes.size(); i++) {
-                addresses.put(new TaskId(slotName(job), i), nodes.get(i));
-              }
-            });
+        .forEach((job, nodes) -> {
+          for (int i = 0; i < nodes.size(); i++) {
+            addresses.put(new TaskId(slotName(job), i), nodes.get(i));
+          }
+        });
     return addresses.buildOrThrow();
   }
 

@@ -123,11 +123,10 @@ final class DeployWords {
   private static String storedCluster(String folder) {
     return new ResumedRun(UserPath.parse(folder))
         .cluster()
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "%s: that run had no cluster; name one first, as in garrison deploy cluster.json %s"
-                        .formatted(folder, ShellWords.quoted(folder))))
+        .orElseThrow(() ->
+            new UserException(
+                "%s: that run had no cluster; name one first, as in garrison deploy cluster.json %s"
+                    .formatted(folder, ShellWords.quoted(folder))))
         .canonical();
   }
 

@@ -55,25 +55,22 @@ final class HostCheck {
               + Resources.toString(Resources.getResource(HostCheck.class, "doctor.sh"), UTF_8)
               + "space %d\n".formatted(slot.equals(TaskId.CLIENT) ? 0 : JARS_MB)
               + other
-                  .map(
-                      node ->
-                          "reach %s %d\n"
-                              .formatted(CommandWords.quote(node.getHost()), node.getPort()))
+                  .map(node ->
+                      "reach %s %d\n".formatted(CommandWords.quote(node.getHost()), node.getPort()))
                   .orElse("")
               + "exit\n";
       Programs.answer(launcher.open(slot, host), script)
           .lines()
           .filter(line -> line.startsWith("@"))
           .map(line -> (PeerText.clean(line) + " ").split(" ", 2))
-          .forEach(
-              fact -> {
-                String value = fact[1].strip();
-                switch (fact[0]) {
-                  case "@fine" -> verdicts.add(Finding.fine(value));
-                  case "@problem" -> verdicts.add(new Finding(false, value, ""));
-                  default -> facts.put(fact[0].substring(1), value);
-                }
-              });
+          .forEach(fact -> {
+            String value = fact[1].strip();
+            switch (fact[0]) {
+              case "@fine" -> verdicts.add(Finding.fine(value));
+              case "@problem" -> verdicts.add(new Finding(false, value, ""));
+              default -> facts.put(fact[0].substring(1), value);
+            }
+          });
     } catch (IOException e) {
       return List.of(
           new Finding(
@@ -82,13 +79,12 @@ final class HostCheck {
     List<Finding> all = judge(facts, platform, before, Instant.now().getEpochSecond());
     all.addAll(verdicts);
     boolean reaches = "yes".equals(facts.get("reach"));
-    other.ifPresent(
-        node ->
-            all.add(
-                new Finding(
-                    reaches,
-                    (reaches ? "reaches " : "does not reach ") + node,
-                    "open that port, since --graph connects the nodes")));
+    other.ifPresent(node ->
+        all.add(
+            new Finding(
+                reaches,
+                (reaches ? "reaches " : "does not reach ") + node,
+                "open that port, since --graph connects the nodes")));
     return all;
   }
 
@@ -128,32 +124,29 @@ final class HostCheck {
             "install that"));
     number
         .apply("memory")
-        .ifPresent(
-            mib ->
-                all.add(
-                    new Finding(
-                        mib >= LEAST_MIB,
-                        mib + " MiB of memory available",
-                        "a node needs about 1 GiB: end other programs")));
+        .ifPresent(mib ->
+            all.add(
+                new Finding(
+                    mib >= LEAST_MIB,
+                    mib + " MiB of memory available",
+                    "a node needs about 1 GiB: end other programs")));
     number
         .apply("files")
-        .ifPresent(
-            files ->
-                all.add(
-                    new Finding(
-                        files >= LEAST_FILES,
-                        "up to " + files + " open files",
-                        "raise the hard limit to " + LEAST_FILES)));
+        .ifPresent(files ->
+            all.add(
+                new Finding(
+                    files >= LEAST_FILES,
+                    "up to " + files + " open files",
+                    "raise the hard limit to " + LEAST_FILES)));
     number
         .apply("clock")
         .map(time -> Math.max(0, Math.max(before - time, time - after)))
-        .ifPresent(
-            skew ->
-                all.add(
-                    new Finding(
-                        skew <= MOST_SKEW_SECONDS,
-                        "clock is " + skew + " s off",
-                        "set the clocks: certificates stand a day at most")));
+        .ifPresent(skew ->
+            all.add(
+                new Finding(
+                    skew <= MOST_SKEW_SECONDS,
+                    "clock is " + skew + " s off",
+                    "set the clocks: certificates stand a day at most")));
     return all;
   }
 

@@ -36,20 +36,19 @@ public final class Main extends ConsoleProgram {
    * @return exit status
    */
   static int run(CompletableFuture<Integer> signal, String... words) throws InterruptedException {
-    return Program.<InterruptedException>run(
-        () -> {
-          try (Closer resources = Closer.create()) {
-            OptionValues given = DeployWords.parse(words);
-            if (OptionSet.HELP.isGiven(given)) {
-              System.out.print(SYNTAX.help(Terminal.pageWidth()));
-              return 0;
-            }
-            Path home = Path.of(System.getProperty("garrison.home"));
-            return Command.read(given, System.getenv(), resources).run(signal, home);
-          } catch (UserException e) {
-            throw DeployWords.asTyped(e, words);
-          }
-        });
+    return Program.<InterruptedException>run(() -> {
+      try (Closer resources = Closer.create()) {
+        OptionValues given = DeployWords.parse(words);
+        if (OptionSet.HELP.isGiven(given)) {
+          System.out.print(SYNTAX.help(Terminal.pageWidth()));
+          return 0;
+        }
+        Path home = Path.of(System.getProperty("garrison.home"));
+        return Command.read(given, System.getenv(), resources).run(signal, home);
+      } catch (UserException e) {
+        throw DeployWords.asTyped(e, words);
+      }
+    });
   }
 
   /**

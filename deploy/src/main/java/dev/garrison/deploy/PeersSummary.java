@@ -40,15 +40,14 @@ final class PeersSummary {
   static String of(Map<Integer, String> results, int nodes, boolean stopped) {
     StringBuilder text = new StringBuilder();
     StringBuilder alone = new StringBuilder();
-    results.forEach(
-        (node, result) -> {
-          Matcher missed = MISSED.matcher(result);
-          String lines = missed.matches() ? missed.group(1) + "\n" + missed.group(2) : result;
-          lines.lines().forEach(line -> text.append("node " + node + ": " + line + "\n"));
-          if (result.startsWith("exchanges: ended alone")) {
-            alone.append("; node " + node + " ended alone");
-          }
-        });
+    results.forEach((node, result) -> {
+      Matcher missed = MISSED.matcher(result);
+      String lines = missed.matches() ? missed.group(1) + "\n" + missed.group(2) : result;
+      lines.lines().forEach(line -> text.append("node " + node + ": " + line + "\n"));
+      if (result.startsWith("exchanges: ended alone")) {
+        alone.append("; node " + node + " ended alone");
+      }
+    });
     DoubleSummaryStatistics accuracies =
         results.values().stream()
             .map(ACCURACY::matcher)

@@ -160,14 +160,13 @@ abstract class DeployContract {
   /** Processes of nodes, by what only this test has in their command lines. */
   private List<ProcessHandle> nodes() {
     return ProcessHandle.allProcesses()
-        .filter(
-            process ->
-                process
-                    .info()
-                    .commandLine()
-                    .filter(line -> line.contains(folder + "/installed-"))
-                    .filter(line -> line.contains(" dev.garrison.deploy.node.NodeMain "))
-                    .isPresent())
+        .filter(process ->
+            process
+                .info()
+                .commandLine()
+                .filter(line -> line.contains(folder + "/installed-"))
+                .filter(line -> line.contains(" dev.garrison.deploy.node.NodeMain "))
+                .isPresent())
         .toList();
   }
 }

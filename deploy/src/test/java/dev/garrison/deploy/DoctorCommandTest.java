@@ -59,13 +59,12 @@ class DoctorCommandTest {
     try (ServerSocket taken = new ServerSocket(0, 9, InetAddress.getLoopbackAddress())) {
       HostAndPort node = HostAndPort.fromParts("127.0.0.1", taken.getLocalPort());
       Outcome outcome =
-          Outcome.of(
-              () ->
-                  new DoctorCommand(
-                          ImmutableMap.of(new TaskId("workers", 0), node),
-                          hosts(new LocalLauncher()),
-                          false)
-                      .run(new CompletableFuture<>(), Path.of("")));
+          Outcome.of(() ->
+              new DoctorCommand(
+                      ImmutableMap.of(new TaskId("workers", 0), node),
+                      hosts(new LocalLauncher()),
+                      false)
+                  .run(new CompletableFuture<>(), Path.of("")));
       assertEquals(1, outcome.status());
       assertTrue(outcome.out().contains("ok       bash, tar, gzip"), outcome.out());
       assertTrue(

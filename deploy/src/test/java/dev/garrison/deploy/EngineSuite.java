@@ -240,10 +240,9 @@ public abstract class EngineSuite {
   /** This test's processes with a text in their command line. */
   protected final List<ProcessHandle> processes(String part) {
     return ProcessHandle.allProcesses()
-        .filter(
-            process ->
-                proc(process, "environ").contains("GARRISON_TEST=" + folder + "\0")
-                    && proc(process, "cmdline").contains(part))
+        .filter(process ->
+            proc(process, "environ").contains("GARRISON_TEST=" + folder + "\0")
+                && proc(process, "cmdline").contains(part))
         .toList();
   }
 

@@ -77,14 +77,13 @@ class PeersIT {
   /** Processes of nodes, by what only this test has in their command lines. */
   private List<ProcessHandle> nodes() {
     return ProcessHandle.allProcesses()
-        .filter(
-            process ->
-                process
-                    .info()
-                    .commandLine()
-                    .filter(line -> line.contains(folder + "/installed"))
-                    .filter(line -> line.contains(" dev.garrison.deploy.node.PeerMain "))
-                    .isPresent())
+        .filter(process ->
+            process
+                .info()
+                .commandLine()
+                .filter(line -> line.contains(folder + "/installed"))
+                .filter(line -> line.contains(" dev.garrison.deploy.node.PeerMain "))
+                .isPresent())
         .toList();
   }
 }

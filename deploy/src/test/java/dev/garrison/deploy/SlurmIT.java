@@ -30,25 +30,25 @@ class SlurmIT extends EngineSuite {
     StringBuilder conf =
         new StringBuilder(
             """
-    ClusterName=test
-    GresTypes=gpu
-    SlurmctldHost=localhost(127.0.0.1)
-    SlurmctldPort=%2$d
-    AuthInfo=socket=%1$s/munge.socket,cred_expire=5
-    StateSaveLocation=%1$s/state
-    SlurmdSpoolDir=%1$s/spool-%%n
-    SlurmctldPidFile=%1$s/controller.pid
-    SlurmdPidFile=%1$s/%%n.pid
-    SlurmctldLogFile=%1$s/controller.log
-    SlurmdLogFile=%1$s/%%n.log
-    ProctrackType=proctrack/linuxproc
-    SelectType=select/cons_tres
-    SelectTypeParameters=CR_CPU
-    SchedulerParameters=sched_interval=1,batch_sched_delay=0
-    SlurmdParameters=config_overrides
-    CommunicationParameters=NoInAddrAny,NoCtldInAddrAny
-    PartitionName=all Nodes=ALL Default=YES
-    """
+            ClusterName=test
+            GresTypes=gpu
+            SlurmctldHost=localhost(127.0.0.1)
+            SlurmctldPort=%2$d
+            AuthInfo=socket=%1$s/munge.socket,cred_expire=5
+            StateSaveLocation=%1$s/state
+            SlurmdSpoolDir=%1$s/spool-%%n
+            SlurmctldPidFile=%1$s/controller.pid
+            SlurmdPidFile=%1$s/%%n.pid
+            SlurmctldLogFile=%1$s/controller.log
+            SlurmdLogFile=%1$s/%%n.log
+            ProctrackType=proctrack/linuxproc
+            SelectType=select/cons_tres
+            SelectTypeParameters=CR_CPU
+            SchedulerParameters=sched_interval=1,batch_sched_delay=0
+            SlurmdParameters=config_overrides
+            CommunicationParameters=NoInAddrAny,NoCtldInAddrAny
+            PartitionName=all Nodes=ALL Default=YES
+            """
                 .formatted(folder, ports[0]));
     for (int k = 1; k <= 4; k++) {
       conf.append(

@@ -131,10 +131,9 @@ record ExampleGradients(Optional<Operand<TFloat32>> left, Operand<TFloat32> righ
             .toArray();
     int[] down =
         IntStream.range(0, positions * height)
-            .map(
-                i ->
-                    (i / height / columns * (int) strides[1] + i % height) * columns
-                        + i / height % columns)
+            .map(i ->
+                (i / height / columns * (int) strides[1] + i % height) * columns
+                    + i / height % columns)
             .toArray();
     Operand<TFloat32> lines =
         tf.reshape(

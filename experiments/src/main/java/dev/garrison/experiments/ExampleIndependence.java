@@ -56,14 +56,13 @@ final class ExampleIndependence {
   /** Whether it holds for a graph that has only the forward pass of bundled layers. */
   static boolean holds(Graph graph) {
     return Streams.stream(graph.operations())
-        .allMatch(
-            op ->
-                switch (op.type()) {
-                  case "Mean" -> !isBatchStatistic(op);
-                  // A mask with a constant seed is a known function of the place in the batch
-                  case "StatelessRandomUniform" -> !op.input(1).op().type().equals("Const");
-                  default -> WITHIN_AN_EXAMPLE.contains(op.type());
-                });
+        .allMatch(op ->
+            switch (op.type()) {
+              case "Mean" -> !isBatchStatistic(op);
+              // A mask with a constant seed is a known function of the place in the batch
+              case "StatelessRandomUniform" -> !op.input(1).op().type().equals("Const");
+              default -> WITHIN_AN_EXAMPLE.contains(op.type());
+            });
   }
 
   /** Whether a model evidently normalizes by the batch, with or without running averages. */

@@ -49,9 +49,8 @@ final class GradientCheck {
       actual = probe.results(candidate, withGradient, 0);
     } catch (RuntimeException e) {
       // If neither computes, the model is at fault, and its first step says so
-      return whole.map(
-          unused ->
-              "the graph fails with oneDNN (" + Reason.of(e).lines().findFirst().orElse("") + ")");
+      return whole.map(unused ->
+          "the graph fails with oneDNN (" + Reason.of(e).lines().findFirst().orElse("") + ")");
     }
     if (!withGradient && isFinite(actual)) {
       warnings.accept(

@@ -38,11 +38,10 @@ final class ModelHash {
           .getNodeList()
           .forEach(node -> hashes.put(node.getName(), hash(node, hashes)));
       Hasher hasher = Hashing.murmur3_128().newHasher().putDouble(model.stateDecay());
-      results.forEach(
-          result ->
-              hasher
-                  .putUnencodedChars(hashes.get(result.op().name()))
-                  .putInt(result.asOutput().index()));
+      results.forEach(result ->
+          hasher
+              .putUnencodedChars(hashes.get(result.op().name()))
+              .putInt(result.asOutput().index()));
       return hasher.hash().toString();
     }
   }
@@ -95,10 +94,8 @@ final class ModelHash {
 
   private static List<Operand<TFloat32>> placeholders(Ops tf, String prefix, List<Weight> weights) {
     return IntStream.range(0, weights.size())
-        .<Operand<TFloat32>>mapToObj(
-            i ->
-                ModelGraph.placeholder(
-                    tf, prefix + i, Shape.of(Longs.toArray(weights.get(i).shape()))))
+        .<Operand<TFloat32>>mapToObj(i ->
+            ModelGraph.placeholder(tf, prefix + i, Shape.of(Longs.toArray(weights.get(i).shape()))))
         .toList();
   }
 }

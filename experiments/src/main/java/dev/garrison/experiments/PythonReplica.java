@@ -58,24 +58,23 @@ final class PythonReplica {
           Parameters parameters, Batch batch, Seed seed, float[] out, float[] statistics) {
         parameters.state().ifPresent(server -> server.copyTo(state));
         float[] loss = new float[1];
-        return caller.call(
-            python -> {
-              boolean isLimited = Double.isFinite(maxNorm);
-              if (isLimited && !isFinite(parameters)) {
-                return diverged(out);
-              }
-              ask(
-                  python,
-                  offsets.length == 0 ? "gradient" : "offset-gradient",
-                  parameters,
-                  state,
-                  offsets,
-                  batch,
-                  seed);
-              python.readRows(out.length > 0 ? out : weights, state, loss);
-              System.arraycopy(state, 0, statistics, 0, statistics.length);
-              return isLimited && norm(out) > maxNorm ? diverged(out) : loss[0];
-            });
+        return caller.call(python -> {
+          boolean isLimited = Double.isFinite(maxNorm);
+          if (isLimited && !isFinite(parameters)) {
+            return diverged(out);
+          }
+          ask(
+              python,
+              offsets.length == 0 ? "gradient" : "offset-gradient",
+              parameters,
+              state,
+              offsets,
+              batch,
+              seed);
+          python.readRows(out.length > 0 ? out : weights, state, loss);
+          System.arraycopy(state, 0, statistics, 0, statistics.length);
+          return isLimited && norm(out) > maxNorm ? diverged(out) : loss[0];
+        });
       }
     };
   }
@@ -90,18 +89,17 @@ final class PythonReplica {
       float[] statistics) {
     float[] state = stateOf(start);
     float[] loss = new float[1];
-    return caller.call(
-        python -> {
-          ask(python, "client", start, state, NONE, examples, seed);
-          python.writeLong(round.step());
-          python.writeInts(round.localSteps(), Float.floatToIntBits(round.rate()));
-          python.flush();
-          // The client changes the weights that Python has loaded
-          caller.switchTo(round);
-          python.readRows(out, state, loss);
-          System.arraycopy(state, 0, statistics, 0, statistics.length);
-          return loss[0];
-        });
+    return caller.call(python -> {
+      ask(python, "client", start, state, NONE, examples, seed);
+      python.writeLong(round.step());
+      python.writeInts(round.localSteps(), Float.floatToIntBits(round.rate()));
+      python.flush();
+      // The client changes the weights that Python has loaded
+      caller.switchTo(round);
+      python.readRows(out, state, loss);
+      System.arraycopy(state, 0, statistics, 0, statistics.length);
+      return loss[0];
+    });
   }
 
   /** See {@link Replica#ownScores}. */
@@ -111,17 +109,16 @@ final class PythonReplica {
     for (int slot = 0; slot < all.size(); slot++) {
       examples.read(slot, all, slot);
     }
-    return caller.call(
-        python -> {
-          ask(python, "own-scores", parameters, state, NONE, all, new Seed(0));
-          // The user's function may change the weights that Python has loaded
-          caller.switchTo(all);
-          Map<String, Double> scores = new LinkedHashMap<>();
-          for (int left = python.readInt(); left > 0; left--) {
-            scores.put(python.readText(), Double.longBitsToDouble(python.readLong()));
-          }
-          return scores;
-        });
+    return caller.call(python -> {
+      ask(python, "own-scores", parameters, state, NONE, all, new Seed(0));
+      // The user's function may change the weights that Python has loaded
+      caller.switchTo(all);
+      Map<String, Double> scores = new LinkedHashMap<>();
+      for (int left = python.readInt(); left > 0; left--) {
+        scores.put(python.readText(), Double.longBitsToDouble(python.readLong()));
+      }
+      return scores;
+    });
   }
 
   private float[] stateOf(Parameters parameters) {
@@ -160,29 +157,28 @@ final class PythonReplica {
       int batchSize,
       Optional<Replica.OutputListener> listener) {
     float[] state = stateOf(parameters);
-    return caller.call(
-        python -> {
-          double losses = 0;
-          double correct = 0;
-          for (int from = 0; from < examples.size(); from += batchSize) {
-            Batch batch = new Batch(data, Math.min(batchSize, examples.size() - from));
-            for (int slot = 0; slot < batch.size(); slot++) {
-              examples.read(from + slot, batch, slot);
-            }
-            float[] outputs = new float[batch.size() * width];
-            float[] scores = new float[2];
-            ask(python, "evaluate", parameters, state, NONE, batch, new Seed(from));
-            python.readRows(outputs, scores);
-            losses += (double) scores[0] * batch.size();
-            correct += scores[1];
-            listener.ifPresent(wanting -> wanting.accept(batch, outputs));
-          }
-          return new Evaluation(
-              losses / examples.size(),
-              data.isClassification()
-                  ? OptionalDouble.of(correct / examples.size())
-                  : OptionalDouble.empty());
-        });
+    return caller.call(python -> {
+      double losses = 0;
+      double correct = 0;
+      for (int from = 0; from < examples.size(); from += batchSize) {
+        Batch batch = new Batch(data, Math.min(batchSize, examples.size() - from));
+        for (int slot = 0; slot < batch.size(); slot++) {
+          examples.read(from + slot, batch, slot);
+        }
+        float[] outputs = new float[batch.size() * width];
+        float[] scores = new float[2];
+        ask(python, "evaluate", parameters, state, NONE, batch, new Seed(from));
+        python.readRows(outputs, scores);
+        losses += (double) scores[0] * batch.size();
+        correct += scores[1];
+        listener.ifPresent(wanting -> wanting.accept(batch, outputs));
+      }
+      return new Evaluation(
+          losses / examples.size(),
+          data.isClassification()
+              ? OptionalDouble.of(correct / examples.size())
+              : OptionalDouble.empty());
+    });
   }
 
   /** The weights travel only if Python has others, so once for all workers of a step. */

@@ -161,11 +161,10 @@ final class UserModelCheck {
             indices().toList(),
             Math.max(1, IntMath.divide(weights.size(), groups, RoundingMode.UP)))
         .stream()
-        .filter(
-            group ->
-                group.size() == 1
-                    || differences.contradicts(
-                        starts[group.get(0)], starts[Iterables.getLast(group) + 1]))
+        .filter(group ->
+            group.size() == 1
+                || differences.contradicts(
+                    starts[group.get(0)], starts[Iterables.getLast(group) + 1]))
         .flatMap(List::stream)
         .toList();
   }

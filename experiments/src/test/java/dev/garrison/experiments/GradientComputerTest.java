@@ -193,15 +193,14 @@ class GradientComputerTest {
     try {
       List<Callable<Void>> calls = new ArrayList<>();
       for (int i = 0; i < threads; i++) {
-        calls.add(
-            () -> {
-              try (GradientComputer lane = replica.lane(SIZE)) {
-                for (int b; (b = next.getAndIncrement()) < gradients.length; ) {
-                  lane.gradient(parameters, batches.get(b), new Seed(SEED), gradients[b]);
-                }
-              }
-              return null;
-            });
+        calls.add(() -> {
+          try (GradientComputer lane = replica.lane(SIZE)) {
+            for (int b; (b = next.getAndIncrement()) < gradients.length; ) {
+              lane.gradient(parameters, batches.get(b), new Seed(SEED), gradients[b]);
+            }
+          }
+          return null;
+        });
       }
       for (Future<Void> done : pool.invokeAll(calls)) {
         done.get();

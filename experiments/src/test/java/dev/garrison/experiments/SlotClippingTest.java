@@ -155,11 +155,10 @@ class SlotClippingTest {
     boolean[] drawn = {false};
     try (GradientComputer lane = replica.lane(SLOTS);
         Parameters parameters = parameters(replica)) {
-      lane.drawSlotsWith(
-          (examples, from, to, slots) -> {
-            drawn[0] = true;
-            return draws.draw(examples, from, to, slots);
-          });
+      lane.drawSlotsWith((examples, from, to, slots) -> {
+        drawn[0] = true;
+        return draws.draw(examples, from, to, slots);
+      });
       lane.isolateExamples(weights);
       lane.addClipped(parameters, batch, count, new Seed(0), CLIP, sum);
     }

@@ -175,14 +175,9 @@ class UserGraphTest {
                 SmallGraph.of((tf, x) -> tf.math.sub(tf.onesLike(x), x))::replica)
             .getMessage());
     SmallGraph depthwise =
-        SmallGraph.of(
-            (tf, x) ->
-                tf.nn.depthwiseConv2dNative(
-                    image(tf, x),
-                    kernel(tf, x),
-                    ONES,
-                    "SAME",
-                    DepthwiseConv2dNative.dilations(TWOS)));
+        SmallGraph.of((tf, x) ->
+            tf.nn.depthwiseConv2dNative(
+                image(tf, x), kernel(tf, x), ONES, "SAME", DepthwiseConv2dNative.dilations(TWOS)));
     assertTrue(
         assertThrows(UserException.class, depthwise::replica)
             .getMessage()
@@ -191,11 +186,10 @@ class UserGraphTest {
 
   private static float lossWith(Consumer<Pass> term) {
     SmallGraph model =
-        new SmallGraph(
-            (pass, x) -> {
-              term.accept(pass);
-              return x;
-            });
+        new SmallGraph((pass, x) -> {
+          term.accept(pass);
+          return x;
+        });
     try (Replica replica = model.replica();
         GradientComputer lane = replica.lane(1)) {
       return loss(lane, new float[64], new float[64]);

@@ -39,12 +39,11 @@ class UserModelCheckTest {
   void aWrongGradientIsRefusedByTheNameOfItsWeights() {
     // TensorFlow's gradient assumes that each row of labels sums to 1
     SmallGraph model =
-        SmallGraph.of(
-            (tf, x) ->
-                tf.nn
-                    .softmaxCrossEntropyWithLogits(
-                        tf.reshape(x, tf.array(16, 4)), tf.fill(tf.array(16, 4), tf.constant(0.5f)))
-                    .loss());
+        SmallGraph.of((tf, x) ->
+            tf.nn
+                .softmaxCrossEntropyWithLogits(
+                    tf.reshape(x, tf.array(16, 4)), tf.fill(tf.array(16, 4), tf.constant(0.5f)))
+                .loss());
     String message = assertThrows(UserException.class, () -> warnings(model)).getMessage();
     assertTrue(
         message.matches("model .*SmallGraph: the gradient of \"cube\" disagrees.*"), message);
@@ -61,9 +60,8 @@ class UserModelCheckTest {
     assertEquals(
         List.of(),
         warnings(
-            SmallGraph.of(
-                (tf, x) ->
-                    tf.math.add(x, tf.random.randomStandardNormal(tf.array(4), TFloat32.class)))));
+            SmallGraph.of((tf, x) ->
+                tf.math.add(x, tf.random.randomStandardNormal(tf.array(4), TFloat32.class)))));
   }
 
   @Test

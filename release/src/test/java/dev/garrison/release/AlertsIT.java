@@ -42,10 +42,8 @@ class AlertsIT {
             "1m",
             "input_series",
             series.entrySet().stream()
-                .map(
-                    one ->
-                        Map.of(
-                            "series", "garrison_" + one.getKey(), "values", one.getValue().strip()))
+                .map(one ->
+                    Map.of("series", "garrison_" + one.getKey(), "values", one.getValue().strip()))
                 .toList(),
             "promql_expr_test",
             List.of(expectation));

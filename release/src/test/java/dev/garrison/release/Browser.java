@@ -59,9 +59,8 @@ final class Browser implements AutoCloseable {
     List<?> actions =
         keys.chars()
             .mapToObj(Character::toString)
-            .flatMap(
-                key ->
-                    Stream.of("keyDown", "keyUp").map(type -> Map.of("type", type, "value", key)))
+            .flatMap(key ->
+                Stream.of("keyDown", "keyUp").map(type -> Map.of("type", type, "value", key)))
             .toList();
     post(
         "/actions",

@@ -112,10 +112,9 @@ final class Components {
               origins.stream()
                   .filter(origin -> origin.endsWith(jar.getFileName()))
                   .findFirst()
-                  .orElseThrow(
-                      () ->
-                          new IllegalStateException(
-                              jar + " is left from an earlier build; run mvn clean")));
+                  .orElseThrow(() ->
+                      new IllegalStateException(
+                          jar + " is left from an earlier build; run mvn clean")));
         }
       }
     }
@@ -179,10 +178,8 @@ final class Components {
     JsonObject product = describe(own("garrison"));
     product.addProperty("type", "application");
     JsonArray dependencies = new JsonArray();
-    contents.forEach(
-        (container, parts) ->
-            dependencies.add(
-                gson.toJsonTree(ImmutableMap.of("ref", container, "dependsOn", parts))));
+    contents.forEach((container, parts) ->
+        dependencies.add(gson.toJsonTree(ImmutableMap.of("ref", container, "dependsOn", parts))));
     JsonObject json = new JsonObject();
     json.addProperty("bomFormat", "CycloneDX");
     json.addProperty("specVersion", "1.6");

@@ -100,12 +100,12 @@ class GeneratedPagesIT {
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
       return """
 
-          ## What combines
+      ## What combines
 
-          These tables are generated from the declarations of `garrison train`'s options.
-          The *trainer* decides who holds a model, and the *transport* how the server reaches its workers. Each refuses the options that are marked "no" in its column.
-          Some values have further limits: `--codec sign`, for example, needs the synchronous server. [Shards](reference/clusters.md#what-shards-refuse) and [class weights](reference/training.md#class-weights) have their own lists.
-          """
+      These tables are generated from the declarations of `garrison train`'s options.
+      The *trainer* decides who holds a model, and the *transport* how the server reaches its workers. Each refuses the options that are marked "no" in its column.
+      Some values have further limits: `--codec sign`, for example, needs the synchronous server. [Shards](reference/clusters.md#what-shards-refuse) and [class weights](reference/training.md#class-weights) have their own lists.
+      """
           + supported(Flags.TRAINER, registry.list(Trainer.KIND), Feature::concernsTrainers)
           + supported(
               HostFlags.TRANSPORT, registry.list(Transport.KIND), Feature::concernsTransports)
@@ -238,17 +238,15 @@ class GeneratedPagesIT {
             """);
     page.append(
         contents(help.keySet().stream().filter(words -> !words.contains(" ")), "garrison-"));
-    help.forEach(
-        (words, text) ->
-            page.append(
-                "\n%s garrison %s\n\n```text\n%s\n```\n"
-                    .formatted(words.contains(" ") ? "###" : "##", words, text.strip())));
+    help.forEach((words, text) ->
+        page.append(
+            "\n%s garrison %s\n\n```text\n%s\n```\n"
+                .formatted(words.contains(" ") ? "###" : "##", words, text.strip())));
     assertPage("options.md", page + combinations());
-    help.forEach(
-        (words, text) -> {
-          assertTrue(text.lines().findFirst().orElseThrow().contains("garrison " + words), text);
-          assertEquals(List.of(), Desk.all("(bin/\\S+)", text), words);
-        });
+    help.forEach((words, text) -> {
+      assertTrue(text.lines().findFirst().orElseThrow().contains("garrison " + words), text);
+      assertEquals(List.of(), Desk.all("(bin/\\S+)", text), words);
+    });
   }
 
   @Test

@@ -25,10 +25,8 @@ class LibraryTest extends AggregatorContract {
   @Override
   protected double[] oracle(double[][] rows, int f) {
     return IntStream.range(0, rows[0].length)
-        .mapToDouble(
-            c ->
-                Quantiles.median()
-                    .compute(Arrays.stream(rows).mapToDouble(row -> row[c]).toArray()))
+        .mapToDouble(c ->
+            Quantiles.median().compute(Arrays.stream(rows).mapToDouble(row -> row[c]).toArray()))
         .toArray();
   }
 
@@ -43,11 +41,10 @@ class LibraryTest extends AggregatorContract {
         }
         if (type.getName().startsWith("dev.garrison.aggregators")) {
           type.getMembers().stream()
-              .filter(
-                  member ->
-                      member.getModifiers().contains(JavaModifier.PUBLIC)
-                          && member.getAllInvolvedRawTypes().stream()
-                              .anyMatch(used -> used.getName().startsWith("com.google")))
+              .filter(member ->
+                  member.getModifiers().contains(JavaModifier.PUBLIC)
+                      && member.getAllInvolvedRawTypes().stream()
+                          .anyMatch(used -> used.getName().startsWith("com.google")))
               .forEach(member -> wrong.add(member.getFullName()));
         }
       }

@@ -134,11 +134,10 @@ class PagesAsWrittenIT {
   private DynamicTest start(String name, PageRun page) throws IOException {
     Path work = Files.createTempDirectory(folder, "page");
     Future<?> run =
-        threads.submit(
-            () -> {
-              page.runIn(work);
-              return null;
-            });
+        threads.submit(() -> {
+          page.runIn(work);
+          return null;
+        });
     return dynamicTest(
         name,
         () -> {

@@ -95,11 +95,10 @@ class ReferencePagesIT {
         String commands = String.join("\n", Desk.all("(?m)^\\$ (?!.*--plugins)(.*)", page));
         registry
             .kinds()
-            .forEach(
-                kind ->
-                    unknown.add(
-                        Desk.all("--" + kind.name() + " '?([a-z][\\w-]*)", commands).stream()
-                            .filter(plugin -> !registry.knows(kind, plugin))));
+            .forEach(kind ->
+                unknown.add(
+                    Desk.all("--" + kind.name() + " '?([a-z][\\w-]*)", commands).stream()
+                        .filter(plugin -> !registry.knows(kind, plugin))));
         unknown.forEach(some -> some.distinct().forEach(one -> wrong.add(name + ": " + one)));
       }
     }
@@ -129,11 +128,10 @@ class ReferencePagesIT {
     Map<String, Path> files = new TreeMap<>();
     for (String dir : List.of("e", "d", "c", "b", "a")) {
       MoreFiles.listFiles(folder.resolve(dir))
-          .forEach(
-              file ->
-                  files.put(
-                      file.getFileName().toString().replaceFirst("(ckpt-|tfevents\\.).*", "$1*"),
-                      file));
+          .forEach(file ->
+              files.put(
+                  file.getFileName().toString().replaceFirst("(ckpt-|tfevents\\.).*", "$1*"),
+                  file));
     }
     assertEquals(described("A run's folder"), files.keySet());
     files.put("predictions.csv", folder.resolve("predictions.csv"));

@@ -42,12 +42,11 @@ final class TeeStream extends OutputStream {
   @Override
   public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
     terminal.write(bytes, offset, length);
-    attempt(
-        () -> {
-          for (int i = 0; i < length; i++) {
-            copy(bytes[offset + i]);
-          }
-        });
+    attempt(() -> {
+      for (int i = 0; i < length; i++) {
+        copy(bytes[offset + i]);
+      }
+    });
   }
 
   private void attempt(UncheckedIo.Action work) {

@@ -47,11 +47,10 @@ final class Child implements AutoCloseable {
       SparkConf conf = SparkEnv.get().conf();
       // The JVM reads this variable first, so the user's options win
       memoryOption(conf::get, conf::getSizeAsMb)
-          .ifPresent(
-              option ->
-                  builder
-                      .environment()
-                      .merge("JAVA_TOOL_OPTIONS", option, (users, ours) -> ours + " " + users));
+          .ifPresent(option ->
+              builder
+                  .environment()
+                  .merge("JAVA_TOOL_OPTIONS", option, (users, ours) -> ours + " " + users));
     }
     process = builder.start();
     BufferedReader output = process.inputReader(UTF_8);
@@ -92,15 +91,14 @@ final class Child implements AutoCloseable {
   private void forward(BufferedReader output, Consumer<String> lines) {
     output
         .lines()
-        .forEach(
-            line -> {
-              lines.accept(line);
-              if (line.startsWith("result: ")
-                  || line.startsWith("error: ")
-                  || line.startsWith("stopped: ")) {
-                outcome = line;
-              }
-            });
+        .forEach(line -> {
+          lines.accept(line);
+          if (line.startsWith("result: ")
+              || line.startsWith("error: ")
+              || line.startsWith("stopped: ")) {
+            outcome = line;
+          }
+        });
   }
 
   /** Writes to the program's standard input. If it has ended, its status and outcome say why. */

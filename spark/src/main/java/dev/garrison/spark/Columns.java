@@ -59,11 +59,10 @@ record Columns(
             : IntStream.range(0, names.size())
                 .filter(k -> names.get(k).equalsIgnoreCase(label))
                 .findFirst()
-                .orElseThrow(
-                    () ->
-                        new Refusal(
-                            "spark.garrison.label: the table has no column \"%s\"; name one of %s"
-                                .formatted(label, String.join(", ", names))));
+                .orElseThrow(() ->
+                    new Refusal(
+                        "spark.garrison.label: the table has no column \"%s\"; name one of %s"
+                            .formatted(label, String.join(", ", names))));
     return new Columns(names, strings, vectors, position, hasSource, named, format);
   }
 

@@ -52,9 +52,8 @@ final class Fit {
       }
       Optional<StructField> source = estimator.sourceIn(table.schema());
       Optional<SourceRanking.Request> bySource =
-          source.map(
-              column ->
-                  new SourceRanking.Request(given(estimator.numWorkers()), given(estimator.f())));
+          source.map(column ->
+              new SourceRanking.Request(given(estimator.numWorkers()), given(estimator.f())));
       if (bySource.map(request -> request.workers().isPresent()).orElse(true)) {
         checkWorkers(options);
         checkNodes(estimator.getNumWorkers());
@@ -253,9 +252,8 @@ final class Fit {
       StructField label,
       Optional<StructField> source) {
     List<StructField> fields = new ArrayList<>();
-    source.ifPresent(
-        column ->
-            fields.add(DataTypes.createStructField(column.name(), DataTypes.StringType, false)));
+    source.ifPresent(column ->
+        fields.add(DataTypes.createStructField(column.name(), DataTypes.StringType, false)));
     features.forEach(
         feature -> feature.cells(table.schema().apply(feature.column())).forEach(fields::add));
     fields.add(label);

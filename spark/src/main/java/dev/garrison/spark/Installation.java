@@ -106,10 +106,9 @@ record Installation(String own, String archive, boolean embedded) implements Ser
         .map(Path::of)
         .filter(Installation::isOne)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new Refusal(
-                    "--archives: Spark has unpacked no Garrison here; on YARN, take --deploy-mode cluster"))
+        .orElseThrow(() ->
+            new Refusal(
+                "--archives: Spark has unpacked no Garrison here; on YARN, take --deploy-mode cluster"))
         .toAbsolutePath();
   }
 

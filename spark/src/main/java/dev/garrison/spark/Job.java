@@ -47,11 +47,10 @@ record Job(
 
   /** The same on Spark's table. */
   Child run(SparkTable table) throws IOException, InterruptedException, ExecutionException {
-    return train(
-        tickets ->
-            tickets.stream()
-                .map(ticket -> withShards(spark, programs, table, ticket, nodes, words))
-                .toList());
+    return train(tickets ->
+        tickets.stream()
+            .map(ticket -> withShards(spark, programs, table, ticket, nodes, words))
+            .toList());
   }
 
   private static JavaFutureAction<Void> withoutShards(

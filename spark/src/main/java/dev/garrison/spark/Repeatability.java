@@ -40,18 +40,16 @@ final class Repeatability {
 
   // Methods that return Scala's sequences differ between its versions, so this takes callbacks
   private void visit(LogicalPlan plan) {
-    plan.foreach(
-        node -> {
-          if (CHOOSING.contains(node.nodeName())) {
-            found.add(node.nodeName().replace("Global", ""));
-          }
-          node.mapExpressions(
-              whole -> {
-                whole.foreach(this::visit);
-                return whole;
-              });
-          return BoxedUnit.UNIT;
-        });
+    plan.foreach(node -> {
+      if (CHOOSING.contains(node.nodeName())) {
+        found.add(node.nodeName().replace("Global", ""));
+      }
+      node.mapExpressions(whole -> {
+        whole.foreach(this::visit);
+        return whole;
+      });
+      return BoxedUnit.UNIT;
+    });
   }
 
   private BoxedUnit visit(Expression part) {
@@ -82,10 +80,9 @@ final class Repeatability {
   }
 
   private static boolean hasFloats(Expression sum) {
-    return sum.exists(
-        part ->
-            part != sum
-                && (part.dataType().equals(DataTypes.DoubleType)
-                    || part.dataType().equals(DataTypes.FloatType)));
+    return sum.exists(part ->
+        part != sum
+            && (part.dataType().equals(DataTypes.DoubleType)
+                || part.dataType().equals(DataTypes.FloatType)));
   }
 }

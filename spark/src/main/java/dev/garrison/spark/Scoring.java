@@ -89,12 +89,11 @@ final class Scoring implements UDF1<Row, Row> {
             Stream.concat(
                     Stream.of(all),
                     Stream.of(outputs)
-                        .map(
-                            output ->
-                                functions
-                                    .col(temporary)
-                                    .getField(output.name())
-                                    .as(output.name(), output.metadata())))
+                        .map(output ->
+                            functions
+                                .col(temporary)
+                                .getField(output.name())
+                                .as(output.name(), output.metadata())))
                 .toArray(Column[]::new))
         .drop(temporary);
   }

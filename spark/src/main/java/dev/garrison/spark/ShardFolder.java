@@ -89,10 +89,9 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
     Stream<String> dropped =
         columns.strings().stream()
             .filter(seen::identifies)
-            .map(
-                k ->
-                    "warn: column %s looks like an identifier or free text, and is left out"
-                        .formatted(columns.names().get(k)));
+            .map(k ->
+                "warn: column %s looks like an identifier or free text, and is left out"
+                    .formatted(columns.names().get(k)));
     return new Made<>(
         schema.value(), Stream.concat(dropped, schema.notes().stream()).toList(), schema.error());
   }
@@ -113,9 +112,8 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
     String name = "worker-" + worker;
     write(columns, rows, row -> name);
     Path given = Files.writeString(path.resolve("given.json"), schema);
-    return make(
-        library ->
-            library.manifest(table(columns, file(columns, name)) + ",schema:(" + given + ")"));
+    return make(library ->
+        library.manifest(table(columns, file(columns, name)) + ",schema:(" + given + ")"));
   }
 
   /** Joins the workers' parts in their order, and returns the manifest's file. */

@@ -153,12 +153,11 @@ record Sharding(
     return HashedRows.sorted(
             all.mapPartitions(rows -> sample(columns, rows, eligible, each)),
             new ShardRow.ByWorker(1))
-        .mapPartitions(
-            rows -> {
-              try (ShardFolder folder = ShardFolder.create(programs)) {
-                return List.of(folder.schema(columns, rows, task)).iterator();
-              }
-            })
+        .mapPartitions(rows -> {
+          try (ShardFolder folder = ShardFolder.create(programs)) {
+            return List.of(folder.schema(columns, rows, task)).iterator();
+          }
+        })
         .collect()
         .get(0);
   }

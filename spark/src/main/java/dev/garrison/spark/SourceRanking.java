@@ -164,18 +164,16 @@ final class SourceRanking {
   private JavaRDD<ShardFolder.Made<byte[]>> measure(Installation programs, String schema) {
     Columns table = columns;
     return HashedRows.sorted(training.filter(sample(Long.MAX_VALUE)), panels(programs.library()))
-        .mapPartitions(
-            rows -> {
-              try (ShardFolder folder = ShardFolder.create(programs)) {
-                folder.write(table, rows, row -> "sample");
-                return List.of(
-                        folder.make(
-                            library ->
-                                library.measureSources(
-                                    folder.file(table, "sample"), schema, table.names().get(0))))
-                    .iterator();
-              }
-            });
+        .mapPartitions(rows -> {
+          try (ShardFolder folder = ShardFolder.create(programs)) {
+            folder.write(table, rows, row -> "sample");
+            return List.of(
+                    folder.make(library ->
+                        library.measureSources(
+                            folder.file(table, "sample"), schema, table.names().get(0))))
+                .iterator();
+          }
+        });
   }
 
   private ShardFolder.Made<String> judge(
@@ -186,25 +184,23 @@ final class SourceRanking {
     Integer f = request.f().orElse(null);
     return measured
         .repartition(1)
-        .mapPartitions(
-            results -> {
-              List<byte[]> panels = new ArrayList<>();
-              while (results.hasNext()) {
-                ShardFolder.Made<byte[]> panel = results.next();
-                if (!panel.error().isEmpty()) {
-                  return List.of(new ShardFolder.Made<String>(null, List.of(), panel.error()))
-                      .iterator();
-                }
-                panels.add(panel.value());
-              }
-              try (ShardFolder folder = ShardFolder.create(programs)) {
-                return List.of(
-                        folder.make(
-                            library ->
-                                library.packSources(column, panels, counts.value(), workers, f)))
-                    .iterator();
-              }
-            })
+        .mapPartitions(results -> {
+          List<byte[]> panels = new ArrayList<>();
+          while (results.hasNext()) {
+            ShardFolder.Made<byte[]> panel = results.next();
+            if (!panel.error().isEmpty()) {
+              return List.of(new ShardFolder.Made<String>(null, List.of(), panel.error()))
+                  .iterator();
+            }
+            panels.add(panel.value());
+          }
+          try (ShardFolder folder = ShardFolder.create(programs)) {
+            return List.of(
+                    folder.make(
+                        library -> library.packSources(column, panels, counts.value(), workers, f)))
+                .iterator();
+          }
+        })
         .collect()
         .get(0);
   }

@@ -89,10 +89,9 @@ record TableSettings(
         .map(found -> Integer.valueOf(found.group(1)))
         .findFirst()
         .filter(workers -> workers >= nodes)
-        .orElseThrow(
-            () ->
-                new Refusal(
-                    "--nb-workers: decides the number of shards; write it out, with at least the number of nodes, "
-                        + nodes));
+        .orElseThrow(() ->
+            new Refusal(
+                "--nb-workers: decides the number of shards; write it out, with at least the number of nodes, "
+                    + nodes));
   }
 }

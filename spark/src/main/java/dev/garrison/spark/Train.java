@@ -58,11 +58,10 @@ public final class Train {
         .setIfMissing("spark.task.maxFailures", "100");
     try (JavaSparkContext spark = new JavaSparkContext(conf)) {
       Slots.shortage(spark.sc(), nodes)
-          .ifPresent(
-              why ->
-                  System.err.printf(
-                      "warn: %s; the other nodes' workers are missing until slots are free, so lower %s or add cores%n",
-                      why, NODES));
+          .ifPresent(why ->
+              System.err.printf(
+                  "warn: %s; the other nodes' workers are missing until slots are free, so lower %s or add cores%n",
+                  why, NODES));
       if (table.isEmpty()) {
         return train(spark, nodes, words, Optional.empty());
       }

@@ -25,11 +25,9 @@ class HashedRowsTest {
     Map<ByteBuffer, Long> counts = new HashMap<>();
     List<byte[]> expected =
         texts.stream()
-            .map(
-                text ->
-                    ShardRow.of(
-                        ByteBuffer.wrap(text),
-                        counts.merge(ByteBuffer.wrap(text), 1L, Long::sum) - 1))
+            .map(text ->
+                ShardRow.of(
+                    ByteBuffer.wrap(text), counts.merge(ByteBuffer.wrap(text), 1L, Long::sum) - 1))
             .sorted(ShardRow.ORDER)
             .toList();
 

@@ -48,15 +48,15 @@ class SparkIT extends EngineSuite {
     Files.writeString(
         folder.resolve("spark.conf"),
         """
-    spark.authenticate true
-    spark.authenticate.secret %s
-    spark.network.crypto.enabled true
-    spark.master.rest.enabled false
-    spark.network.timeout 600s
-        spark.executor.cores 1
-    spark.executor.extraJavaOptions -XX:TieredStopAtLevel=1
-    spark.ui.port %d
-    """
+        spark.authenticate true
+        spark.authenticate.secret %s
+        spark.network.crypto.enabled true
+        spark.master.rest.enabled false
+        spark.network.timeout 600s
+            spark.executor.cores 1
+        spark.executor.extraJavaOptions -XX:TieredStopAtLevel=1
+        spark.ui.port %d
+        """
             .formatted(UUID.randomUUID(), page));
     java =
         "$JAVA_HOME/bin/java -XX:TieredStopAtLevel=1 -Djava.io.tmpdir=$PWD"

@@ -13,7 +13,8 @@ class UnjudgedWorkersTest {
     String outcome =
         """
         {"workers": [{"compared": true, "finding": null}, {"compared": false, "finding": "absent"},
-          {"compared": %s, "finding": null}]}""";
+          {"compared": %s, "finding": null}]}\
+        """;
     assertEquals(List.of(), new Findings(Json.parse(outcome.formatted(true))).verdicts());
     List<String> warnings = new Findings(Json.parse(outcome.formatted(false))).verdicts();
     assertTrue(warnings.get(0).startsWith("1 of the workers were not judged"), warnings::toString);
@@ -24,7 +25,8 @@ class UnjudgedWorkersTest {
     String outcome =
         """
         {"notes": {"defence": "a hash dealt the rows, so no worker is judged"},
-          "workers": [{"compared": false, "finding": null}, {"compared": false, "finding": null}]}""";
+          "workers": [{"compared": false, "finding": null}, {"compared": false, "finding": null}]}\
+        """;
     assertEquals(List.of(), new Findings(Json.parse(outcome)).verdicts());
   }
 }

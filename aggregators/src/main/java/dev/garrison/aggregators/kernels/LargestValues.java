@@ -60,11 +60,10 @@ public final class LargestValues {
     if (k == 0) {
       return new Cut(Integer.MAX_VALUE, 0);
     }
-    return SPARES.lend(
-        search ->
-            search
-                .bySample(values, spans, k)
-                .orElseGet(() -> search.between(values, spans, k, 0, NAN)));
+    return SPARES.lend(search ->
+        search
+            .bySample(values, spans, k)
+            .orElseGet(() -> search.between(values, spans, k, 0, NAN)));
   }
 
   /** The cut if a sample leads to it; for tests. */

@@ -54,9 +54,8 @@ public final class MixingTiles {
       Optional<int[][]> chunks = Chunks.of(order, groups);
       this.chunked = chunks.isPresent();
       this.plan =
-          Suppliers.memoize(
-              () ->
-                  chunks.map(members -> new SumPlan(order, members)).or(() -> SumPlan.of(groups)));
+          Suppliers.memoize(() ->
+              chunks.map(members -> new SumPlan(order, members)).or(() -> SumPlan.of(groups)));
     }
 
     /** Mixes at most {@link #PART} columns, in the calling thread. */

@@ -78,14 +78,13 @@ public final class PythonCaller {
 
   /** Returns Python's answer to a question about the function or object of that name. */
   public int ask(String question, String name, int... arguments) {
-    return call(
-        python -> {
-          python.writeText(question);
-          python.writeText(name);
-          python.writeInts(arguments);
-          python.flush();
-          return python.readInt();
-        });
+    return call(python -> {
+      python.writeText(question);
+      python.writeText(name);
+      python.writeInts(arguments);
+      python.flush();
+      return python.readInt();
+    });
   }
 
   /** Notes which weights Python's model is to have; true if it has others so far. */

@@ -27,18 +27,17 @@ public final class PythonNeeds {
 
   static List<Class<?>> of(String function) {
     return PythonCaller.current()
-        .call(
-            python -> {
-              python.writeText("views");
-              python.writeText(function);
-              python.flush();
-              List<Class<?>> types = new ArrayList<>();
-              for (Class<?> type : List.of(ServerParameters.class, TrustedGradient.class)) {
-                if (python.readInt() != 0) {
-                  types.add(type);
-                }
-              }
-              return types;
-            });
+        .call(python -> {
+          python.writeText("views");
+          python.writeText(function);
+          python.flush();
+          List<Class<?>> types = new ArrayList<>();
+          for (Class<?> type : List.of(ServerParameters.class, TrustedGradient.class)) {
+            if (python.readInt() != 0) {
+              types.add(type);
+            }
+          }
+          return types;
+        });
   }
 }

@@ -80,32 +80,31 @@ final class PythonPart {
       throw new NotEnoughProposalsException(name + ": got no finite row");
     }
     return PythonCaller.current()
-        .call(
-            python -> {
-              python.writeText(PluginGuard.isInTrial() ? "trial-" + request : request);
-              python.writeText(name);
-              python.writeLong(proposals.step());
-              python.writeLong(seed.derive("python", proposals.step()).value());
-              python.writeInts(
-                  proposals.dimension(), Math.max(0, f - (proposals.count() - finite.length)));
-              python.writeList(IntStream.of(finite).map(proposals::worker).toArray());
-              memory.send(
-                  python, IntStream.of(finite).mapToObj(proposals::row).toArray(float[][]::new));
-              String status = python.readText();
-              while (!status.equals(PythonConnection.OK) && !status.equals(SKIPPED)) {
-                if (status.equals(PythonNotes.REQUEST)) {
-                  PythonNotes.receive(python, proposals);
-                } else {
-                  server.orElseThrow().answer(status, python, proposals);
-                }
-                status = python.readText();
-              }
-              if (status.equals(SKIPPED)) {
-                String reason = python.readText();
-                memory.receive(python);
-                throw new NotEnoughProposalsException(reason);
-              }
-              return answer.through(python);
-            });
+        .call(python -> {
+          python.writeText(PluginGuard.isInTrial() ? "trial-" + request : request);
+          python.writeText(name);
+          python.writeLong(proposals.step());
+          python.writeLong(seed.derive("python", proposals.step()).value());
+          python.writeInts(
+              proposals.dimension(), Math.max(0, f - (proposals.count() - finite.length)));
+          python.writeList(IntStream.of(finite).map(proposals::worker).toArray());
+          memory.send(
+              python, IntStream.of(finite).mapToObj(proposals::row).toArray(float[][]::new));
+          String status = python.readText();
+          while (!status.equals(PythonConnection.OK) && !status.equals(SKIPPED)) {
+            if (status.equals(PythonNotes.REQUEST)) {
+              PythonNotes.receive(python, proposals);
+            } else {
+              server.orElseThrow().answer(status, python, proposals);
+            }
+            status = python.readText();
+          }
+          if (status.equals(SKIPPED)) {
+            String reason = python.readText();
+            memory.receive(python);
+            throw new NotEnoughProposalsException(reason);
+          }
+          return answer.through(python);
+        });
   }
 }

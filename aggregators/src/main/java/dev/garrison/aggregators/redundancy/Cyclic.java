@@ -50,12 +50,9 @@ public final class Cyclic implements BatchAssignment {
     }
     List<Indices> batches =
         IntStream.range(0, workers)
-            .mapToObj(
-                worker ->
-                    Indices.copyOf(
-                        IntStream.range(worker, worker + own)
-                            .map(batch -> batch % workers)
-                            .sorted()))
+            .mapToObj(worker ->
+                Indices.copyOf(
+                    IntStream.range(worker, worker + own).map(batch -> batch % workers).sorted()))
             .collect(ImmutableList.toImmutableList());
     return new Copies(
         batches,

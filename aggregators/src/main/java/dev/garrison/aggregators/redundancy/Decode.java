@@ -89,11 +89,10 @@ public final class Decode implements Aggregator {
     BitSet wrong =
         code.wrong(all, missing)
             .or(() -> withoutOutsized(all, lengths, missing))
-            .orElseThrow(
-                () ->
-                    new NotEnoughProposalsException(
-                        "decode: the rows fit nothing, with %d of %d missing"
-                            .formatted(missing.cardinality(), workers)));
+            .orElseThrow(() ->
+                new NotEnoughProposalsException(
+                    "decode: the rows fit nothing, with %d of %d missing"
+                        .formatted(missing.cardinality(), workers)));
     double[] mix = code.mix(wrong);
     double[] weights = new double[proposals.count()];
     for (int i = 0; i < weights.length; i++) {

@@ -68,10 +68,9 @@ class ColumnBlocksTest {
     ForkJoinPool pool = new ForkJoinPool(3);
     try {
       Set<ForkJoinPool> seen = ConcurrentHashMap.newKeySet();
-      pool.submit(
-              () ->
-                  ColumnBlocks.forEach(
-                      10_000, 10, (from, to, block) -> seen.add(ForkJoinTask.getPool())))
+      pool.submit(() ->
+              ColumnBlocks.forEach(
+                  10_000, 10, (from, to, block) -> seen.add(ForkJoinTask.getPool())))
           .join();
       assertEquals(Set.of(pool), seen);
     } finally {

@@ -51,24 +51,23 @@ class PythonForger implements ColludingAttack, AggregateWatcher, Stateful {
   public void forge(AdversaryView view, float[][] forged) {
     Proposals honest = view.honest();
     PythonCaller.current()
-        .call(
-            python -> {
-              python.writeText("forge");
-              python.writeText(name);
-              python.writeLong(honest.step());
-              python.writeLong(seed.derive("python", honest.step()).value());
-              python.writeInts(honest.dimension(), view.cohort().n(), view.cohort().f());
-              python.writeList(IntStream.range(0, honest.count()).map(honest::worker).toArray());
-              python.writeList(Ints.toArray(view.byzantine()));
-              memory.send(python, honest.rows());
-              for (String asked = python.readText();
-                  !asked.equals(PythonConnection.OK);
-                  asked = python.readText()) {
-                answer(asked, python, view, forged);
-              }
-              memory.receive(python, forged);
-              return forged;
-            });
+        .call(python -> {
+          python.writeText("forge");
+          python.writeText(name);
+          python.writeLong(honest.step());
+          python.writeLong(seed.derive("python", honest.step()).value());
+          python.writeInts(honest.dimension(), view.cohort().n(), view.cohort().f());
+          python.writeList(IntStream.range(0, honest.count()).map(honest::worker).toArray());
+          python.writeList(Ints.toArray(view.byzantine()));
+          memory.send(python, honest.rows());
+          for (String asked = python.readText();
+              !asked.equals(PythonConnection.OK);
+              asked = python.readText()) {
+            answer(asked, python, view, forged);
+          }
+          memory.receive(python, forged);
+          return forged;
+        });
   }
 
   private void answer(String asked, PythonConnection python, AdversaryView view, float[][] forged)

@@ -77,10 +77,9 @@ final class ServedColluders extends Served {
       return;
     }
     KnownDefence unknown =
-        new KnownDefence(
-            (rows, out) -> {
-              throw needsRule();
-            });
+        new KnownDefence((rows, out) -> {
+          throw needsRule();
+        });
     forging.accept(unknown);
     // An attack that only looks at the rule's kind remarks on one that it does not know
     boolean mustWatch = attack instanceof AggregateWatcher && !(attack instanceof PythonForger);

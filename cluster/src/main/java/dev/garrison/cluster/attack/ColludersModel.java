@@ -115,10 +115,9 @@ public final class ColludersModel implements KnownModel, AutoCloseable {
   }
 
   private Moment moment() {
-    return moment.orElseThrow(
-        () ->
-            new UserException(
-                "the attack uses its KnownModel outside a step; use it only within forge"));
+    return moment.orElseThrow(() ->
+        new UserException(
+            "the attack uses its KnownModel outside a step; use it only within forge"));
   }
 
   private Run run() {

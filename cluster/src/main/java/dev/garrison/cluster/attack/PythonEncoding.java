@@ -78,9 +78,8 @@ record PythonEncoding(PythonExperiment experiment) implements RemoteInputs {
 
   private static PythonArrays arrays() {
     return PythonArrays.find()
-        .orElseThrow(
-            () ->
-                new IllegalArgumentException(
-                    "the inputs are not arrays of finite real numbers with one shape; give trigger=FUNCTION to mark them, and name no columns"));
+        .orElseThrow(() ->
+            new IllegalArgumentException(
+                "the inputs are not arrays of finite real numbers with one shape; give trigger=FUNCTION to mark them, and name no columns"));
   }
 }

@@ -109,11 +109,10 @@ final class OpenConnections {
     Optional<Caller> caller = byAge.stream().filter(one -> one.from.equals(from)).findAny();
     caller
         .filter(one -> !one.largeFrames)
-        .ifPresent(
-            one -> {
-              one.largeFrames = true;
-              one.channel.eventLoop().execute(() -> LargeFrames.allow(one.channel));
-            });
+        .ifPresent(one -> {
+          one.largeFrames = true;
+          one.channel.eventLoop().execute(() -> LargeFrames.allow(one.channel));
+        });
     Optional<AtomicInteger> holds = caller.map(one -> one.holds);
     holds.ifPresent(AtomicInteger::incrementAndGet);
     return () -> holds.ifPresent(AtomicInteger::decrementAndGet);

@@ -89,11 +89,10 @@ public final class MpiWorld implements AutoCloseable {
   private static MpiWorld join() {
     Rank launched =
         Rank.of(System.getenv())
-            .orElseThrow(
-                () ->
-                    UserException.option(
-                        "MPI",
-                        "mpirun did not start this; give garrison deploy --MPI, or run mpirun -np N garrison task --MPI"));
+            .orElseThrow(() ->
+                UserException.option(
+                    "MPI",
+                    "mpirun did not start this; give garrison deploy --MPI, or run mpirun -np N garrison task --MPI"));
     MpiWorld world = new MpiWorld(() -> new NativeMpi(System.getenv(), launched));
     Runtime.getRuntime().addShutdownHook(new Thread(world::close, "end of MPI"));
     return world;
@@ -115,10 +114,9 @@ public final class MpiWorld implements AutoCloseable {
     @Override
     public ManagedChannel channel() {
       link.problem()
-          .ifPresent(
-              problem -> {
-                throw new UserException(problem);
-              });
+          .ifPresent(problem -> {
+            throw new UserException(problem);
+          });
       if (!link.isReady()) {
         throw new UserException("it takes no messages");
       }

@@ -84,13 +84,12 @@ final class RankLink {
 
   /** Ends a call at both ends. */
   void close(int call, Status status) {
-    tasks.add(
-        () -> {
-          if (calls.containsKey(call)) {
-            say(Envelope.Kind.CLOSE, call, Strings.nullToEmpty(status.getDescription()));
-            end(call, status);
-          }
-        });
+    tasks.add(() -> {
+      if (calls.containsKey(call)) {
+        say(Envelope.Kind.CLOSE, call, Strings.nullToEmpty(status.getDescription()));
+        end(call, status);
+      }
+    });
     wake();
   }
 

@@ -52,15 +52,14 @@ final class DatagramSendQueue implements AutoCloseable {
    * @param done called when it has been sent, or when sending failed
    */
   void send(int worker, long step, Payload row, Runnable done) {
-    thread.execute(
-        () -> {
-          // If sending fails, the rest counts as lost; the worker still has to answer.
-          try {
-            sender.send(worker, step, row);
-          } finally {
-            done.run();
-          }
-        });
+    thread.execute(() -> {
+      // If sending fails, the rest counts as lost; the worker still has to answer.
+      try {
+        sender.send(worker, step, row);
+      } finally {
+        done.run();
+      }
+    });
   }
 
   /** Stops sending, even in the middle of a row. */

@@ -203,16 +203,15 @@ final class HostedWorker implements Stateful, AutoCloseable {
               });
     } else {
       // The worker may be at its next step already, whose proposal must not come between the two
-      outbox.together(
-          () -> {
-            outbox.send(
-                PieceHeader.proposal(worker.id()),
-                step,
-                PieceSource.of(codec, values),
-                values.dimension(),
-                done);
-            answer(answered);
-          });
+      outbox.together(() -> {
+        outbox.send(
+            PieceHeader.proposal(worker.id()),
+            step,
+            PieceSource.of(codec, values),
+            values.dimension(),
+            done);
+        answer(answered);
+      });
     }
   }
 
@@ -229,16 +228,15 @@ final class HostedWorker implements Stateful, AutoCloseable {
   private void answer(Answered.Builder answered) {
     if (answered.getSent()) {
       RunningAverages.messages(last.averages())
-          .forEach(
-              values ->
-                  outbox.send(
-                      ToServer.newBuilder()
-                          .setAverages(
-                              Averages.newBuilder()
-                                  .setWorker(worker.id())
-                                  .setStep(answered.getStep())
-                                  .setValues(values))
-                          .build()));
+          .forEach(values ->
+              outbox.send(
+                  ToServer.newBuilder()
+                      .setAverages(
+                          Averages.newBuilder()
+                              .setWorker(worker.id())
+                              .setStep(answered.getStep())
+                              .setValues(values))
+                      .build()));
     }
     outbox.send(ToServer.newBuilder().setAnswered(answered).build());
   }

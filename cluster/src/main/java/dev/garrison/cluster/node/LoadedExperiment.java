@@ -51,11 +51,10 @@ record LoadedExperiment(Need need, Experiment experiment, Replica replica)
       DataCheck.quick(experiment);
     }
     difference(experiment, need)
-        .ifPresent(
-            difference -> {
-              throw new UserException(
-                  "%s has other data: %s".formatted(need.experiment().name(), difference));
-            });
+        .ifPresent(difference -> {
+          throw new UserException(
+              "%s has other data: %s".formatted(need.experiment().name(), difference));
+        });
     Replica replica =
         new Replica(experiment.model(), experiment.train().shape(), need.options(), need.oneDnn());
     replica.checkKernelsOn(

@@ -116,10 +116,9 @@ final class NodeFiles implements AutoCloseable {
     return absent.entrySet().stream()
         .filter(file -> refusal.contains(file.getKey().toString()))
         .findFirst()
-        .map(
-            file ->
-                "%s is not on this node, and the server does not send it; copy it to %s (%s)"
-                    .formatted(file.getKey(), Joiner.on(" or ").join(file.getValue()), refusal))
+        .map(file ->
+            "%s is not on this node, and the server does not send it; copy it to %s (%s)"
+                .formatted(file.getKey(), Joiner.on(" or ").join(file.getValue()), refusal))
         .orElse(refusal);
   }
 

@@ -256,23 +256,20 @@ final class NodeRun implements AutoCloseable {
   /** Sends the workers' state in the calling thread, after their running computations. */
   void sendMemory(long request) {
     int channel = PieceHeader.memory(run.workers().count());
-    workers.forEach(
-        (id, worker) ->
-            worker
-                .state()
-                .forEach(
-                    (name, values) -> {
-                      StateVector vector =
-                          StateVector.newBuilder()
-                              .setWorker(id)
-                              .setName(name)
-                              .setLength(values.length)
-                              .setChannel(channel)
-                              .build();
-                      outbox.send(ToServer.newBuilder().setStateVector(vector).build());
-                      outbox.send(
-                          channel, request, PieceSource.of(values), values.length, () -> {});
-                    }));
+    workers.forEach((id, worker) ->
+        worker
+            .state()
+            .forEach((name, values) -> {
+              StateVector vector =
+                  StateVector.newBuilder()
+                      .setWorker(id)
+                      .setName(name)
+                      .setLength(values.length)
+                      .setChannel(channel)
+                      .build();
+              outbox.send(ToServer.newBuilder().setStateVector(vector).build());
+              outbox.send(channel, request, PieceSource.of(values), values.length, () -> {});
+            }));
     StateSent sent = StateSent.newBuilder().setRequest(request).build();
     outbox.send(ToServer.newBuilder().setStateSent(sent).build());
   }
@@ -284,17 +281,16 @@ final class NodeRun implements AutoCloseable {
    * @throws IllegalArgumentException if a vector is missing or has the wrong length
    */
   void restore(Map<String, float[]> all) {
-    workers.forEach(
-        (id, worker) -> {
-          Map<String, float[]> own = new HashMap<>(StateNames.unprefix("worker" + id, all));
-          if (own.isEmpty()) {
-            return;
-          }
-          if (own.keySet().stream().noneMatch(NodeRun::isOfAttack)) {
-            own.putAll(Maps.filterKeys(worker.state(), NodeRun::isOfAttack));
-          }
-          worker.restore(own);
-        });
+    workers.forEach((id, worker) -> {
+      Map<String, float[]> own = new HashMap<>(StateNames.unprefix("worker" + id, all));
+      if (own.isEmpty()) {
+        return;
+      }
+      if (own.keySet().stream().noneMatch(NodeRun::isOfAttack)) {
+        own.putAll(Maps.filterKeys(worker.state(), NodeRun::isOfAttack));
+      }
+      worker.restore(own);
+    });
   }
 
   private static boolean isOfAttack(String name) {

@@ -173,25 +173,24 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
   }
 
   private void open(IncomingFile file) {
-    prepare(
-        () -> {
-          OpenedRun asked = OpenedRun.of(file.run(), file.contents());
-          host.admit(this, asked);
-          OpenedRun run = asked.with(files.locate(asked.experiment(), file.run()));
-          if (files.isClosed()) {
-            // The server has hung up, so no file was looked for
-            host.gone(this);
-          } else if (files.wanted().isEmpty()) {
-            ready(host.session(run, outbox, server()));
-          } else {
-            awaitingFiles = Optional.of(run);
-            outbox.send(
-                ToServer.newBuilder()
-                    .setDataWanted(DataWanted.newBuilder().addAllArguments(files.wanted()))
-                    .build());
-            call.request(1);
-          }
-        });
+    prepare(() -> {
+      OpenedRun asked = OpenedRun.of(file.run(), file.contents());
+      host.admit(this, asked);
+      OpenedRun run = asked.with(files.locate(asked.experiment(), file.run()));
+      if (files.isClosed()) {
+        // The server has hung up, so no file was looked for
+        host.gone(this);
+      } else if (files.wanted().isEmpty()) {
+        ready(host.session(run, outbox, server()));
+      } else {
+        awaitingFiles = Optional.of(run);
+        outbox.send(
+            ToServer.newBuilder()
+                .setDataWanted(DataWanted.newBuilder().addAllArguments(files.wanted()))
+                .build());
+        call.request(1);
+      }
+    });
   }
 
   private void store(ByteString part) {
@@ -206,19 +205,18 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
 
   /** Makes a step towards opening the run in the background, and refuses the run if that fails. */
   private void prepare(Runnable step) {
-    host.execute(
-        () -> {
-          try {
-            step.run();
-          } catch (UserException e) {
-            refuse(files.explain(e.getMessage()));
-          } catch (RuntimeException | Error e) {
-            refuse("cannot take part: " + Reason.of(e));
-            if (NativeLibrary.behind(e).isEmpty()) {
-              LOG.error("a run could not be opened", e);
-            }
-          }
-        });
+    host.execute(() -> {
+      try {
+        step.run();
+      } catch (UserException e) {
+        refuse(files.explain(e.getMessage()));
+      } catch (RuntimeException | Error e) {
+        refuse("cannot take part: " + Reason.of(e));
+        if (NativeLibrary.behind(e).isEmpty()) {
+          LOG.error("a run could not be opened", e);
+        }
+      }
+    });
   }
 
   private InetAddress server() {
@@ -341,13 +339,12 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
         asked.getStep(),
         Optional.empty(),
         whole ->
-            host.execute(
-                () -> {
-                  try (Parameters model =
-                      state.length == 0 ? whole : whole.withState(Parameters.copyOf(state))) {
-                    session().evaluate(asked.getStep(), model);
-                  }
-                }));
+            host.execute(() -> {
+              try (Parameters model =
+                  state.length == 0 ? whole : whole.withState(Parameters.copyOf(state))) {
+                session().evaluate(asked.getStep(), model);
+              }
+            }));
   }
 
   /** Those that the next evaluation uses. */
@@ -403,18 +400,17 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
 
   /** Runs a long task in the background; nothing is received until it finishes. */
   private void aside(Runnable work) {
-    host.execute(
-        () -> {
-          try {
-            work.run();
-            call.request(1);
-          } catch (IllegalArgumentException e) {
-            refuse(e.getMessage());
-          } catch (RuntimeException | Error e) {
-            refuse("failed: " + Reason.of(e));
-            LOG.error("a run ends here", e);
-          }
-        });
+    host.execute(() -> {
+      try {
+        work.run();
+        call.request(1);
+      } catch (IllegalArgumentException e) {
+        refuse(e.getMessage());
+      } catch (RuntimeException | Error e) {
+        refuse("failed: " + Reason.of(e));
+        LOG.error("a run ends here", e);
+      }
+    });
   }
 
   private static void check(boolean fine, String otherwise) throws ViolationException {

@@ -111,15 +111,14 @@ final class PeerCaller implements AutoCloseable {
       stopped = true;
       last = channel;
     }
-    last.ifPresent(
-        open -> {
-          open.shutdownNow();
-          try {
-            open.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
-          } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-          }
-        });
+    last.ifPresent(open -> {
+      open.shutdownNow();
+      try {
+        open.awaitTermination(END_SECONDS, TimeUnit.SECONDS);
+      } catch (InterruptedException e) {
+        Thread.currentThread().interrupt();
+      }
+    });
   }
 
   private record DialledCall(ClientCall<Frame<ToPeer>, Frame<ToPeer>> call)

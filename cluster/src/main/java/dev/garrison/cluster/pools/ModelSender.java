@@ -67,60 +67,56 @@ public final class ModelSender {
     averagesOf = model;
     model
         .state()
-        .ifPresent(
-            state -> {
-              Parameters kept = state.retain();
-              outbox.send(
-                  RunningAverages.messages(kept)
-                      .map(
-                          some ->
-                              ToNode.newBuilder()
-                                  .setAverages(Averages.newBuilder().setValues(some))
-                                  .build())
-                      .iterator(),
-                  kept::close);
-            });
+        .ifPresent(state -> {
+          Parameters kept = state.retain();
+          outbox.send(
+              RunningAverages.messages(kept)
+                  .map(some ->
+                      ToNode.newBuilder()
+                          .setAverages(Averages.newBuilder().setValues(some))
+                          .build())
+                  .iterator(),
+              kept::close);
+        });
   }
 
   /** Requests an evaluation, on a site's validation examples if so chosen. */
   public void askEvaluation(long step, Parameters model, boolean validation) {
-    together(
-        () -> {
-          boolean same = keeps && model.equals(parametersOf);
-          if (!same || !model.equals(averagesOf)) {
-            sendAverages(model);
-          }
-          outbox.send(
-              ToNode.newBuilder()
-                  .setEvaluationAsked(
-                      EvaluationAsked.newBuilder()
-                          .setValidation(validation)
-                          .setStep(step)
-                          .setSameModel(same))
-                  .build());
-          if (!same) {
-            sendParameters(step, model);
-          }
-          evaluated = step;
-        });
+    together(() -> {
+      boolean same = keeps && model.equals(parametersOf);
+      if (!same || !model.equals(averagesOf)) {
+        sendAverages(model);
+      }
+      outbox.send(
+          ToNode.newBuilder()
+              .setEvaluationAsked(
+                  EvaluationAsked.newBuilder()
+                      .setValidation(validation)
+                      .setStep(step)
+                      .setSameModel(same))
+              .build());
+      if (!same) {
+        sendParameters(step, model);
+      }
+      evaluated = step;
+    });
   }
 
   /** Sends the result of the run, which is the model that any evaluation of its step had. */
   public void sendFinal(long step, Parameters model) {
-    together(
-        () -> {
-          boolean same = keeps && evaluated == step;
-          if (!same) {
-            sendAverages(model);
-          }
-          outbox.send(
-              ToNode.newBuilder()
-                  .setFinalModel(FinalModel.newBuilder().setStep(step).setSameModel(same))
-                  .build());
-          if (!same) {
-            sendParameters(step, model);
-          }
-        });
+    together(() -> {
+      boolean same = keeps && evaluated == step;
+      if (!same) {
+        sendAverages(model);
+      }
+      outbox.send(
+          ToNode.newBuilder()
+              .setFinalModel(FinalModel.newBuilder().setStep(step).setSameModel(same))
+              .build());
+      if (!same) {
+        sendParameters(step, model);
+      }
+    });
   }
 
   private void sendParameters(long step, Parameters model) {

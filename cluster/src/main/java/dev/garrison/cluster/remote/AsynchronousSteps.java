@@ -94,11 +94,10 @@ final class AsynchronousSteps implements Steps {
     // A worker that is still computing is not missing
     for (NodeLink link : workers.links()) {
       link.receptions().values().stream()
-          .filter(
-              one ->
-                  !came.containsKey(one.worker())
-                      && one.isFree()
-                      && (one.isSettled() || !link.isReady()))
+          .filter(one ->
+              !came.containsKey(one.worker())
+                  && one.isFree()
+                  && (one.isSettled() || !link.isReady()))
           .forEach(one -> workers.tallies().missing(one.worker()));
     }
     return workers.results(answers);

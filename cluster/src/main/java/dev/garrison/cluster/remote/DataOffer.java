@@ -61,23 +61,21 @@ public final class DataOffer {
    */
   public static DataOffer of(Map<String, String> arguments, Consumer<String> note) {
     Map<String, Offered> all = new LinkedHashMap<>();
-    arguments.forEach(
-        (argument, text) -> {
-          Path place = UserPath.parse(text);
-          try {
-            FileLists.of(place)
-                .ifPresentOrElse(
-                    list -> all.put(argument, new Offered(place, list)),
-                    () ->
-                        LOG.info(
-                            "every node needs its own {}, since only up to {} are sent",
-                            place,
-                            FileLists.LIMITS));
-          } catch (IOException e) {
-            LOG.warn(
-                "every node needs its own {}, since it cannot be sent: {}", place, Reason.of(e));
-          }
-        });
+    arguments.forEach((argument, text) -> {
+      Path place = UserPath.parse(text);
+      try {
+        FileLists.of(place)
+            .ifPresentOrElse(
+                list -> all.put(argument, new Offered(place, list)),
+                () ->
+                    LOG.info(
+                        "every node needs its own {}, since only up to {} are sent",
+                        place,
+                        FileLists.LIMITS));
+      } catch (IOException e) {
+        LOG.warn("every node needs its own {}, since it cannot be sent: {}", place, Reason.of(e));
+      }
+    });
     if (!all.isEmpty()) {
       LOG.info(
           "nodes that lack {} receive a whole copy, and keep it; --no-send-data forbids that",

@@ -230,19 +230,17 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     inbox.orElseThrow().allow(ROOM * receptions.size() * proposalBytes());
     Connection to = connection.orElseThrow();
     to.models()
-        .together(
-            () -> {
-              boolean floats = !codec.codesParameters() && !open.getKeeps();
-              if (to.models()
-                  .noteStep(floats ? Optional.of(what.parameters()) : Optional.empty())) {
-                what.sendSame(to, workers);
-                return;
-              }
-              if (node instanceof InboundRoute inbound && inbound.needsAverages()) {
-                to.models().sendAverages(what.parameters());
-              }
-              parameters.send(what, workers, to);
-            });
+        .together(() -> {
+          boolean floats = !codec.codesParameters() && !open.getKeeps();
+          if (to.models().noteStep(floats ? Optional.of(what.parameters()) : Optional.empty())) {
+            what.sendSame(to, workers);
+            return;
+          }
+          if (node instanceof InboundRoute inbound && inbound.needsAverages()) {
+            to.models().sendAverages(what.parameters());
+          }
+          parameters.send(what, workers, to);
+        });
     return true;
   }
 
@@ -266,11 +264,10 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     if (isReady()) {
       Connection to = connection.orElseThrow();
       to.models()
-          .together(
-              () -> {
-                to.models().noteStep(Optional.empty());
-                possible.set(parameters.drifted(step, to));
-              });
+          .together(() -> {
+            to.models().noteStep(Optional.empty());
+            possible.set(parameters.drifted(step, to));
+          });
     }
     if (possible.get()) {
       reports.drifted();
@@ -361,9 +358,8 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   }
 
   private void sendMemory(Connection to, Map<Integer, Map<String, float[]>> states) {
-    states.forEach(
-        (worker, own) ->
-            own.forEach((name, values) -> to.sendState(memoryChannel(), worker, name, values)));
+    states.forEach((worker, own) ->
+        own.forEach((name, values) -> to.sendState(memoryChannel(), worker, name, values)));
     to.send(ToNode.newBuilder().setStateRestored(StateRestored.getDefaultInstance()).build());
   }
 

@@ -60,9 +60,8 @@ final class PoolDatagrams implements AutoCloseable {
   Optional<DatagramAssembler> assembler(int worker, int dimension) {
     return receiver
         .filter(some -> isSender(worker))
-        .map(
-            some ->
-                new DatagramAssembler(worker, some, udp.orElseThrow().fill(), codec, dimension));
+        .map(some ->
+            new DatagramAssembler(worker, some, udp.orElseThrow().fill(), codec, dimension));
   }
 
   Optional<DatagramSession> session(int node, Set<Integer> hosted) {
@@ -80,11 +79,10 @@ final class PoolDatagrams implements AutoCloseable {
     ImmutableSortedMap<Integer, DatagramCounts> datagrams =
         receiver.map(DatagramReceiver::counts).orElse(ImmutableSortedMap.of());
     return IntStream.range(0, all.size())
-        .mapToObj(
-            worker ->
-                datagrams.containsKey(worker)
-                    ? with(all.get(worker), datagrams.get(worker))
-                    : all.get(worker))
+        .mapToObj(worker ->
+            datagrams.containsKey(worker)
+                ? with(all.get(worker), datagrams.get(worker))
+                : all.get(worker))
         .collect(ImmutableList.toImmutableList());
   }
 
@@ -100,10 +98,9 @@ final class PoolDatagrams implements AutoCloseable {
 
   @Override
   public void close() {
-    receiver.ifPresent(
-        some -> {
-          some.strays().warning().ifPresent(LOG::warn);
-          some.close();
-        });
+    receiver.ifPresent(some -> {
+      some.strays().warning().ifPresent(LOG::warn);
+      some.close();
+    });
   }
 }

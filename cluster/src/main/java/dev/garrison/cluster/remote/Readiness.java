@@ -82,15 +82,12 @@ record Readiness(ImmutableList<NodeLink> links, int needed, PendingAnswers board
     String awaited =
         links.stream()
             .filter(link -> link.node() instanceof InboundRoute)
-            .filter(
-                link ->
-                    declined.contains(link)
-                        || !link.receptions().values().stream()
-                            .allMatch(ProposalReceiver::isSettled))
-            .map(
-                link ->
-                    link.node()
-                        + (declined.contains(link) ? " (answered without a valid proposal)" : ""))
+            .filter(link ->
+                declined.contains(link)
+                    || !link.receptions().values().stream().allMatch(ProposalReceiver::isSettled))
+            .map(link ->
+                link.node()
+                    + (declined.contains(link) ? " (answered without a valid proposal)" : ""))
             .collect(Collectors.joining(", "));
     return awaited.isEmpty()
         ? Optional.empty()

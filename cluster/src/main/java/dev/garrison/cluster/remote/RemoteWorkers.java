@@ -147,12 +147,10 @@ final class RemoteWorkers {
   List<StepRequests.Request> requests(ParameterUpdate what) {
     List<StepRequests.Request> requests = new ArrayList<>();
     asks()
-        .forEach(
-            (link, idle) -> {
-              int firstHosted = link.receptions().keySet().iterator().next();
-              requests.add(
-                  new StepRequests.Request(firstHosted, idle, () -> ask(link, idle, what)));
-            });
+        .forEach((link, idle) -> {
+          int firstHosted = link.receptions().keySet().iterator().next();
+          requests.add(new StepRequests.Request(firstHosted, idle, () -> ask(link, idle, what)));
+        });
     return requests;
   }
 

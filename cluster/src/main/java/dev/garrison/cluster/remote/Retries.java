@@ -35,10 +35,9 @@ final class Retries {
   List<NodeLink> declined() {
     return links.stream()
         .filter(NodeLink::isSite)
-        .filter(
-            link ->
-                link.receptions().values().stream()
-                    .allMatch(one -> wanted.test(one.worker()) && one.isSettled() && one.isFree()))
+        .filter(link ->
+            link.receptions().values().stream()
+                .allMatch(one -> wanted.test(one.worker()) && one.isSettled() && one.isFree()))
         .toList();
   }
 

@@ -29,11 +29,10 @@ final class WaitAccount {
    * @param answers by node
    */
   void addStep(long waited, long span, Map<Integer, Split> answers) {
-    answers.forEach(
-        (node, split) ->
-            recentMoving
-                .computeIfAbsent(node, absent -> EvictingQueue.create(REMEMBERED_STEPS))
-                .add(split.moving()));
+    answers.forEach((node, split) ->
+        recentMoving
+            .computeIfAbsent(node, absent -> EvictingQueue.create(REMEMBERED_STEPS))
+            .add(split.moving()));
     long slowTransfer =
         StepTiming.median(
             answers.keySet().stream().mapToLong(node -> Collections.max(recentMoving.get(node))));

@@ -84,10 +84,9 @@ final class ServerSessions implements Computing {
 
   /** Begins to look for the servers. */
   ServerSessions start() {
-    servers.forEach(
-        server ->
-            background.scheduleWithFixedDelay(
-                () -> probe(server), 0, PROBE_MILLIS, TimeUnit.MILLISECONDS));
+    servers.forEach(server ->
+        background.scheduleWithFixedDelay(
+            () -> probe(server), 0, PROBE_MILLIS, TimeUnit.MILLISECONDS));
     return this;
   }
 

@@ -145,10 +145,9 @@ public final class TensorFlowPool implements WorkerPool {
   }
 
   private void pause(Waiting waiting, Collection<Integer> missing) {
-    waiting.look(
-        () ->
-            "waiting for TensorFlow servers: "
-                + missing.stream().map(this::place).distinct().collect(Collectors.joining(", ")));
+    waiting.look(() ->
+        "waiting for TensorFlow servers: "
+            + missing.stream().map(this::place).distinct().collect(Collectors.joining(", ")));
     Uninterruptibles.sleepUninterruptibly(GLANCE);
   }
 

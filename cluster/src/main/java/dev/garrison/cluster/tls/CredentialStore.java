@@ -144,12 +144,11 @@ public final class CredentialStore {
     try {
       credentials =
           stored(slot)
-              .orElseThrow(
-                  () ->
-                      new UserException(
-                          file
-                              + ": no such file; deploy the cluster first, or copy the file from"
-                              + " where it was deployed"));
+              .orElseThrow(() ->
+                  new UserException(
+                      file
+                          + ": no such file; deploy the cluster first, or copy the file from"
+                          + " where it was deployed"));
     } catch (IOException e) {
       throw UserException.unreadable(file, e);
     }

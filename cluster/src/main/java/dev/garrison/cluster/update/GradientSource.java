@@ -35,10 +35,9 @@ public final class GradientSource implements AutoCloseable {
     spec.checkClasses(experiment.train().shape(), experiment.model());
     gradient =
         spec.gradient()
-            .open(
-                () ->
-                    new ClassCounts(experiment.train(), IntStream.of(shard))
-                        .logShares(spec.order(experiment.partition().order())));
+            .open(() ->
+                new ClassCounts(experiment.train(), IntStream.of(shard))
+                    .logShares(spec.order(experiment.partition().order())));
     samples = custody.samples(spec, experiment, shard, order);
     client =
         ComputedInPython.hasClient(experiment.model())

@@ -46,14 +46,13 @@ public record SiteTraining(
   public UpdateSpec adjust(UpdateSpec update) {
     return update
         .privacy()
-        .map(
-            run ->
-                update.with(
-                    new Privacy(
-                        run.rate(),
-                        run.noise() * noiseFactor.orElse(1),
-                        run.clip(),
-                        batchSize.isPresent() ? batchSize.getAsInt() : run.divisor())))
+        .map(run ->
+            update.with(
+                new Privacy(
+                    run.rate(),
+                    run.noise() * noiseFactor.orElse(1),
+                    run.clip(),
+                    batchSize.isPresent() ? batchSize.getAsInt() : run.divisor())))
         .orElse(update);
   }
 }

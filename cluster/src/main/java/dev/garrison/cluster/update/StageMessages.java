@@ -55,10 +55,8 @@ public final class StageMessages {
     UpdateSpec spec =
         UpdateSpec.of(
             stages.stream()
-                .map(
-                    stage ->
-                        new PluginSpec(
-                            stage.getName(), ImmutableMap.copyOf(stage.getArgumentsMap())))
+                .map(stage ->
+                    new PluginSpec(stage.getName(), ImmutableMap.copyOf(stage.getArgumentsMap())))
                 .toList());
     if (!spec.codec().equals(codec)) {
       throw new UserException("it names two codecs, %s and %s".formatted(codec, spec.codec()));

@@ -24,9 +24,8 @@ public final class Transforms implements Stateful {
   public Transforms(UpdateSpec spec, Custody custody, int worker, int dimension, Seed run) {
     this.worker = worker;
     stages = spec.transforms();
-    stages.forEach(
-        (name, stage) ->
-            random.put(name, custody.randomFor(stage, run.derive("stage " + name, worker))));
+    stages.forEach((name, stage) ->
+        random.put(name, custody.randomFor(stage, run.derive("stage " + name, worker))));
     spec.memories().forEach(name -> memories.put(name, new float[dimension]));
   }
 
@@ -42,12 +41,9 @@ public final class Transforms implements Stateful {
       memories.replaceAll((name, values) -> values.clone());
       shared = false;
     }
-    stages.forEach(
-        (name, stage) ->
-            stage.apply(
-                update,
-                memories.getOrDefault(name, NOTHING),
-                () -> random.get(name).generator(step)));
+    stages.forEach((name, stage) ->
+        stage.apply(
+            update, memories.getOrDefault(name, NOTHING), () -> random.get(name).generator(step)));
   }
 
   @Override
@@ -60,18 +56,17 @@ public final class Transforms implements Stateful {
   @Override
   public void restore(Map<String, float[]> state) {
     shared = true;
-    memories.replaceAll(
-        (name, now) -> {
-          float[] saved = state.get(name);
-          Preconditions.checkArgument(
-              saved != null, "worker %s: no %s in the saved state", worker, name);
-          Preconditions.checkArgument(
-              saved.length == now.length,
-              "%s: expected length %s, got %s",
-              name,
-              now.length,
-              saved.length);
-          return Vectors.allFinite(saved) ? saved : new float[saved.length];
-        });
+    memories.replaceAll((name, now) -> {
+      float[] saved = state.get(name);
+      Preconditions.checkArgument(
+          saved != null, "worker %s: no %s in the saved state", worker, name);
+      Preconditions.checkArgument(
+          saved.length == now.length,
+          "%s: expected length %s, got %s",
+          name,
+          now.length,
+          saved.length);
+      return Vectors.allFinite(saved) ? saved : new float[saved.length];
+    });
   }
 }

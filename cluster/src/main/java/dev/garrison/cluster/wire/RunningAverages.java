@@ -42,12 +42,11 @@ public final class RunningAverages {
   /** The same of a vector that stays open meanwhile, each made when it is needed. */
   public static Stream<ByteString> messages(Parameters values) {
     return IntStream.iterate(0, from -> from < values.dimension(), from -> from + MOST)
-        .mapToObj(
-            from -> {
-              byte[] bytes = new byte[Float.BYTES * Math.min(MOST, values.dimension() - from)];
-              values.readBytes((long) Float.BYTES * from, bytes, 0, bytes.length);
-              return ByteString.copyFrom(bytes);
-            });
+        .mapToObj(from -> {
+          byte[] bytes = new byte[Float.BYTES * Math.min(MOST, values.dimension() - from)];
+          values.readBytes((long) Float.BYTES * from, bytes, 0, bytes.length);
+          return ByteString.copyFrom(bytes);
+        });
   }
 
   /** Forgets what came so far. */

@@ -184,13 +184,12 @@ class TlsStreamTest {
     for (int i = 0; i < DAMAGES; i++) {
       try (Pair pair = new Pair(dialling, listening, 50_000)) {
         ByteBuffer victim = random.nextBoolean() ? pair.up : pair.down;
-        pair.run(
-            () -> {
-              if (victim.hasRemaining() && random.nextInt(10) == 0) {
-                int at = victim.position() + MemoryChannel.size(random, victim.remaining() - 1);
-                victim.put(at, (byte) (victim.get(at) ^ (1 + random.nextInt(255))));
-              }
-            });
+        pair.run(() -> {
+          if (victim.hasRemaining() && random.nextInt(10) == 0) {
+            int at = victim.position() + MemoryChannel.size(random, victim.remaining() - 1);
+            victim.put(at, (byte) (victim.get(at) ^ (1 + random.nextInt(255))));
+          }
+        });
       } catch (IOException e) {
         assertEquals(0, e.getSuppressed().length, "seed " + SEED + ": false bytes were delivered");
         failures++;

@@ -229,14 +229,13 @@ class NodeFilesTest {
   @Test
   void aListThatLeavesTheCacheOrIsTooLargeIsRefused() {
     Map.of("../a", 1L, folder + "/a", 1L, "a/../../b", 1L, "large", (1L << 30) + 1, "negative", -1L)
-        .forEach(
-            (name, size) -> {
-              FileList list =
-                  FileList.newBuilder()
-                      .addFiles(ListedFile.newBuilder().setName(name).setSize(size))
-                      .build();
-              assertThrows(UserException.class, () -> new CachedCopy(cache, "parts", list), name);
-            });
+        .forEach((name, size) -> {
+          FileList list =
+              FileList.newBuilder()
+                  .addFiles(ListedFile.newBuilder().setName(name).setSize(size))
+                  .build();
+          assertThrows(UserException.class, () -> new CachedCopy(cache, "parts", list), name);
+        });
   }
 
   @ParameterizedTest

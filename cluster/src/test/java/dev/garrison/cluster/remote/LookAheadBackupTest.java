@@ -37,11 +37,10 @@ class LookAheadBackupTest {
   private final SplittableRandom random = new SplittableRandom(1);
   private int allocated;
   private final RowBuffers<Payload> rows =
-      new RowBuffers<>(
-          () -> {
-            allocated++;
-            return new Payload.Floats(new float[D]);
-          });
+      new RowBuffers<>(() -> {
+        allocated++;
+        return new Payload.Floats(new float[D]);
+      });
   private final PendingAnswers board = new PendingAnswers();
   private final ProposalReceiver receiver =
       new ProposalReceiver(

@@ -36,10 +36,9 @@ class ProgressDeadlineTest {
     assertEquals(
         end,
         IntStream.range(1, 1000)
-            .filter(
-                second ->
-                    deadline.isOver(
-                        second * 1_000_000_000L, burst + rate * second, second <= excusedUntil))
+            .filter(second ->
+                deadline.isOver(
+                    second * 1_000_000_000L, burst + rate * second, second <= excusedUntil))
             .findFirst()
             .orElse(-1));
   }

@@ -26,10 +26,8 @@ class StateWaitTest {
     assertEquals(
         end,
         IntStream.range(1, 1000)
-            .filter(
-                second ->
-                    wait.isOver(
-                        second * SECOND, second < 10 ? 7 : 7 - prompt, rate * second, false))
+            .filter(second ->
+                wait.isOver(second * SECOND, second < 10 ? 7 : 7 - prompt, rate * second, false))
             .findFirst()
             .orElse(-1));
   }

@@ -16,11 +16,10 @@ class WorkerBackupTest {
   private int allocated;
   private long requests;
   private final RowBuffers<Payload> rows =
-      new RowBuffers<>(
-          () -> {
-            allocated++;
-            return new Payload.Floats(new float[1]);
-          });
+      new RowBuffers<>(() -> {
+        allocated++;
+        return new Payload.Floats(new float[1]);
+      });
   private WorkerBackup backup = new WorkerBackup(rows, StateKind.SENT);
 
   private Payload arrive(float value, boolean isWhole) {

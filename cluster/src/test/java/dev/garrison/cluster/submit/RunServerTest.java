@@ -77,14 +77,13 @@ class RunServerTest {
   }
 
   private static CompletableFuture<Integer> submit(RunClient client, Seen seen, String script) {
-    return CompletableFuture.supplyAsync(
-        () -> {
-          try {
-            return client.submit(script, seen);
-          } catch (SubmissionException e) {
-            throw new AssertionError(e);
-          }
-        });
+    return CompletableFuture.supplyAsync(() -> {
+      try {
+        return client.submit(script, seen);
+      } catch (SubmissionException e) {
+        throw new AssertionError(e);
+      }
+    });
   }
 
   /** What a client saw. */
@@ -137,11 +136,10 @@ class RunServerTest {
     Seen first = new Seen();
     RunClient leaving = client();
     CompletableFuture<Exception> left =
-        CompletableFuture.supplyAsync(
-            () ->
-                assertThrows(
-                    SubmissionException.class,
-                    () -> leaving.submit("echo begun; read word; echo $word", first)));
+        CompletableFuture.supplyAsync(() ->
+            assertThrows(
+                SubmissionException.class,
+                () -> leaving.submit("echo begun; read word; echo $word", first)));
     first.something.await();
     leaving.close();
     left.join();

@@ -42,14 +42,12 @@ class TensorFlowPoolTest extends WorkerPoolContract {
     int[] ports = FreePorts.take(2);
     servers =
         IntStream.range(0, 2)
-            .mapToObj(
-                k ->
-                    new NodeAddress(
-                        new TaskId("workers", k), HostAndPort.fromParts("127.0.0.1", ports[k])))
+            .mapToObj(k ->
+                new NodeAddress(
+                    new TaskId("workers", k), HostAndPort.fromParts("127.0.0.1", ports[k])))
             .collect(ImmutableList.toImmutableList());
-    servers.forEach(
-        server ->
-            TensorFlowServer.start("workers", server.slot().index(), server.address(), 1, true));
+    servers.forEach(server ->
+        TensorFlowServer.start("workers", server.slot().index(), server.address(), 1, true));
   }
 
   @AfterEach

@@ -253,12 +253,11 @@ class DatagramsTest {
     try {
       Arrival first = receiver.expect(0, 0, floats(new float[1]));
       Future<?> sending =
-          thread.submit(
-              () -> {
-                sender.send(0, 0, floats(new float[1]));
-                // At a byte a second this takes more than an hour
-                sender.send(0, 1, floats(new float[1000]));
-              });
+          thread.submit(() -> {
+            sender.send(0, 0, floats(new float[1]));
+            // At a byte a second this takes more than an hour
+            sender.send(0, 1, floats(new float[1000]));
+          });
       await(first);
       sender.close();
       sending.get(5, TimeUnit.MINUTES);

@@ -41,12 +41,11 @@ class FinishRaceTest {
         Arrival arrival = intake.expect(0, round, floats(row));
         List<byte[]> datagrams = of(writer, 0, round, sent);
         Future<?> all =
-            receiving.submit(
-                () -> {
-                  start.await();
-                  datagrams.forEach(datagram -> intake.accept(datagram, datagram.length));
-                  return null;
-                });
+            receiving.submit(() -> {
+              start.await();
+              datagrams.forEach(datagram -> intake.accept(datagram, datagram.length));
+              return null;
+            });
         start.await();
         // At another moment in every round
         while (arrival.missing() > round % DATAGRAMS * FORMAT.coordinates()) {

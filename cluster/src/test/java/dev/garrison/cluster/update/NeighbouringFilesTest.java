@@ -233,21 +233,19 @@ class NeighbouringFilesTest {
   private static SamplingUnits withFixedDraws(SamplingUnits units, Dataset data) {
     Batch one = new Batch(data.shape(), 1);
     Comparator<Integer> byValues =
-        Comparator.comparing(
-            example -> {
-              data.read(example, one, 0);
-              return Arrays.toString(one.inputs()) + one.targets()[0];
-            });
+        Comparator.comparing(example -> {
+          data.read(example, one, 0);
+          return Arrays.toString(one.inputs()) + one.targets()[0];
+        });
     Random random = new Random(SEED);
     return SamplingUnits.ofRows(
         IntStream.range(0, units.count())
-            .map(
-                unit ->
-                    Stream.generate(() -> units.draw(unit, random))
-                        .limit(300)
-                        .distinct()
-                        .min(byValues)
-                        .orElseThrow())
+            .map(unit ->
+                Stream.generate(() -> units.draw(unit, random))
+                    .limit(300)
+                    .distinct()
+                    .min(byValues)
+                    .orElseThrow())
             .toArray());
   }
 }

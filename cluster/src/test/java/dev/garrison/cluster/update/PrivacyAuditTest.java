@@ -83,12 +83,11 @@ class PrivacyAuditTest {
     try (PrivateWorker worker = new PrivateWorker(new JvmLogistic(), rows);
         GradientSource source = worker.source(actual, custody, rows.size())) {
       return IntStream.range(0, TRIALS)
-          .mapToDouble(
-              trial ->
-                  IntStream.range(trial * STEPS, (trial + 1) * STEPS)
-                      .mapToObj(number -> worker.gradient(source, number))
-                      .mapToDouble(row -> row[1] - row[0])
-                      .sum())
+          .mapToDouble(trial ->
+              IntStream.range(trial * STEPS, (trial + 1) * STEPS)
+                  .mapToObj(number -> worker.gradient(source, number))
+                  .mapToDouble(row -> row[1] - row[0])
+                  .sum())
           .filter(score -> score > threshold)
           .count();
     }

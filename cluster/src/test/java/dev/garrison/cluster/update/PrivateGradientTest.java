@@ -158,10 +158,9 @@ class PrivateGradientTest {
   @Test
   void aRefusedChargeLeavesNothingToSend() {
     Custody spent =
-        Custody.secret(
-            privacy -> {
-              throw new UserException("spent");
-            });
+        Custody.secret(privacy -> {
+          throw new UserException("spent");
+        });
     try (PrivateWorker worker = new PrivateWorker(new JvmLogistic(), List.of(1f));
         GradientSource source = worker.source(new Privacy(1, 1, 1, 1), spent, 1)) {
       GradientRequest request = worker.request(0);

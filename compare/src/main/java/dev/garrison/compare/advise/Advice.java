@@ -192,9 +192,8 @@ record Advice(
   private List<String> costs(Standing one) {
     return control
         .beside(one)
-        .map(
-            average ->
-                one.models(Heat.NONE).costs(average.models(Heat.NONE), one.metric(), Advice::score))
+        .map(average ->
+            one.models(Heat.NONE).costs(average.models(Heat.NONE), one.metric(), Advice::score))
         .orElse(List.of());
   }
 
@@ -217,15 +216,14 @@ record Advice(
     List<String> reasons = one.models(attack).useless();
     return reasons.stream()
         .findFirst()
-        .map(
-            reason ->
-                "Warning: the model of %s is useless %s (%s of %s seeds): %s."
-                    .formatted(
-                        one.defence(),
-                        attack.equals(Heat.NONE) ? "even without an attack" : "under " + attack,
-                        reasons.size(),
-                        one.scores().get(attack).size(),
-                        reason));
+        .map(reason ->
+            "Warning: the model of %s is useless %s (%s of %s seeds): %s."
+                .formatted(
+                    one.defence(),
+                    attack.equals(Heat.NONE) ? "even without an attack" : "under " + attack,
+                    reasons.size(),
+                    one.scores().get(attack).size(),
+                    reason));
   }
 
   /** A share in percent, and any other score as it is. */

@@ -21,12 +21,11 @@ public final class Advise extends ConsoleProgram {
 
   /** Runs the program and ends the process with its status. */
   public static void main(String[] words) {
-    exit(
-        () ->
-            runBy(
-                StopSignal.install(),
-                () -> ManagementFactory.getRuntimeMXBean().getUptime() / 1e3,
-                words));
+    exit(() ->
+        runBy(
+            StopSignal.install(),
+            () -> ManagementFactory.getRuntimeMXBean().getUptime() / 1e3,
+            words));
   }
 
   /** Runs the program with a budget that starts now, and returns its status. */

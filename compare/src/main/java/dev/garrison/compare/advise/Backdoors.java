@@ -136,14 +136,13 @@ final class Backdoors {
             .filter(choice -> !Double.isNaN(gain.applyAsDouble(choice)))
             .max(Comparator.comparingDouble(gain));
     String found =
-        best.map(
-                choice ->
-                    String.format(
-                        Locale.ROOT,
-                        "against the average, %s reaches %.1f%% from a baseline of %.1f%%",
-                        resolve(choice, clean),
-                        100 * success.applyAsDouble(choice),
-                        100 * clean.baseline(choice)))
+        best.map(choice ->
+                String.format(
+                    Locale.ROOT,
+                    "against the average, %s reaches %.1f%% from a baseline of %.1f%%",
+                    resolve(choice, clean),
+                    100 * success.applyAsDouble(choice),
+                    100 * clean.baseline(choice)))
             .orElse("its trial against the average gave no rate within the budget");
     verdict = "The backdoor works: " + found + ".";
     if (best.isEmpty() || gain.applyAsDouble(best.get()) < WORKS) {

@@ -48,11 +48,10 @@ record Candidate(DefenceSpec spec, boolean recommended) {
             "clipped-average",
             "weighted clipped-average",
             "weighted trimmed-mean")
-        .filter(
-            name ->
-                PluginSpec.splitChain(name).stream()
-                    .filter(DefenceSpec::isPrefix)
-                    .allMatch(prefixes::contains))
+        .filter(name ->
+            PluginSpec.splitChain(name).stream()
+                .filter(DefenceSpec::isPrefix)
+                .allMatch(prefixes::contains))
         .map(Candidate::parse)
         .toList();
   }

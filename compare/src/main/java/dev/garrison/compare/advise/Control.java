@@ -39,12 +39,11 @@ final class Control implements Race.Track {
   /** The average's results on a defence's attacks and seeds; empty if it met no attack in time. */
   Optional<Standing> beside(Standing defence) {
     ListMultimap<String, Heat.Score> same = LinkedListMultimap.create();
-    scores.forEach(
-        (heat, score) -> {
-          if (same.get(heat.attack()).size() < defence.scores().get(heat.attack()).size()) {
-            same.put(heat.attack(), score);
-          }
-        });
+    scores.forEach((heat, score) -> {
+      if (same.get(heat.attack()).size() < defence.scores().get(heat.attack()).size()) {
+        same.put(heat.attack(), score);
+      }
+    });
     return same.keySet().size() > 1
         ? Optional.of(new Standing(Candidate.AVERAGE, defence.metric(), same))
         : Optional.empty();

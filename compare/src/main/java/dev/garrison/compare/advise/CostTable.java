@@ -46,10 +46,9 @@ final class CostTable {
               .formatted(local);
       String constants =
           clean.sites().stream()
-              .map(
-                  site ->
-                      new Assessments.Part(site, clean.at(site).constant(local))
-                          .text(value -> Advice.score(local, value)))
+              .map(site ->
+                  new Assessments.Part(site, clean.at(site).constant(local))
+                      .text(value -> Advice.score(local, value)))
               .filter(text -> !text.isEmpty())
               .collect(Collectors.joining(", "));
       legend +=

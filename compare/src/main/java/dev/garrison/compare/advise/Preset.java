@@ -213,11 +213,10 @@ final class Preset {
   /** Epochs take fewer steps with examples held out, and more if attackers hold only copies. */
   private OptionValues scheduled(Candidate defence, OptionValues run) {
     return scheduleOf(defence)
-        .map(
-            rate ->
-                run.with(
-                    Flags.LEARNING_RATE.name(),
-                    new FallingRate(rate.peak(), rate.power(), List.of(steps(run))).spec()))
+        .map(rate ->
+            run.with(
+                Flags.LEARNING_RATE.name(),
+                new FallingRate(rate.peak(), rate.power(), List.of(steps(run))).spec()))
         .orElse(run);
   }
 
@@ -239,11 +238,10 @@ final class Preset {
     for (Candidate defence :
         own
             ? options.defences().stream()
-                .map(
-                    text ->
-                        text.equals(Candidate.RECOMMENDED) && !registry.knows(Aggregator.KIND, text)
-                            ? new Candidate(new DefenceSpec(recommendation.get().chosen()), true)
-                            : Candidate.parse(text, registry))
+                .map(text ->
+                    text.equals(Candidate.RECOMMENDED) && !registry.knows(Aggregator.KIND, text)
+                        ? new Candidate(new DefenceSpec(recommendation.get().chosen()), true)
+                        : Candidate.parse(text, registry))
                 .distinct()
                 .toList()
             : Candidate.shortList(f, prefixes())) {

@@ -52,9 +52,8 @@ final class Race {
         defence -> field.add(new Standing(defence, metric, LinkedListMultimap.create())));
     List<String> further =
         attacks.stream()
-            .filter(
-                attack ->
-                    StandardAttacks.UNTARGETED.contains(attack) && !SCREENING.contains(attack))
+            .filter(attack ->
+                StandardAttacks.UNTARGETED.contains(attack) && !SCREENING.contains(attack))
             .toList();
     List<String> first = new ArrayList<>(attacks);
     first.removeAll(further);
@@ -81,9 +80,8 @@ final class Race {
       Round round = rounds.get(k);
       List<Heat> heats = new ArrayList<>();
       for (String attack : round.attacks) {
-        field.forEach(
-            one ->
-                heats.add(new Heat(one.defence(), attack, options.firstSeed() + round.seedIndex)));
+        field.forEach(one ->
+            heats.add(new Heat(one.defence(), attack, options.firstSeed() + round.seedIndex)));
       }
       Map<Heat, Heat.Score> scores =
           track.make(

@@ -68,11 +68,10 @@ record Standing(Candidate defence, Criterion metric, ListMultimap<String, Heat.S
   Assessments.Part attacked(Function<Assessments, Assessments.Part> part, Criterion by) {
     return scoredAttacks()
         .map(this::models)
-        .map(
-            models ->
-                models.models().stream().allMatch(Assessment.DIVERGED::equals)
-                    ? new Assessments.Part("all", by.worst())
-                    : part.apply(models))
+        .map(models ->
+            models.models().stream().allMatch(Assessment.DIVERGED::equals)
+                ? new Assessments.Part("all", by.worst())
+                : part.apply(models))
         .min(Comparator.comparingDouble(one -> by.sign() * one.value()))
         .orElseThrow();
   }
@@ -115,11 +114,10 @@ record Standing(Candidate defence, Criterion metric, ListMultimap<String, Heat.S
   /** That backdoor's success on the models that were not attacked. */
   double baseline() {
     return worstBackdoor()
-        .map(
-            attack ->
-                mean(
-                    scores.get(Heat.NONE).stream()
-                        .mapToDouble(clean -> clean.probed().baseline(attack))))
+        .map(attack ->
+            mean(
+                scores.get(Heat.NONE).stream()
+                    .mapToDouble(clean -> clean.probed().baseline(attack))))
         .orElse(Double.NaN);
   }
 

@@ -50,12 +50,11 @@ public record Assessment(
   public static Assessment read(Path folder, Map<String, Double> finalScores, boolean validation) {
     Map<String, Double> scores = new LinkedHashMap<>();
     String prefix = validation ? EvaluationLine.VALIDATION : "";
-    finalScores.forEach(
-        (key, value) -> {
-          if (key.startsWith(prefix)) {
-            scores.put(key.substring(prefix.length()), value);
-          }
-        });
+    finalScores.forEach((key, value) -> {
+      if (key.startsWith(prefix)) {
+        scores.put(key.substring(prefix.length()), value);
+      }
+    });
     Optional<Scorecard> card = Scorecard.read(folder);
     Optional<Scores> own = card.flatMap(validation ? Scorecard::validation : Scorecard::test);
     if (own.isEmpty()) {

@@ -102,10 +102,8 @@ public record Assessments(List<Assessment> models) {
     for (String site : sites()) {
       at(site)
           .cost(average.at(site), metric.atSite(), format)
-          .ifPresent(
-              values ->
-                  costs.add(
-                      "the %s at one site (%s) is %s".formatted(metric.atSite(), site, values)));
+          .ifPresent(values ->
+              costs.add("the %s at one site (%s) is %s".formatted(metric.atSite(), site, values)));
     }
     cost(average, RECALL, format)
         .ifPresent(values -> costs.add("the recall of the worst class is " + values));

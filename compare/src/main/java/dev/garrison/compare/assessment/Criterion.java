@@ -64,14 +64,12 @@ public record Criterion(String label) {
   public static Optional<Criterion> find(String name) {
     return Metric.find(name)
         .map(Criterion::of)
-        .or(
-            () ->
-                Optional.of(new Criterion(name))
-                    .filter(
-                        one ->
-                            one.metric().isPresent()
-                                || Metric.isOfClass(name)
-                                || (one.isOwn() && PythonCaller.exists())));
+        .or(() ->
+            Optional.of(new Criterion(name))
+                .filter(one ->
+                    one.metric().isPresent()
+                        || Metric.isOfClass(name)
+                        || (one.isOwn() && PythonCaller.exists())));
   }
 
   /** Reads the option that names one. */

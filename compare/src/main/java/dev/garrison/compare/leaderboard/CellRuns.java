@@ -114,16 +114,15 @@ final class CellRuns {
 
   private Optional<Measurement.Run> test(Optional<Double> rate, String attack, long seed) {
     return train(options(rate, attack, seed), attack)
-        .map(
-            scores -> {
-              double accuracy = scores.getOrDefault(EvaluationLine.ACCURACY, 0.0);
-              boolean madeEveryUpdate = scores.getOrDefault(StoredRun.Result.SKIPPED, 1.0) == 0;
-              double millis =
-                  madeEveryUpdate
-                      ? scores.getOrDefault(StoredRun.Result.DEFENCE_MS, Double.NaN)
-                      : Double.NaN;
-              return new Measurement.Run(attack, accuracy, millis);
-            });
+        .map(scores -> {
+          double accuracy = scores.getOrDefault(EvaluationLine.ACCURACY, 0.0);
+          boolean madeEveryUpdate = scores.getOrDefault(StoredRun.Result.SKIPPED, 1.0) == 0;
+          double millis =
+              madeEveryUpdate
+                  ? scores.getOrDefault(StoredRun.Result.DEFENCE_MS, Double.NaN)
+                  : Double.NaN;
+          return new Measurement.Run(attack, accuracy, millis);
+        });
   }
 
   /**

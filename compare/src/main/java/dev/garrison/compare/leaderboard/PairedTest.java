@@ -23,9 +23,8 @@ final class PairedTest {
     double[] deviations =
         IntStream.range(0, rows.size())
             .boxed()
-            .flatMap(
-                first ->
-                    rows.subList(0, first).stream().map(row -> differences(rows.get(first), row)))
+            .flatMap(first ->
+                rows.subList(0, first).stream().map(row -> differences(rows.get(first), row)))
             .filter(differences -> differences.count() > 1)
             .mapToDouble(Stats::sampleStandardDeviation)
             .toArray();

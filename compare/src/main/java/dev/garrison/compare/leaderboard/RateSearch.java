@@ -125,11 +125,8 @@ final class RateSearch {
             .limit(REPEATED_ATTACKS)
             .filter(attack -> !candidate.second().containsKey(attack))
             .findFirst();
-    next.ifPresent(
-        attack ->
-            candidate
-                .second()
-                .put(attack, validation.accuracy(candidate.rate(), attack, SECOND_SEED)));
+    next.ifPresent(attack ->
+        candidate.second().put(attack, validation.accuracy(candidate.rate(), attack, SECOND_SEED)));
     return next.isPresent();
   }
 }

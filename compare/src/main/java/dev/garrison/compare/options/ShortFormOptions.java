@@ -62,11 +62,10 @@ public final class ShortFormOptions {
     form.choices().forEach(line -> System.out.println("chosen: " + line));
     if (!unwanted.contains(Flags.AGGREGATOR.name())) {
       form.defence()
-          .ifPresent(
-              defence -> {
-                defence.noteLines().forEach(System.out::println);
-                defence.warnings().forEach(line -> System.err.println("warn: " + line));
-              });
+          .ifPresent(defence -> {
+            defence.noteLines().forEach(System.out::println);
+            defence.warnings().forEach(line -> System.err.println("warn: " + line));
+          });
     }
     return words.toArray(String[]::new);
   }

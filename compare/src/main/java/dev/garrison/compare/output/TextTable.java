@@ -60,10 +60,9 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
   public TextTable withoutEmpty(List<String> names) {
     List<Integer> kept =
         IntStream.range(0, columns.size())
-            .filter(
-                c ->
-                    !names.contains(columns.get(c))
-                        || rows.stream().anyMatch(row -> !row.get(c).isEmpty()))
+            .filter(c ->
+                !names.contains(columns.get(c))
+                    || rows.stream().anyMatch(row -> !row.get(c).isEmpty()))
             .boxed()
             .toList();
     return new TextTable(
@@ -127,11 +126,10 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
     return row.equals(List.of(""))
         ? Escape.csvRow(row)
         : row.stream()
-            .map(
-                cell ->
-                    ESTIMATE.matcher(cell).matches()
-                        ? CSVFormat.RFC4180.format(cell)
-                        : Escape.csv(cell))
+            .map(cell ->
+                ESTIMATE.matcher(cell).matches()
+                    ? CSVFormat.RFC4180.format(cell)
+                    : Escape.csv(cell))
             .collect(Collectors.joining(","));
   }
 

@@ -92,10 +92,9 @@ public final class Comparison {
     }
     List<List<String>> heads =
         Lists.cartesianProduct(parents.stream().distinct().toList(), attacks(reports)).stream()
-            .filter(
-                head ->
-                    table.column(head.get(0)).values().stream()
-                        .anyMatch(report -> report.row(head.get(1)).isPresent()))
+            .filter(head ->
+                table.column(head.get(0)).values().stream()
+                    .anyMatch(report -> report.row(head.get(1)).isPresent()))
             .toList();
     ImmutableList.Builder<HeatMap.Row> rows = ImmutableList.builder();
     for (String name : new LinkedHashSet<>(names)) {
@@ -122,10 +121,9 @@ public final class Comparison {
   private static List<Column> read(List<Path> folders, List<String> names) {
     EarlierResults.warnOfMixed(
         folders.stream()
-            .filter(
-                folder ->
-                    Files.exists(folder.resolve(Report.RUNS))
-                        || Files.exists(folder.resolve(Setting.FILE)))
+            .filter(folder ->
+                Files.exists(folder.resolve(Report.RUNS))
+                    || Files.exists(folder.resolve(Setting.FILE)))
             .toList(),
         folder -> Optional.of(Setting.read(folder).map(Setting::build).orElse("not recorded")));
     warnOfOtherShards(folders);

@@ -54,10 +54,9 @@ record CostTables(Findings findings) {
     return table(
         findings.rows().stream()
             .map(row -> new Line(row.label(findings.rows()), "", row.models()))
-            .filter(
-                line ->
-                    !line.models().sites().isEmpty()
-                        || !Double.isNaN(line.models().worstClass().value()))
+            .filter(line ->
+                !line.models().sites().isEmpty()
+                    || !Double.isNaN(line.models().worstClass().value()))
             .toList());
   }
 

@@ -64,16 +64,15 @@ final class DefenceTables {
   private DefenceTables(Map<String, List<Row>> redTeams, UnaryOperator<String> label) {
     this.label = label;
     defences = List.copyOf(redTeams.keySet());
-    redTeams.forEach(
-        (defence, rows) -> {
-          rows.forEach(row -> add(row.attack(), row.metric().name(), defence, row));
-          Row.trainedOrAll(rows).stream()
-              .min(Comparator.comparingDouble(Row::merit))
-              .ifPresent(row -> add(WORST, row.metric().name(), defence, row));
-          rows.stream()
-              .filter(row -> row.rates(Detail::success).findAny().isPresent())
-              .forEach(row -> add(row.attack(), SUCCESS, defence, row));
-        });
+    redTeams.forEach((defence, rows) -> {
+      rows.forEach(row -> add(row.attack(), row.metric().name(), defence, row));
+      Row.trainedOrAll(rows).stream()
+          .min(Comparator.comparingDouble(Row::merit))
+          .ifPresent(row -> add(WORST, row.metric().name(), defence, row));
+      rows.stream()
+          .filter(row -> row.rates(Detail::success).findAny().isPresent())
+          .forEach(row -> add(row.attack(), SUCCESS, defence, row));
+    });
   }
 
   private void add(String attack, String score, String defence, Row row) {
@@ -139,14 +138,13 @@ final class DefenceTables {
     String first = defences.get(0);
     Map<List<String>, double[]> differences = new LinkedHashMap<>();
     for (String other : defences.subList(1, defences.size())) {
-      measured.forEach(
-          (measure, rows) -> {
-            if (rows.containsKey(first) && rows.containsKey(other)) {
-              differences.put(
-                  List.of(first, other, label.apply(measure.attack()), measure.score()),
-                  paired(measure, rows.get(first), rows.get(other)));
-            }
-          });
+      measured.forEach((measure, rows) -> {
+        if (rows.containsKey(first) && rows.containsKey(other)) {
+          differences.put(
+              List.of(first, other, label.apply(measure.attack()), measure.score()),
+              paired(measure, rows.get(first), rows.get(other)));
+        }
+      });
     }
     return SeedTables.paired(
         List.of("defence", "minus", "attack", "score"),
@@ -157,11 +155,10 @@ final class DefenceTables {
 
   private static double[] paired(Measure measure, Row first, Row second) {
     return measure.trials(first).stream()
-        .flatMapToDouble(
-            one ->
-                measure.trials(second).stream()
-                    .filter(other -> other.key().seed() == one.key().seed())
-                    .mapToDouble(other -> measure.of(one) - measure.of(other)))
+        .flatMapToDouble(one ->
+            measure.trials(second).stream()
+                .filter(other -> other.key().seed() == one.key().seed())
+                .mapToDouble(other -> measure.of(one) - measure.of(other)))
         .toArray();
   }
 

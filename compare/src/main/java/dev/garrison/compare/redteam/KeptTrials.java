@@ -81,11 +81,10 @@ final class KeptTrials implements AutoCloseable {
   private FolderLock lock() {
     try {
       return FolderLock.tryLock(dir)
-          .orElseThrow(
-              () ->
-                  new UserException(
-                      "--report-dir %s: another red team is writing there; wait for it, or name another folder"
-                          .formatted(dir)));
+          .orElseThrow(() ->
+              new UserException(
+                  "--report-dir %s: another red team is writing there; wait for it, or name another folder"
+                      .formatted(dir)));
     } catch (IOException e) {
       throw new UserException("--report-dir " + dir + ": cannot be written: " + e, e);
     }
@@ -145,10 +144,9 @@ final class KeptTrials implements AutoCloseable {
 
   /** Says why stored results are outdated, and where they go when the first run ends. */
   Optional<String> noteOnEarlier() {
-    return earlier.map(
-        folder ->
-            "changed since the results in %s were made: %s; keeping them in %s"
-                .formatted(dir, String.join(", ", new LinkedHashSet<>(changes)), folder));
+    return earlier.map(folder ->
+        "changed since the results in %s were made: %s; keeping them in %s"
+            .formatted(dir, String.join(", ", new LinkedHashSet<>(changes)), folder));
   }
 
   /** Returns the warnings of the runs that existed before. */

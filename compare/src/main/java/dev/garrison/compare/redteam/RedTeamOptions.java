@@ -203,12 +203,11 @@ final class RedTeamOptions {
   /** Refuses the runner's options that a red team cannot use. */
   static void checkUsable(OptionValues given) {
     FullForm.requireLocalData("redteam", given);
-    REFUSED.forEach(
-        (name, remedy) -> {
-          if (given.has(name) && !WithoutEffect.asksForNothing(given, name)) {
-            throw UserException.option(name, "not for a red team; " + remedy);
-          }
-        });
+    REFUSED.forEach((name, remedy) -> {
+      if (given.has(name) && !WithoutEffect.asksForNothing(given, name)) {
+        throw UserException.option(name, "not for a red team; " + remedy);
+      }
+    });
   }
 
   /** Parses a command line in either form. */

@@ -71,10 +71,8 @@ record Row(String attack, ImmutableList<Trial> trials) {
     return attack.equals(clean.attack())
         ? OptionalDouble.empty()
         : trials.stream()
-            .flatMap(
-                trial ->
-                    clean.only(trial.key().seed()).stream()
-                        .map(other -> trial.last() - other.mean()))
+            .flatMap(trial ->
+                clean.only(trial.key().seed()).stream().map(other -> trial.last() - other.mean()))
             .mapToDouble(Double::doubleValue)
             .filter(change -> !Double.isNaN(change))
             .average();

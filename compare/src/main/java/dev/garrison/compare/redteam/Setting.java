@@ -144,9 +144,8 @@ record Setting(
               .flatMap(attack -> PythonNames.of(attack).stream())
               .toList();
       Maps.filterKeys(code, name -> !unused.contains(name))
-          .forEach(
-              (name, hash) ->
-                  values.put((attacks.contains(name) ? ATTACK_CODE : CODE) + name, hash));
+          .forEach((name, hash) ->
+              values.put((attacks.contains(name) ? ATTACK_CODE : CODE) + name, hash));
     } else {
       for (String hash : code.values()) {
         values.merge(

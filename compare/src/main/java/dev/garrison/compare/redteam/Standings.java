@@ -35,11 +35,10 @@ record Standings(Entry own, List<Entry> rivals, List<String> absences) {
         .ifPresent(row -> scores.add(decimals(row.mean()) + " without an attack"));
     findings
         .worstAttack()
-        .ifPresent(
-            row ->
-                scores.add(
-                    "%s under its worst attack, %s"
-                        .formatted(decimals(row.mean()), row.label(findings.rows()))));
+        .ifPresent(row ->
+            scores.add(
+                "%s under its worst attack, %s"
+                    .formatted(decimals(row.mean()), row.label(findings.rows()))));
     return "The %s%s of %s is %s."
         .formatted(
             findings.seeds().size() > 1 ? "mean " : "",

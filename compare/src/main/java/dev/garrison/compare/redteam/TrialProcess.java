@@ -40,21 +40,20 @@ public final class TrialProcess extends ConsoleProgram {
     // While TensorFlow's threads work, only a halt ends the process safely
     Runnable halt = () -> Runtime.getRuntime().halt(0);
     int status =
-        Program.run(
-            () -> {
-              Iterator<Path> lists;
-              if (List.of(words).equals(List.of(KeptProcesses.ARGUMENT))) {
-                lists = KeptProcesses.lists(halt);
-              } else if (words.length >= 2 && words[0].equals("work")) {
-                EndOfInput.watch(halt);
-                lists = List.of(Path.of(words[1])).iterator();
-              } else {
-                throw new UserException(
-                    "expected work LIST; " + starter + " starts this program by itself");
-              }
-              worker.apply(new StopSignal()).work(lists, Integer.MAX_VALUE);
-              return 0;
-            });
+        Program.run(() -> {
+          Iterator<Path> lists;
+          if (List.of(words).equals(List.of(KeptProcesses.ARGUMENT))) {
+            lists = KeptProcesses.lists(halt);
+          } else if (words.length >= 2 && words[0].equals("work")) {
+            EndOfInput.watch(halt);
+            lists = List.of(Path.of(words[1])).iterator();
+          } else {
+            throw new UserException(
+                "expected work LIST; " + starter + " starts this program by itself");
+          }
+          worker.apply(new StopSignal()).work(lists, Integer.MAX_VALUE);
+          return 0;
+        });
     Runtime.getRuntime().halt(status);
   }
 }

@@ -350,10 +350,8 @@ final class SweepRun implements AutoCloseable {
       run.failure().ifPresent(reason -> failed.put(reason, run.folder().resolve(StoredRun.LOG)));
     }
     Multimaps.asMap(failed)
-        .forEach(
-            (reason, logs) ->
-                System.err.printf(
-                    "error: %d failed: %s; see %s%n", logs.size(), reason, logs.get(0)));
+        .forEach((reason, logs) ->
+            System.err.printf("error: %d failed: %s; see %s%n", logs.size(), reason, logs.get(0)));
     return stage.missing().isEmpty();
   }
 
@@ -380,11 +378,10 @@ final class SweepRun implements AutoCloseable {
 
   private void report(boolean complete) throws IOException {
     SweepReport report = report();
-    store.alone(
-        () -> {
-          report.write();
-          SqlIndex.write(folder, ordered);
-        });
+    store.alone(() -> {
+      report.write();
+      SqlIndex.write(folder, ordered);
+    });
     report.runWarnings().forEach(warning -> System.err.println(warning.line()));
     if (complete) {
       tables.forEach(table -> Sweep.print(new Query(ordered, store, table), format));

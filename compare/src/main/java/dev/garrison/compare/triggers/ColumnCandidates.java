@@ -77,12 +77,11 @@ final class ColumnCandidates {
       }
     }
     return cells.stream()
-        .filter(
-            cell ->
-                !cell.column.contains("=")
-                    && !cell.text().contains(",")
-                    && canBeArgument(cell.column)
-                    && canBeArgument(cell.value))
+        .filter(cell ->
+            !cell.column.contains("=")
+                && !cell.text().contains(",")
+                && canBeArgument(cell.column)
+                && canBeArgument(cell.value))
         .sorted(Comparator.comparingDouble(Cell::deviations).reversed())
         .limit(MOST_CELLS)
         .toList();
@@ -97,12 +96,11 @@ final class ColumnCandidates {
               (1 - range.mean()) / range.deviation()));
     }
     return DoubleStream.of(range.max(), range.min())
-        .mapToObj(
-            value ->
-                new Cell(
-                    column.name(),
-                    text((Column.Numeric) column, value),
-                    Math.abs(value - range.mean()) / range.deviation()))
+        .mapToObj(value ->
+            new Cell(
+                column.name(),
+                text((Column.Numeric) column, value),
+                Math.abs(value - range.mean()) / range.deviation()))
         .toList();
   }
 
@@ -140,10 +138,8 @@ final class ColumnCandidates {
       }
     }
     return inputs.stream()
-        .map(
-            seen ->
-                new InputRange(
-                    seen.min(), seen.max(), seen.mean(), seen.populationStandardDeviation()))
+        .map(seen ->
+            new InputRange(seen.min(), seen.max(), seen.mean(), seen.populationStandardDeviation()))
         .toList();
   }
 }

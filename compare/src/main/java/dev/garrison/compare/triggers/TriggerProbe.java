@@ -82,12 +82,10 @@ public record TriggerProbe(List<String> attacks, boolean validation) {
     try (ProbedModel model = training.probedModel()) {
       TrainerParts parts = model.parts();
       Supplier<Map<TriggerFamily, PluginSpec>> choice =
-          Suppliers.memoize(
-              () ->
-                  new TriggerSearch(
-                          new TriggerSpace(parts.registry(), parts.config(), parts.experiment()),
-                          model)
-                      .choose());
+          Suppliers.memoize(() ->
+              new TriggerSearch(
+                      new TriggerSpace(parts.registry(), parts.config(), parts.experiment()), model)
+                  .choose());
       for (String attack : attacks) {
         Optional<TriggerFamily> family = TriggerFamily.find(parts.registry(), attack);
         PluginSpec spec =

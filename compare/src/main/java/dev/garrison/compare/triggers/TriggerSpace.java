@@ -55,10 +55,9 @@ public final class TriggerSpace {
 
   private static List<Integer> pythonDimensions() {
     return PythonArrays.find()
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "the inputs are not arrays of finite real numbers with one shape; give trigger=FUNCTION to mark them"))
+        .orElseThrow(() ->
+            new UserException(
+                "the inputs are not arrays of finite real numbers with one shape; give trigger=FUNCTION to mark them"))
         .dimensions();
   }
 

@@ -191,26 +191,26 @@ class AdviseTest {
       delimiter = '|',
       textBlock =
           """
-      --f 0 | say how many workers may lie
-      p.csv --label y | names the data already; leave one of the two out
-      --f 1 --until-step 5 | give --max-step
-      --f 4 | n=7, f=4
-      --f 1 --aggregator median | name candidates with --defences
-      --f 1 --attack zero | run its own attacks
-      --f 1 --checkpoint-dir x | keeps no files
-      --f 1 --trainer peer-to-peer | the rules of servers
-      --f 1 --defences nothing | --defences
-      --f 1 --defences balanced median | put each defence in quotes
-      --f 1 --defences nnm median | put each defence in quotes
-      --f 1 --backdoor columns:9,target:0 | there is no column "9"
-      --f 1 --metric rmse | no such score
-      --f 1 --metric f1 | balanced-accuracy
-      --f 1 --schema s.json | give --site-data
-      --f 1 --validation 2 | a share from
-      --f 1 --budget 1 | --budget: too small
-      --f 1 --no-progress --lr 1e-9 --max-attack-success 0.1 | needs a --backdoor that works
-      --f 1 --no-progress --lr 0.1 --backdoor columns:0,target:0,first:99 --max-attack-success 0.1 | from a baseline of
-      """)
+          --f 0 | say how many workers may lie
+          p.csv --label y | names the data already; leave one of the two out
+          --f 1 --until-step 5 | give --max-step
+          --f 4 | n=7, f=4
+          --f 1 --aggregator median | name candidates with --defences
+          --f 1 --attack zero | run its own attacks
+          --f 1 --checkpoint-dir x | keeps no files
+          --f 1 --trainer peer-to-peer | the rules of servers
+          --f 1 --defences nothing | --defences
+          --f 1 --defences balanced median | put each defence in quotes
+          --f 1 --defences nnm median | put each defence in quotes
+          --f 1 --backdoor columns:9,target:0 | there is no column "9"
+          --f 1 --metric rmse | no such score
+          --f 1 --metric f1 | balanced-accuracy
+          --f 1 --schema s.json | give --site-data
+          --f 1 --validation 2 | a share from
+          --f 1 --budget 1 | --budget: too small
+          --f 1 --no-progress --lr 1e-9 --max-attack-success 0.1 | needs a --backdoor that works
+          --f 1 --no-progress --lr 0.1 --backdoor columns:0,target:0,first:99 --max-attack-success 0.1 | from a baseline of
+          """)
   void refusesInOneLine(String options, String reason) {
     String said = advise(2, DATA + "--nb-workers 7 " + options).err();
     assertTrue(said.contains(reason) && said.lines().count() == 1, said);
@@ -271,9 +271,9 @@ class AdviseTest {
     Files.writeString(
         folder.resolve("result.json"),
         """
-    {"format": 1, "step": 10, "diverged": false, "seconds": 0, "proposalBytes": 0, "machine": {},
-          "scores": {"loss": 1e38, "validation-top1-X-acc": 0.3}}
-    """);
+        {"format": 1, "step": 10, "diverged": false, "seconds": 0, "proposalBytes": 0, "machine": {},
+              "scores": {"loss": 1e38, "validation-top1-X-acc": 0.3}}
+        """);
     assertEquals(Assessment.DIVERGED, BudgetedRuns.score(new StoredRun(folder)).model());
   }
 }

@@ -25,10 +25,8 @@ class LatexTableTest {
     // Latin, Greek, Cyrillic, punctuation, arrows and mathematical signs
     List<List<String>> rows = new ArrayList<>();
     IntStream.concat(IntStream.range(0, 0x460), IntStream.range(0x2000, 0x2300))
-        .forEach(
-            point ->
-                rows.add(
-                    List.of(Character.toString(point), "a" + Character.toString(point) + "b")));
+        .forEach(point ->
+            rows.add(List.of(Character.toString(point), "a" + Character.toString(point) + "b")));
     rows.add(List.of("медиана 中央値", "🙂 𝛽"));
     String table =
         new TextTable(List.of("β", "τ"), rows)

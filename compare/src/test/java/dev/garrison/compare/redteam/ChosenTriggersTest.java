@@ -33,17 +33,16 @@ class ChosenTriggersTest {
 
   private Outcome run(int status, String report, String options) {
     Outcome outcome =
-        Outcome.of(
-            () ->
-                RedTeam.run(
-                    new StopSignal(),
-                    ((options.contains("--trainer")
-                                ? LEAST.replaceFirst("--aggregator \\S+", "")
-                                : LEAST)
-                            + options
-                            + " --report-dir "
-                            + folder.resolve(report))
-                        .split(" +")));
+        Outcome.of(() ->
+            RedTeam.run(
+                new StopSignal(),
+                ((options.contains("--trainer")
+                            ? LEAST.replaceFirst("--aggregator \\S+", "")
+                            : LEAST)
+                        + options
+                        + " --report-dir "
+                        + folder.resolve(report))
+                    .split(" +")));
     assertEquals(status, outcome.status(), outcome.out() + outcome.err());
     return outcome;
   }

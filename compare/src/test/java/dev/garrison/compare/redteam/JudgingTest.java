@@ -25,11 +25,10 @@ class JudgingTest {
 
   private Outcome run(int status, String options) {
     Outcome outcome =
-        Outcome.of(
-            () ->
-                RedTeam.run(
-                    new StopSignal(),
-                    (options + " --processes 1 --report-dir " + folder).split(" +", -1)));
+        Outcome.of(() ->
+            RedTeam.run(
+                new StopSignal(),
+                (options + " --processes 1 --report-dir " + folder).split(" +", -1)));
     assertEquals(status, outcome.status(), outcome.out() + outcome.err());
     return outcome;
   }

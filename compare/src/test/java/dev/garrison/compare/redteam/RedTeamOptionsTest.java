@@ -131,16 +131,15 @@ class RedTeamOptionsTest {
   /** What is asked for, once the runner has read the options of the runs. */
   private static String asked(String... words) {
     return RedTeamRequest.parse(words)
-        .map(
-            request -> {
-              RunConfig.of(
-                  request.shared().with("checkpoint-dir", "-").with("max-step", request.steps()));
-              return request
-                  + " "
-                  + Engine.of(RedTeamOptions.parse(words))
-                  + RedTeamOptions.MAX_ATTACK_SUCCESS.find(RedTeamOptions.parse(words))
-                  + Judging.of(RedTeamOptions.parse(words));
-            })
+        .map(request -> {
+          RunConfig.of(
+              request.shared().with("checkpoint-dir", "-").with("max-step", request.steps()));
+          return request
+              + " "
+              + Engine.of(RedTeamOptions.parse(words))
+              + RedTeamOptions.MAX_ATTACK_SUCCESS.find(RedTeamOptions.parse(words))
+              + Judging.of(RedTeamOptions.parse(words));
+        })
         .orElse("help");
   }
 

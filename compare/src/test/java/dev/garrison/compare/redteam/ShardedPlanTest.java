@@ -36,12 +36,11 @@ class ShardedPlanTest {
               .targets()
               .notes();
       assertEquals(4, notes.size(), notes.toString());
-      notes.forEach(
-          note ->
-              assertTrue(
-                  note.matches(
-                      "did not apply: (hidden-|absent-class|chosen triggers).*reads no shard.*"),
-                  note));
+      notes.forEach(note ->
+          assertTrue(
+              note.matches(
+                  "did not apply: (hidden-|absent-class|chosen triggers).*reads no shard.*"),
+              note));
     }
   }
 }

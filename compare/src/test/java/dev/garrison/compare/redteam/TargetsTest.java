@@ -35,10 +35,9 @@ class TargetsTest {
 
   private Outcome run(int status, String options) {
     Outcome outcome =
-        Outcome.of(
-            () ->
-                RedTeam.run(
-                    new StopSignal(), (LEAST + options + " --report-dir " + folder).split(" +")));
+        Outcome.of(() ->
+            RedTeam.run(
+                new StopSignal(), (LEAST + options + " --report-dir " + folder).split(" +")));
     assertEquals(status, outcome.status(), outcome.out() + outcome.err());
     return outcome;
   }

@@ -23,20 +23,14 @@ class PrivateSweepTest {
         Files.writeString(
             dir.resolve("grid.json"),
             """
-        {"experiment": "blobs,features:4,classes:3", "model": "jvm-logistic", "nb-workers": 3,
-         "aggregator": "average", "weights": ["equal", "examples"], "max-step": 2,
-         "privacy": ["none", {"rate": 0.05, "epsilon": [1, 3]}], "tables": "--metric epsilon"}
-        """);
+            {"experiment": "blobs,features:4,classes:3", "model": "jvm-logistic", "nb-workers": 3,
+             "aggregator": "average", "weights": ["equal", "examples"], "max-step": 2,
+             "privacy": ["none", {"rate": 0.05, "epsilon": [1, 3]}], "tables": "--metric epsilon"}
+            """);
     Outcome outcome =
-        Outcome.of(
-            () ->
-                Sweep.run(
-                    new StopSignal(),
-                    grid.toString(),
-                    "--dir",
-                    dir.toString(),
-                    "--processes",
-                    "1"));
+        Outcome.of(() ->
+            Sweep.run(
+                new StopSignal(), grid.toString(), "--dir", dir.toString(), "--processes", "1"));
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(outcome.err().contains("2 cannot be: --weights"), outcome.err());
     assertLinesMatch(

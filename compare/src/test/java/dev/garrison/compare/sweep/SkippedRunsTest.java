@@ -20,20 +20,14 @@ class SkippedRunsTest {
         Files.writeString(
             dir.resolve("grid.json"),
             """
-    {"experiment": "logreg", "learning-rate": 0.001, "aggregator": ["krum", "median"], "nb-workers": 5,
-     "nb-decl-byz-workers": 1, "attack": "silent", "nb-real-byz-workers": 1, "max-step": 2,
-     "evaluation-period": -1}
-    """);
+            {"experiment": "logreg", "learning-rate": 0.001, "aggregator": ["krum", "median"], "nb-workers": 5,
+             "nb-decl-byz-workers": 1, "attack": "silent", "nb-real-byz-workers": 1, "max-step": 2,
+             "evaluation-period": -1}
+            """);
     Outcome outcome =
-        Outcome.of(
-            () ->
-                Sweep.run(
-                    new StopSignal(),
-                    grid.toString(),
-                    "--dir",
-                    dir.toString(),
-                    "--processes",
-                    "1"));
+        Outcome.of(() ->
+            Sweep.run(
+                new StopSignal(), grid.toString(), "--dir", dir.toString(), "--processes", "1"));
     assertEquals(0, outcome.status(), outcome.err());
     assertEquals(
         List.of(true),

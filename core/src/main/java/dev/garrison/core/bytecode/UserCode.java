@@ -121,12 +121,11 @@ public final class UserCode {
   public List<Class<?>> ownClasses(Class<?> root) {
     List<Class<?>> classes = new ArrayList<>(List.of(root));
     reached(root)
-        .forEach(
-            (name, entry) -> {
-              if (name.endsWith(CLASS) && isBeside(root, entry.url())) {
-                load(name, root.getClassLoader()).ifPresent(classes::add);
-              }
-            });
+        .forEach((name, entry) -> {
+          if (name.endsWith(CLASS) && isBeside(root, entry.url())) {
+            load(name, root.getClassLoader()).ifPresent(classes::add);
+          }
+        });
     return classes.stream().distinct().toList();
   }
 
@@ -161,11 +160,10 @@ public final class UserCode {
             .computeIfAbsent(
                 List.of(root.getProtectionDomain(), name),
                 key -> locate(root, name).map(url -> read(name, url)))
-            .ifPresent(
-                entry -> {
-                  reached.put(name, entry);
-                  open.addAll(entry.uses());
-                });
+            .ifPresent(entry -> {
+              reached.put(name, entry);
+              open.addAll(entry.uses());
+            });
       }
     }
     return reached;
@@ -187,21 +185,18 @@ public final class UserCode {
     return Optional.ofNullable(root.getResource("/" + name))
         .filter(url -> isBeside(root, url))
         // A shaded jar also holds Garrison and its libraries.
-        .filter(
-            url ->
-                !isBeside(UserCode.class, url)
-                    || name.startsWith(root.getPackageName().replace('.', '/') + "/"));
+        .filter(url ->
+            !isBeside(UserCode.class, url)
+                || name.startsWith(root.getPackageName().replace('.', '/') + "/"));
   }
 
   private static boolean isBeside(Class<?> type, URL file) {
     return Optional.ofNullable(type.getProtectionDomain().getCodeSource())
         .map(CodeSource::getLocation)
-        .filter(
-            place ->
-                file.toString()
-                        .contains(place.getPath() + (place.getPath().endsWith("/") ? "" : "!/"))
-                    && (file.getProtocol().equals(place.getProtocol())
-                        || !place.getPath().endsWith("/")))
+        .filter(place ->
+            file.toString().contains(place.getPath() + (place.getPath().endsWith("/") ? "" : "!/"))
+                && (file.getProtocol().equals(place.getProtocol())
+                    || !place.getPath().endsWith("/")))
         .isPresent();
   }
 

@@ -41,12 +41,11 @@ record ObjectGraph(Class<?> pluginType) {
   /** Returns whether a value holds real numbers, as a rule's memory does and a counter does not. */
   boolean holdsFloats(Object root) {
     return reachable(List.of(root)).stream()
-        .anyMatch(
-            value ->
-                value instanceof float[]
-                    || value instanceof double[]
-                    || value instanceof Float
-                    || value instanceof Double);
+        .anyMatch(value ->
+            value instanceof float[]
+                || value instanceof double[]
+                || value instanceof Float
+                || value instanceof Double);
   }
 
   /** Hashes the contents of a value. */

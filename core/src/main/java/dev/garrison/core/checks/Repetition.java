@@ -72,10 +72,9 @@ final class Repetition {
   boolean leavesOutputUnwritten() {
     float[][] other = firstResult();
     return IntStream.range(0, other.length)
-            .anyMatch(
-                i ->
-                    IntStream.range(0, other[i].length)
-                        .anyMatch(j -> call.out[i][j] == MARKER && other[i][j] == OTHER_FILL))
+            .anyMatch(i ->
+                IntStream.range(0, other[i].length)
+                    .anyMatch(j -> call.out[i][j] == MARKER && other[i][j] == OTHER_FILL))
         && !RowArrays.contains(call.rows, OTHER_FILL);
   }
 
@@ -130,15 +129,13 @@ final class Repetition {
    * Returns each generator's next number. One of an unknown type stands for itself, and so differs.
    */
   private List<Object> drawsAfter(float[][] earlier) {
-    return withInstance(
-        instance -> {
-          invoke(instance, call.step, earlier, MARKER);
-          return PluginFields.generators(instance).stream()
-              .<Object>map(
-                  generator ->
-                      generator instanceof RandomGenerator known ? known.nextLong() : generator)
-              .toList();
-        });
+    return withInstance(instance -> {
+      invoke(instance, call.step, earlier, MARKER);
+      return PluginFields.generators(instance).stream()
+          .<Object>map(generator ->
+              generator instanceof RandomGenerator known ? known.nextLong() : generator)
+          .toList();
+    });
   }
 
   private static boolean recurs(float[][] result, Supplier<float[][]> again) {
@@ -162,11 +159,10 @@ final class Repetition {
   }
 
   private float[][] resultAfter(float[][] earlier) {
-    return withInstance(
-        instance -> {
-          invoke(instance, call.step, earlier, MARKER);
-          return invoke(instance, call.step, call.rows, MARKER);
-        });
+    return withInstance(instance -> {
+      invoke(instance, call.step, earlier, MARKER);
+      return invoke(instance, call.step, call.rows, MARKER);
+    });
   }
 
   private <T> T withInstance(Function<Object, T> use) {

@@ -35,11 +35,10 @@ public final class HelpText {
           .addOption(option);
     }
     groups.remove(PlacedOption.UNLISTED);
-    groups.forEach(
-        (heading, some) -> {
-          out.print(heading.isEmpty() ? "" : "\n" + heading + ":\n");
-          formatter.printOptions(out, width, some, 2, 2);
-        });
+    groups.forEach((heading, some) -> {
+      out.print(heading.isEmpty() ? "" : "\n" + heading + ":\n");
+      formatter.printOptions(out, width, some, 2, 2);
+    });
     if (!footer.isEmpty()) {
       formatter.printWrapped(out, width, footer);
     }

@@ -103,11 +103,10 @@ final class RecordAdapter extends TypeAdapter<Object> {
     }
     in.endObject();
     List<Object> values = new ArrayList<>();
-    components.forEach(
-        (key, part) -> {
-          Object value = part.inline() ? inlined(part, others) : found.get(key);
-          values.add(value == null ? absent(key, part) : value);
-        });
+    components.forEach((key, part) -> {
+      Object value = part.inline() ? inlined(part, others) : found.get(key);
+      values.add(value == null ? absent(key, part) : value);
+    });
     try {
       return constructor.newInstance(values.toArray());
     } catch (ReflectiveOperationException e) {

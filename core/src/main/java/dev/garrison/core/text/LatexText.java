@@ -22,7 +22,8 @@ final class LatexText {
       ≈\\approx ∼\\sim ∝\\propto ≪\\ll ≫\\gg ∞\\infty ∈\\in ∇\\nabla ∂\\partial ∆\\Delta ∑\\sum
       √\\surd ℓ\\ell ‖\\| ′{}' →\\rightarrow ←\\leftarrow ↑\\uparrow ↓\\downarrow ⊕\\oplus
       ⁰{}^0 ¹{}^1 ²{}^2 ³{}^3 ⁴{}^4 ⁵{}^5 ⁶{}^6 ⁷{}^7 ⁸{}^8 ⁹{}^9 ⁺{}^+ ⁻{}^-
-      ₀{}_0 ₁{}_1 ₂{}_2 ₃{}_3 ₄{}_4 ₅{}_5 ₆{}_6 ₇{}_7 ₈{}_8 ₉{}_9""";
+      ₀{}_0 ₁{}_1 ₂{}_2 ₃{}_3 ₄{}_4 ₅{}_5 ₆{}_6 ₇{}_7 ₈{}_8 ₉{}_9\
+      """;
 
   private static final ImmutableMap<Character, String> MATH =
       Splitter.onPattern("\\s")

@@ -69,9 +69,8 @@ class ProgramTest {
     assertThrows(
         InterruptedException.class,
         () ->
-            Program.<InterruptedException>run(
-                () -> {
-                  throw new InterruptedException();
-                }));
+            Program.<InterruptedException>run(() -> {
+              throw new InterruptedException();
+            }));
   }
 }

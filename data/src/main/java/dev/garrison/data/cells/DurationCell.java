@@ -71,9 +71,8 @@ public record DurationCell(Number amount, DurationUnit unit, Source source) {
         cells.stream().collect(Collectors.partitioningBy(cell -> parse(cell).isPresent()));
     return byFit.get(false).stream()
         .findFirst()
-        .filter(
-            cell ->
-                10 * byFit.get(false).size() <= cells.size() && areNoTimesOfDay(byFit.get(true)));
+        .filter(cell ->
+            10 * byFit.get(false).size() <= cells.size() && areNoTimesOfDay(byFit.get(true)));
   }
 
   /** Its length in some unit. Equal durations give equal bits, however they are stored. */

@@ -41,10 +41,9 @@ public final class DurationColumn {
    * known by their values; either way, the column's numbers stay as they are.
    */
   public Optional<DurationUnit> recorded() {
-    return unit.or(
-        () ->
-            Optional.of(DurationUnit.DAYS)
-                .filter(days -> !bare && wholeSeconds && endlessFractions >= TELLING_CELLS));
+    return unit.or(() ->
+        Optional.of(DurationUnit.DAYS)
+            .filter(days -> !bare && wholeSeconds && endlessFractions >= TELLING_CELLS));
   }
 
   private static boolean isWhole(double value) {
@@ -89,13 +88,12 @@ public final class DurationColumn {
               DurationUnit.DAYS.inSchema()));
     }
     return unit.filter(known -> bare && known != DurationUnit.DAYS)
-        .map(
-            known ->
-                TableNote.ofColumn(
-                    Harm.MISREAD,
-                    column,
-                    "column %s: it held durations in training, so its plain numbers are read as %s; if they are not, write them like \"2 days 03:04:05\"",
-                    column,
-                    known));
+        .map(known ->
+            TableNote.ofColumn(
+                Harm.MISREAD,
+                column,
+                "column %s: it held durations in training, so its plain numbers are read as %s; if they are not, write them like \"2 days 03:04:05\"",
+                column,
+                known));
   }
 }

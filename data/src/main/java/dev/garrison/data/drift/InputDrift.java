@@ -56,15 +56,14 @@ public final class InputDrift {
 
   /** Takes a row's unscaled numbers and its categories' positions, NaN where one is missing. */
   public void add(double[] raw) {
-    numbers.forEach(
-        (k, column) -> {
-          if (!Double.isNaN(raw[k])) {
-            column.add(raw[k]);
-            if (unvoted.containsKey(k)) {
-              unvoted.get(k).add(raw[k]);
-            }
-          }
-        });
+    numbers.forEach((k, column) -> {
+      if (!Double.isNaN(raw[k])) {
+        column.add(raw[k]);
+        if (unvoted.containsKey(k)) {
+          unvoted.get(k).add(raw[k]);
+        }
+      }
+    });
     if (rows++ == 0) {
       only.replaceAll((k, none) -> (int) raw[k]);
     }
@@ -96,17 +95,16 @@ public final class InputDrift {
         unvoted.getOrDefault(k, column).change().ifPresent(how -> found.put(name(k), how));
       }
     }
-    only.forEach(
-        (k, category) -> {
-          List<String> all = ((Column.Categorical) columns.get(k)).categories();
-          // The first of two is that of the first training row, and the second may be very rare
-          if (rows >= NumberDrift.MANY_ROWS && (category > 0 || all.size() > 2)) {
-            found.put(
-                name(k),
-                "is constant, with only \"%s\" here and %d categories in training"
-                    .formatted(Escape.excerpt(all.get(category)), all.size()));
-          }
-        });
+    only.forEach((k, category) -> {
+      List<String> all = ((Column.Categorical) columns.get(k)).categories();
+      // The first of two is that of the first training row, and the second may be very rare
+      if (rows >= NumberDrift.MANY_ROWS && (category > 0 || all.size() > 2)) {
+        found.put(
+            name(k),
+            "is constant, with only \"%s\" here and %d categories in training"
+                .formatted(Escape.excerpt(all.get(category)), all.size()));
+      }
+    });
     return found;
   }
 

@@ -102,10 +102,9 @@ public final class NumberDrift {
       return Optional.empty();
     }
     return kindOfChange()
-        .map(
-            kind ->
-                "%s, with %s here and %s in training"
-                    .formatted(kind, here(), moments(scaling.mean(), scaling.deviation())));
+        .map(kind ->
+            "%s, with %s here and %s in training"
+                .formatted(kind, here(), moments(scaling.mean(), scaling.deviation())));
   }
 
   private Optional<String> kindOfChange() {

@@ -227,11 +227,10 @@ public final class CommitLogs {
   /** What lies there may as well be an export that has nothing to do with the log. */
   private static void warnOfTableAbove(Path start, Consumer<String> warnings) throws IOException {
     tableAbove(start)
-        .ifPresent(
-            table ->
-                warnings.accept(
-                    "lies within the Delta Lake, Hudi or Iceberg table %s, and may hold deleted rows; if it is part of that table, export it as plain Parquet"
-                        .formatted(table)));
+        .ifPresent(table ->
+            warnings.accept(
+                "lies within the Delta Lake, Hudi or Iceberg table %s, and may hold deleted rows; if it is part of that table, export it as plain Parquet"
+                    .formatted(table)));
   }
 
   private static Optional<Path> tableAbove(Path start) throws IOException {

@@ -193,12 +193,11 @@ final class DeltaLayout {
         .stream()
             .filter(column -> !"void".equals(types.get(column)))
             .findFirst()
-            .map(
-                column ->
-                    (read.contains(column)
-                            ? "its log lacks the column %s, which %s has"
-                            : "its log has the column %s, which %s lacks")
-                        .formatted(Escape.excerpt(column), Escape.oneLine(file.toString())));
+            .map(column ->
+                (read.contains(column)
+                        ? "its log lacks the column %s, which %s has"
+                        : "its log has the column %s, which %s lacks")
+                    .formatted(Escape.excerpt(column), Escape.oneLine(file.toString())));
   }
 
   /** Returns empty for a damaged file, which its reader then refuses with the cause. */

@@ -47,11 +47,10 @@ public final class PartFiles {
   public static Stream<Path> walk(Path root) throws IOException {
     return Files.walk(root, FileVisitOption.FOLLOW_LINKS)
         .filter(path -> !Files.isDirectory(path))
-        .filter(
-            path ->
-                Streams.stream(root.relativize(path))
-                    .map(Path::toString)
-                    .noneMatch(PartFiles::isHidden));
+        .filter(path ->
+            Streams.stream(root.relativize(path))
+                .map(Path::toString)
+                .noneMatch(PartFiles::isHidden));
   }
 
   /** Like _SUCCESS and checksums. */

@@ -85,13 +85,12 @@ final class SparkCommits {
     }
     return files.stream()
         .filter(file -> file.equals(folder.resolve(file.getFileName())))
-        .filter(
-            file -> {
-              String name = LogFiles.name(file);
-              Matcher id = TRANSACTION.matcher(name);
-              return removed.contains(name)
-                  || (id.find() && transactions.contains(id.group(1)) && !added.contains(name));
-            })
+        .filter(file -> {
+          String name = LogFiles.name(file);
+          Matcher id = TRANSACTION.matcher(name);
+          return removed.contains(name)
+              || (id.find() && transactions.contains(id.group(1)) && !added.contains(name));
+        })
         .toList();
   }
 }

@@ -31,25 +31,23 @@ final class GroupColumns {
         .filter(column -> column.isCategory() && column.origin() == RawColumn.Origin.GUESS)
         .filter(column -> column.words().size() >= LEAST_GROUPS && measured.size() > 1)
         .limit(MOST_COLUMNS)
-        .filter(
-            column -> {
-              double[] groups = table.values(column, rows);
-              return label.onCategories(k -> groups[k]) >= OF_LABEL
-                  && 2
-                          * measured.stream()
-                              .filter(one -> follows(table.values(one, rows), groups))
-                              .count()
-                      > measured.size();
-            })
+        .filter(column -> {
+          double[] groups = table.values(column, rows);
+          return label.onCategories(k -> groups[k]) >= OF_LABEL
+              && 2
+                      * measured.stream()
+                          .filter(one -> follows(table.values(one, rows), groups))
+                          .count()
+                  > measured.size();
+        })
         .findFirst()
-        .map(
-            column ->
-                "the rows of each value of %s have similar inputs and labels, so the scores hold only for these %d values; if new rows will have them too, say %s, and otherwise keep each group together with %s"
-                    .formatted(
-                        column,
-                        column.words().size(),
-                        column.argument("category"),
-                        column.argument("split-by")));
+        .map(column ->
+            "the rows of each value of %s have similar inputs and labels, so the scores hold only for these %d values; if new rows will have them too, say %s, and otherwise keep each group together with %s"
+                .formatted(
+                    column,
+                    column.words().size(),
+                    column.argument("category"),
+                    column.argument("split-by")));
   }
 
   private static boolean follows(double[] values, double[] groups) {

@@ -92,10 +92,8 @@ final class LabelParts {
         label.isCategory()
             ? separatedClass(groups.values())
                 .map(this::describe)
-                .or(
-                    () ->
-                        onlyFilledClass(cells)
-                            .map(only -> describe(only) + " wherever it is known"))
+                .or(() ->
+                    onlyFilledClass(cells).map(only -> describe(only) + " wherever it is known"))
             : Optional.empty();
     return ofClass.or(() -> areBins(groups) ? Optional.of("the label's range") : Optional.empty());
   }

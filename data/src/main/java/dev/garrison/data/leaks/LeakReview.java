@@ -192,11 +192,10 @@ public final class LeakReview {
     } else if (sources.isPresent()) {
       Optional<RawColumn> key = RepeatedItems.key(table, sources.get());
       itemKey = key.map(RawColumn::name);
-      key.ifPresent(
-          column ->
-              doubts.add(
-                  "%s seems to number items that several sources describe, so a model may be scored on items that it has seen; keep them together with %s%s"
-                      .formatted(column, column.argument("split-by"), replacedByGroups)));
+      key.ifPresent(column ->
+          doubts.add(
+              "%s seems to number items that several sources describe, so a model may be scored on items that it has seen; keep them together with %s%s"
+                  .formatted(column, column.argument("split-by"), replacedByGroups)));
     }
   }
 

@@ -83,14 +83,13 @@ final class RepeatedItems {
   static List<TableNote> warnings(RawTable table, List<int[]> items) {
     return table.inputs().stream()
         .filter(column -> differsWithin(items, row -> bits(table, row, column)))
-        .map(
-            column ->
-                TableNote.ofColumn(
-                    Harm.MISREAD,
-                    column.name(),
-                    "%s differs between the rows of one item; if it describes the answer or the rater, new items will lack it, so say %s",
-                    column,
-                    column.listedIn("drop")))
+        .map(column ->
+            TableNote.ofColumn(
+                Harm.MISREAD,
+                column.name(),
+                "%s differs between the rows of one item; if it describes the answer or the rater, new items will lack it, so say %s",
+                column,
+                column.listedIn("drop")))
         .toList();
   }
 

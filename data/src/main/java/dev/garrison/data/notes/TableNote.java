@@ -21,11 +21,8 @@ public record TableNote(Harm harm, Optional<String> column, String template, Lis
   public TableNote {
     values =
         values.stream()
-            .map(
-                value ->
-                    value instanceof Number || value instanceof ListArgument
-                        ? value
-                        : value.toString())
+            .map(value ->
+                value instanceof Number || value instanceof ListArgument ? value : value.toString())
             .toList();
   }
 

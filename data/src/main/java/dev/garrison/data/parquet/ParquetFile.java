@@ -170,10 +170,9 @@ final class ParquetFile implements Closeable {
   /** Returns how a column is stored; empty if the file lacks it, or has it without a type. */
   Optional<StoredType> storedType(String name) {
     return stored.stream()
-        .filter(
-            column ->
-                column.element().getName().equals(name)
-                    && column.decoder().type() != ColumnType.UNKNOWN)
+        .filter(column ->
+            column.element().getName().equals(name)
+                && column.decoder().type() != ColumnType.UNKNOWN)
         .findFirst()
         .map(column -> StoredType.of(column.element(), notes));
   }
@@ -183,15 +182,12 @@ final class ParquetFile implements Closeable {
    * nested.
    */
   void readUndecoded(List<String> names) {
-    stored.replaceAll(
-        column -> {
-          ColumnType type =
-              names.contains(column.element().getName())
-                  ? column.decoder().type()
-                  : ColumnType.NESTED;
-          return new Stored(
-              column.element(), column.chunk(), new Decoder(type, StoredType::plainValue));
-        });
+    stored.replaceAll(column -> {
+      ColumnType type =
+          names.contains(column.element().getName()) ? column.decoder().type() : ColumnType.NESTED;
+      return new Stored(
+          column.element(), column.chunk(), new Decoder(type, StoredType::plainValue));
+    });
   }
 
   WriterNotes notes() {

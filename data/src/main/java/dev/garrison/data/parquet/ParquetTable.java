@@ -122,15 +122,14 @@ public final class ParquetTable implements AutoCloseable {
     if (!columns.isEmpty() && !columns.keySet().equals(own.keySet())) {
       throw unlike(Sets.symmetricDifference(columns.keySet(), own.keySet()).iterator().next());
     }
-    own.forEach(
-        (name, type) -> {
-          ColumnType known = columns.getOrDefault(name, ColumnType.UNKNOWN);
-          if (known == ColumnType.UNKNOWN) {
-            columns.put(name, type);
-          } else if (type != known && type != ColumnType.UNKNOWN) {
-            throw unlike(name);
-          }
-        });
+    own.forEach((name, type) -> {
+      ColumnType known = columns.getOrDefault(name, ColumnType.UNKNOWN);
+      if (known == ColumnType.UNKNOWN) {
+        columns.put(name, type);
+      } else if (type != known && type != ColumnType.UNKNOWN) {
+        throw unlike(name);
+      }
+    });
   }
 
   private static UserException unlike(String column) {

@@ -18,11 +18,8 @@ public final class PartNames {
 
   /** Orders names alike on every machine, with part-2 before part-10. */
   public static final Comparator<String> ORDER =
-      Comparator.<String, String>comparing(
-              name ->
-                  DIGITS
-                      .matcher(name)
-                      .replaceAll(number -> Strings.padStart(number.group(), 20, '0')))
+      Comparator.<String, String>comparing(name ->
+              DIGITS.matcher(name).replaceAll(number -> Strings.padStart(number.group(), 20, '0')))
           .thenComparing(Comparator.naturalOrder());
 
   private PartNames() {}

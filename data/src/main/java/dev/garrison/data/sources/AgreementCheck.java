@@ -68,10 +68,9 @@ final class AgreementCheck {
       List<LabelStatistics> voters, ToDoubleFunction<LabelStatistics> value) {
     return Medians.of(
         voters.stream()
-            .flatMapToDouble(
-                own ->
-                    DoubleStream.generate(() -> value.applyAsDouble(own))
-                        .limit(Math.min(FULL_VOTE, own.effectiveRows()) / MIN_ROWS)));
+            .flatMapToDouble(own ->
+                DoubleStream.generate(() -> value.applyAsDouble(own))
+                    .limit(Math.min(FULL_VOTE, own.effectiveRows()) / MIN_ROWS)));
   }
 
   /** Returns whether the sources predict each other's labels at all. */

@@ -44,11 +44,10 @@ final class CoRaters {
     items = Items.byInputs(data);
     answers =
         Stream.of(items.rows())
-            .map(
-                item ->
-                    firstOfEach(item, sources::sourceOf)
-                        .filter(row -> trusted.test(sources.sourceOf(row)))
-                        .toArray())
+            .map(item ->
+                firstOfEach(item, sources::sourceOf)
+                    .filter(row -> trusted.test(sources.sourceOf(row)))
+                    .toArray())
             .map(item -> ReferenceModel.sample(item, MAX_CO_RATERS))
             .toArray(int[][]::new);
     // Guessers who answer many items would blur each other's comparisons
@@ -136,10 +135,8 @@ final class CoRaters {
 
   private IntStream others(int row, int without) {
     return IntStream.of(answers[items.itemOf(row)])
-        .filter(
-            other ->
-                sources.sourceOf(other) != sources.sourceOf(row)
-                    && sources.sourceOf(other) != without);
+        .filter(other ->
+            sources.sourceOf(other) != sources.sourceOf(row) && sources.sourceOf(other) != without);
   }
 
   /** Returns empty if too few of the rows have two co-raters, or if those do not agree at all. */

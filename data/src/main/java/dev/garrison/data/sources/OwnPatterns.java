@@ -50,10 +50,9 @@ final class OwnPatterns {
             .map(k -> large[(2 * k + 1) * large.length / (2 * count)])
             .toArray();
     medianError =
-        Suppliers.memoize(
-            () ->
-                Medians.of(
-                    IntStream.of(voters).mapToDouble(voter -> error(voter, ownAgreement(voter)))));
+        Suppliers.memoize(() ->
+            Medians.of(
+                IntStream.of(voters).mapToDouble(voter -> error(voter, ownAgreement(voter)))));
   }
 
   /** Replaces a finding of random labels if they are predictable. */

@@ -56,16 +56,15 @@ public record PackedSources(
     List<SourceFinding> findings =
         judged.stream()
             .sorted(Comparator.comparing(SourceFinding::name))
-            .map(
-                found ->
-                    new SourceFinding(
-                        found.name(),
-                        found.rows() == 0 ? 0 : rows.get(found.name()),
-                        found.diagnosis(),
-                        finite(found.strength()),
-                        finite(found.agreement()),
-                        found.evidence(),
-                        found.setApart()))
+            .map(found ->
+                new SourceFinding(
+                    found.name(),
+                    found.rows() == 0 ? 0 : rows.get(found.name()),
+                    found.diagnosis(),
+                    finite(found.strength()),
+                    finite(found.agreement()),
+                    found.evidence(),
+                    found.setApart()))
             .toList();
     long[] sizes = findings.stream().mapToLong(SourceFinding::rows).toArray();
     IntPredicate suspected = source -> findings.get(source).setApart();

@@ -40,14 +40,13 @@ record RareRows(Dataset data, NumericColumns numbers, ReferenceModel model, Sour
     int[] pool = model.trustedRows();
     SplittableRandom random = new Seed(0).random();
     return IntStream.range(0, MATCHES)
-        .map(
-            k ->
-                Stream.generate(() -> pool[(int) (pool.length * Draws.uniform(random))])
-                    .limit(MATCHES)
-                    .min(
-                        Comparator.comparingDouble(
-                            other -> distance(own[k % own.length], other, columns)))
-                    .orElseThrow())
+        .map(k ->
+            Stream.generate(() -> pool[(int) (pool.length * Draws.uniform(random))])
+                .limit(MATCHES)
+                .min(
+                    Comparator.comparingDouble(
+                        other -> distance(own[k % own.length], other, columns)))
+                .orElseThrow())
         .distinct()
         .toArray();
   }

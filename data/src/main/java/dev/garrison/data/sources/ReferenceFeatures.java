@@ -62,12 +62,11 @@ final class ReferenceFeatures {
   /** Returns a row, which is valid until the next call. */
   Batch read(int row) {
     data.read(row, batch, 0);
-    rescaled.forEach(
-        (input, scaling) -> {
-          if (input >= 0) {
-            batch.inputs()[input] = scaling.apply(batch.inputs()[input]);
-          }
-        });
+    rescaled.forEach((input, scaling) -> {
+      if (input >= 0) {
+        batch.inputs()[input] = scaling.apply(batch.inputs()[input]);
+      }
+    });
     return batch;
   }
 

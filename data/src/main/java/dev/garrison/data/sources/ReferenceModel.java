@@ -129,12 +129,10 @@ final class ReferenceModel {
       others.add(sum);
     }
     return Stream.of(PENALTIES)
-        .map(
-            penalty ->
-                others.stream()
-                    .map(
-                        sum -> sum.solve(k -> k == 0 ? 1e-3 : penalty[features.isHinge(k) ? 1 : 0]))
-                    .toList())
+        .map(penalty ->
+            others.stream()
+                .map(sum -> sum.solve(k -> k == 0 ? 1e-3 : penalty[features.isHinge(k) ? 1 : 0]))
+                .toList())
         .min(Comparator.comparingDouble(models -> error(folds, models)))
         .orElseThrow();
   }

@@ -124,9 +124,8 @@ public final class SourceAudit {
   private static BitSet contrary(List<LabelStatistics> labels, BitSet known) {
     List<Integer> ranked =
         IntStream.range(0, labels.size())
-            .filter(
-                source ->
-                    !known.get(source) && labels.get(source).rows() >= AgreementCheck.MIN_ROWS)
+            .filter(source ->
+                !known.get(source) && labels.get(source).rows() >= AgreementCheck.MIN_ROWS)
             .boxed()
             .sorted(Comparator.comparingDouble(source -> labels.get(source).covariance()))
             .toList();
@@ -179,10 +178,9 @@ public final class SourceAudit {
     Set<String> suspects = Set.copyOf(suspects());
     Optional<RowSources> sources = rows.rowSources();
     return IntStream.range(0, rows.size())
-        .filter(
-            row ->
-                sources.isEmpty()
-                    || !suspects.contains(sources.get().names().get(sources.get().sourceOf(row))))
+        .filter(row ->
+            sources.isEmpty()
+                || !suspects.contains(sources.get().names().get(sources.get().sourceOf(row))))
         .toArray();
   }
 }

@@ -70,9 +70,8 @@ final class SourceChecks {
     Optional<ErrorCheck.Jump> jump = jumps.get(source);
     Optional<Evidence> unit =
         jump.filter(part -> !restHasOtherUnit(source, part.rows()))
-            .flatMap(
-                part ->
-                    unit(part.rows(), numbers.magnitudes(part.rows()), " " + part.where(), facts))
+            .flatMap(part ->
+                unit(part.rows(), numbers.magnitudes(part.rows()), " " + part.where(), facts))
             .or(() -> unit(rows[source], numbers.of(source), "", facts));
     Evidence labels =
         unit.orElseGet(
@@ -103,15 +102,14 @@ final class SourceChecks {
       int[] part, List<Magnitude> magnitudes, String where, Map<String, Evidence> facts) {
     Optional<UnitRepair.Repair> repair = units.find(part, magnitudes);
     repair.map(UnitRepair.Repair::column).ifPresent(facts::remove);
-    return repair.map(
-        found ->
-            Evidence.of(
-                Diagnosis.OTHER_UNIT,
-                found.strength(),
-                "its column %s looks like another unit%s: dividing it by %s repairs the fit",
-                Escape.quoted(found.column()),
-                where,
-                Evidence.rounded(found.factor())));
+    return repair.map(found ->
+        Evidence.of(
+            Diagnosis.OTHER_UNIT,
+            found.strength(),
+            "its column %s looks like another unit%s: dividing it by %s repairs the fit",
+            Escape.quoted(found.column()),
+            where,
+            Evidence.rounded(found.factor())));
   }
 
   /** Takes the columns in which the source is unlike the others. */
@@ -131,11 +129,10 @@ final class SourceChecks {
     boolean swapped = found.diagnosis() == Diagnosis.SWAPPED_LABELS;
     int[] harmless =
         inputs.stream()
-            .filter(
-                column ->
-                    swapped
-                        && numbers.check(numbers.quantities().indexOf(column)).isComparable()
-                        && !units.hasTrend(column))
+            .filter(column ->
+                swapped
+                    && numbers.check(numbers.quantities().indexOf(column)).isComparable()
+                    && !units.hasTrend(column))
             .mapToInt(Quantity::cell)
             .toArray();
     int[] known = columns.withinRange(rows[source], harmless);

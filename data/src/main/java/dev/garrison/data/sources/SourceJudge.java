@@ -45,9 +45,8 @@ final class SourceJudge {
     double maxVote = Math.max(50, Medians.of(sound.stream().mapToDouble(LabelStatistics::rows)));
     for (LabelStatistics own : sound) {
       own.confusion()
-          .forEachEntry(
-              (pair, count) ->
-                  confusion.add(pair, (int) Math.round(count * Math.min(1, maxVote / own.rows()))));
+          .forEachEntry((pair, count) ->
+              confusion.add(pair, (int) Math.round(count * Math.min(1, maxVote / own.rows()))));
     }
     List<LabelStatistics> large =
         all.stream().filter(own -> own.rows() >= AgreementCheck.MIN_ROWS).toList();

@@ -32,10 +32,9 @@ public final class SourceList {
         .trimResults()
         .omitEmptyStrings()
         .splitToStream(list)
-        .map(
-            name ->
-                URLDecoder.decode(
-                    name.replaceAll("%(?!\\p{XDigit}{2})", "%25"), StandardCharsets.UTF_8))
+        .map(name ->
+            URLDecoder.decode(
+                name.replaceAll("%(?!\\p{XDigit}{2})", "%25"), StandardCharsets.UTF_8))
         .collect(ImmutableSet.toImmutableSet());
   }
 }

@@ -52,10 +52,9 @@ final class UnitRepair {
   private Optional<Repair> find(int[] all, List<Magnitude> own, boolean label) {
     List<Integer> columns =
         IntStream.range(0, own.size())
-            .filter(
-                k ->
-                    numbers.quantities().get(k).isLabel() == label
-                        && numbers.check(k).differs(own.get(k)))
+            .filter(k ->
+                numbers.quantities().get(k).isLabel() == label
+                    && numbers.check(k).differs(own.get(k)))
             .boxed()
             .toList();
     Optional<Integer> named =
@@ -72,13 +71,12 @@ final class UnitRepair {
             factors.keySet().stream().mapToInt(Quantity::cell).toArray());
     Quantity column = numbers.quantities().get(named.get());
     int[] sample = ReferenceModel.sample(rows, SEARCH_ROWS);
-    columns.forEach(
-        k ->
-            refine(
-                sample,
-                factors,
-                numbers.quantities().get(k),
-                3 * numbers.check(k).uncertainty(own.get(k))));
+    columns.forEach(k ->
+        refine(
+            sample,
+            factors,
+            numbers.quantities().get(k),
+            3 * numbers.check(k).uncertainty(own.get(k))));
     List<double[]> given = residuals(rows, factors, true);
     List<double[]> undone = residuals(rows, factors, false);
     double before = errors.excess(given.stream().mapToDouble(ReferenceModel::loss));
@@ -135,18 +133,17 @@ final class UnitRepair {
     double[] cells = numbers.cells(row);
     Batch example = model.read(row);
     double[] shift = new double[model.targets(row).length];
-    factors.forEach(
-        (column, factor) -> {
-          float[] values = column.isLabel() ? example.targets() : example.inputs();
-          int at = Math.max(0, column.input());
-          float undone = column.scaling().apply(cells[column.cell()] / factor);
-          if (asGiven && Math.abs(values[at]) > ReferenceFeatures.MAX_INPUT && hasTrend(column)) {
-            Ridge.addScaled(shift, trends.get(column), values[at] - undone);
-            values[at] = undone;
-          } else if (!asGiven && !Float.isNaN(undone)) {
-            values[at] = undone;
-          }
-        });
+    factors.forEach((column, factor) -> {
+      float[] values = column.isLabel() ? example.targets() : example.inputs();
+      int at = Math.max(0, column.input());
+      float undone = column.scaling().apply(cells[column.cell()] / factor);
+      if (asGiven && Math.abs(values[at]) > ReferenceFeatures.MAX_INPUT && hasTrend(column)) {
+        Ridge.addScaled(shift, trends.get(column), values[at] - undone);
+        values[at] = undone;
+      } else if (!asGiven && !Float.isNaN(undone)) {
+        values[at] = undone;
+      }
+    });
     double[] outputs = model.outputs(row, example);
     Ridge.addScaled(outputs, shift, 1);
     return model.residuals(example, outputs);

@@ -146,11 +146,9 @@ public final class HeldOut {
     return new HeldOut(
         classes.length,
         members.values().stream()
-            .flatMap(
-                all ->
-                    all.stream()
-                        .limit(
-                            Math.min(all.size() - 1, Math.max(1, Math.round(share * all.size())))))
+            .flatMap(all ->
+                all.stream()
+                    .limit(Math.min(all.size() - 1, Math.max(1, Math.round(share * all.size())))))
             .mapToInt(index -> index));
   }
 

@@ -133,15 +133,14 @@ final class ColumnAdvice {
     words.stream()
         .filter(label ? MissingValues::amongNumbers : MissingValues::amongWords)
         .findFirst()
-        .ifPresent(
-            word ->
-                notes.infoOnColumn(
-                    field.name(),
-                    "%s: %s is one of the %s; if it stands for a missing value, say %s and missing:mean",
-                    field,
-                    Escape.quoted(word),
-                    noun,
-                    fields.missingValuesWith(word)));
+        .ifPresent(word ->
+            notes.infoOnColumn(
+                field.name(),
+                "%s: %s is one of the %s; if it stands for a missing value, say %s and missing:mean",
+                field,
+                Escape.quoted(word),
+                noun,
+                fields.missingValuesWith(word)));
   }
 
   private static void identifier(Field field, Notes notes) {

@@ -111,12 +111,11 @@ sealed class ColumnMerge permits ShardColumnMerge {
         new HashSet<>(Sets.filter(same.elementSet(), word -> same.count(word) > f));
     same.stream()
         .collect(Collectors.groupingBy(Words::alike))
-        .forEach(
-            (key, spellings) -> {
-              if (alike.count(key) > f) {
-                chosen.add(elected(spellings.stream(), 0).orElseThrow());
-              }
-            });
+        .forEach((key, spellings) -> {
+          if (alike.count(key) > f) {
+            chosen.add(elected(spellings.stream(), 0).orElseThrow());
+          }
+        });
     Comparator<String> order =
         Comparator.<String>comparingDouble(word -> Numbers.literal(word, ','))
             .thenComparing(Comparator.naturalOrder());

@@ -155,11 +155,10 @@ final class ColumnNames {
   /** What the header holds, for a message. */
   String describe() {
     return header
-        .map(
-            row ->
-                (row.line() == 0 ? "the mapping" : "line " + row.line())
-                    + " names "
-                    + Notes.some(names))
+        .map(row ->
+            (row.line() == 0 ? "the mapping" : "line " + row.line())
+                + " names "
+                + Notes.some(names))
         .orElse("it has no header");
   }
 }

@@ -47,13 +47,12 @@ public final class ConstantColumns {
     List<String> varying =
         IntStream.range(0, columns.size())
             .filter(k -> includes(columns.get(k)))
-            .filter(
-                k ->
-                    !areEqual(
-                        rows.values().stream()
-                            .mapToDouble(row -> row[k])
-                            .filter(Double::isFinite)
-                            .toArray()))
+            .filter(k ->
+                !areEqual(
+                    rows.values().stream()
+                        .mapToDouble(row -> row[k])
+                        .filter(Double::isFinite)
+                        .toArray()))
             .mapToObj(k -> columns.get(k).name())
             .toList();
     if (!varying.isEmpty()) {

@@ -32,9 +32,8 @@ interface FileFormat {
     given
         .layoutArguments()
         .filter(ignored::contains)
-        .forEach(
-            argument ->
-                notes.info(argument + " does not apply to this kind of file, and is ignored"));
+        .forEach(argument ->
+            notes.info(argument + " does not apply to this kind of file, and is ignored"));
     return format.isPresent()
         ? format.get().open(path, given, expected, notes)
         : Records.open(path, given, expected.names(), notes);

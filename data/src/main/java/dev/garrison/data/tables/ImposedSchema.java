@@ -58,11 +58,10 @@ final class ImposedSchema {
             .collect(Collectors.toMap(Field::position, Field::kind));
     int last =
         IntStream.range(0, names.size())
-            .filter(
-                k ->
-                    !names.isNameless(k)
-                        || (file.isPrivate() && !names.hasHeader())
-                        || file.sample().stream().anyMatch(row -> !row.cell(k).isEmpty()))
+            .filter(k ->
+                !names.isNameless(k)
+                    || (file.isPrivate() && !names.hasHeader())
+                    || file.sample().stream().anyMatch(row -> !row.cell(k).isEmpty()))
             .max()
             .orElse(0);
     String label = request.label();

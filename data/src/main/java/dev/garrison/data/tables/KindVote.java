@@ -65,16 +65,15 @@ final class KindVote {
             k ->
                 new ShardCells(file, k, k == label, Optional.ofNullable(declared.get(k)), missing));
     sample.add(file, row -> cells.values().forEach(column -> column.add(row)));
-    cells.forEach(
-        (k, column) -> {
-          ColumnSummary words = column.summary();
-          if (keptWords.add(k, words.categories().size()) > MOST_WORDS) {
-            words = ColumnSummary.withheld(words.name());
-          }
-          if (column.kind() != Kind.DROP) {
-            columns.get(k).add(new Ballot(path, column.kind(), column.suggestsRegression(), words));
-          }
-        });
+    cells.forEach((k, column) -> {
+      ColumnSummary words = column.summary();
+      if (keptWords.add(k, words.categories().size()) > MOST_WORDS) {
+        words = ColumnSummary.withheld(words.name());
+      }
+      if (column.kind() != Kind.DROP) {
+        columns.get(k).add(new Ballot(path, column.kind(), column.suggestsRegression(), words));
+      }
+    });
   }
 
   /** Holds the vote, and returns the request with the task that it settles. */
@@ -155,12 +154,11 @@ final class KindVote {
       onWords(ballots, merge, true);
       regressions.forEach(this::leaveOut);
     } else {
-      regressions.forEach(
-          one ->
-              vote.disagrees(
-                  one.file(),
-                  one.words().name(),
-                  "suggests a regression, but most others have only a few labels; say task:classification or task:regression"));
+      regressions.forEach(one ->
+          vote.disagrees(
+              one.file(),
+              one.words().name(),
+              "suggests a regression, but most others have only a few labels; say task:classification or task:regression"));
     }
     return settled;
   }

@@ -87,10 +87,9 @@ final class Layout {
     boolean aboveNumber = rows.size() > 1 && rows.get(1).cells().stream().anyMatch(number);
     return new Start(
         0,
-        header.orElseGet(
-            () ->
-                first.stream().noneMatch(number)
-                    && (aboveNumber || !Collections.disjoint(first, names))));
+        header.orElseGet(() ->
+            first.stream().noneMatch(number)
+                && (aboveNumber || !Collections.disjoint(first, names))));
   }
 
   /** The first row with the most of the expected names. */
@@ -135,10 +134,8 @@ final class Layout {
   private boolean recurs(int index, Set<String> wanted) {
     Row row = rows.get(index);
     return used.stream()
-        .anyMatch(
-            k ->
-                wanted.contains(ColumnNames.key(row.cell(k)))
-                    && below(index, k).contains(row.cell(k)));
+        .anyMatch(k ->
+            wanted.contains(ColumnNames.key(row.cell(k))) && below(index, k).contains(row.cell(k)));
   }
 
   /** Whether a row has only words, one of them above a column of numbers or dates. */

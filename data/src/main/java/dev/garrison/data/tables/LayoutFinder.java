@@ -57,13 +57,12 @@ final class LayoutFinder {
     String masked =
         QUOTED
             .matcher(head)
-            .replaceAll(
-                cell ->
-                    Matcher.quoteReplacement(
-                        cell.group()
-                            .replace("\"", "")
-                            .replaceAll(LINE_BREAK, "\1")
-                            .replaceAll("[\\s;,|]", "_")));
+            .replaceAll(cell ->
+                Matcher.quoteReplacement(
+                    cell.group()
+                        .replace("\"", "")
+                        .replaceAll(LINE_BREAK, "\1")
+                        .replaceAll("[\\s;,|]", "_")));
     Splitter cells = sign == ' ' ? Splitter.on(sign).omitEmptyStrings() : Splitter.on(sign);
     List<Row> rows = new ArrayList<>();
     long number = 1;
@@ -119,10 +118,9 @@ final class LayoutFinder {
     List<Character> naming =
         readings.keySet().stream()
             .filter(sign -> sign != ' ')
-            .filter(
-                sign ->
-                    readings.get(sign).get(line).cells().stream()
-                        .anyMatch(cell -> name.filter(cell::equalsIgnoreCase).isPresent()))
+            .filter(sign ->
+                readings.get(sign).get(line).cells().stream()
+                    .anyMatch(cell -> name.filter(cell::equalsIgnoreCase).isPresent()))
             .toList();
     return naming.isEmpty() ? readings.keySet() : naming;
   }

@@ -123,13 +123,12 @@ record Mapping(List<String> header, List<Entry> entries, Optional<Schema> predic
   /** The names that some mapped columns have in the file. */
   List<String> sources(List<String> names) {
     return names.stream()
-        .map(
-            name ->
-                entries.stream()
-                    .filter(entry -> alike(entry.name(), name))
-                    .map(Entry::from)
-                    .findFirst()
-                    .orElse(name))
+        .map(name ->
+            entries.stream()
+                .filter(entry -> alike(entry.name(), name))
+                .map(Entry::from)
+                .findFirst()
+                .orElse(name))
         .toList();
   }
 

@@ -135,9 +135,8 @@ final class Matching {
     boolean markers = !labelled || table.missing() != TableInputs.Missing.REFUSE;
     table
         .columns()
-        .forEach(
-            column ->
-                all.add(field(column, markers ? MissingValues::amongWords : String::isEmpty)));
+        .forEach(column ->
+            all.add(field(column, markers ? MissingValues::amongWords : String::isEmpty)));
     if (labelled) {
       all.add(labelField());
     }
@@ -271,14 +270,11 @@ final class Matching {
         Stream.of(all, written(table.names()), inputs)
             .filter(some -> some.size() == names.size())
             .findFirst()
-            .orElseThrow(
-                () ->
-                    notes.refusal(
-                        "has %s, but the training table had %d, or %d without the label; give it the same"
-                            .formatted(
-                                Phrases.count(names.size(), "column"),
-                                all.size(),
-                                all.size() - 1)));
+            .orElseThrow(() ->
+                notes.refusal(
+                    "has %s, but the training table had %d, or %d without the label; give it the same"
+                        .formatted(
+                            Phrases.count(names.size(), "column"), all.size(), all.size() - 1)));
     if (present.size() < all.size() && !table.ignored().isEmpty()) {
       notes.warn(
           "has no names to match; its columns are taken for those of the training table without the label"

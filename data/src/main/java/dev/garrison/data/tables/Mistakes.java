@@ -126,13 +126,12 @@ final class Mistakes {
   /** Returns one line with each cause, its columns and its remedy. */
   String causes() {
     List<TableNote> notes = new ArrayList<>();
-    badCells.forEach(
-        (field, cells) -> {
-          boolean markers =
-              cells.size() <= MAX_CELLS_PER_COLUMN
-                  && cells.keySet().stream().allMatch(Mistakes::isListable);
-          cells.forEach((cell, note) -> notes.add(markers ? withMarker(note, cell) : note));
-        });
+    badCells.forEach((field, cells) -> {
+      boolean markers =
+          cells.size() <= MAX_CELLS_PER_COLUMN
+              && cells.keySet().stream().allMatch(Mistakes::isListable);
+      cells.forEach((cell, note) -> notes.add(markers ? withMarker(note, cell) : note));
+    });
     ofRow.ifPresent(
         text -> notes.add(beginsWithRow ? 0 : notes.size(), TableNote.ofText(Harm.MISREAD, text)));
     return NoteGroup.join(notes);

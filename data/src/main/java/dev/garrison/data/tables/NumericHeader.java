@@ -48,9 +48,8 @@ final class NumericHeader {
     boolean years =
         numbers.length > 1
             && DoubleStream.of(numbers)
-                .allMatch(
-                    value ->
-                        value >= FIRST_YEAR && value <= LAST_YEAR && value == Math.rint(value));
+                .allMatch(value ->
+                    value >= FIRST_YEAR && value <= LAST_YEAR && value == Math.rint(value));
     boolean series =
         (years || numbers.length > 2)
             && isSeries(numbers)

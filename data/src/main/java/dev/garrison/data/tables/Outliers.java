@@ -59,10 +59,9 @@ final class Outliers {
       // A placeholder or a total has its own warning, with a better remedy.
       boolean explained =
           far.stream()
-              .allMatch(
-                  row ->
-                      placeholders.contains(rows.values().get(row)[column])
-                          || notes.findings().isTotal(rows.lines().get(row)));
+              .allMatch(row ->
+                  placeholders.contains(rows.values().get(row)[column])
+                      || notes.findings().isTotal(rows.lines().get(row)));
       far.or(dropped);
       if (droppable.test(field) && canSpare(far, rows, fields)) {
         dropped = far;

@@ -59,16 +59,15 @@ final class PersonKeys {
   /** The most rows that share a key, for each such column in which a key repeats. */
   Map<String, Integer> repeated() {
     Map<String, Integer> most = new LinkedHashMap<>();
-    cells.forEach(
-        (column, seen) -> {
-          int keys = seen.elementSet().size();
-          // A column "member" of yes and no names nobody
-          if (keys < seen.size() && (keys > 2 || isSplitBy(column))) {
-            most.put(
-                names.get(column),
-                seen.elementSet().stream().mapToInt(seen::count).max().orElseThrow());
-          }
-        });
+    cells.forEach((column, seen) -> {
+      int keys = seen.elementSet().size();
+      // A column "member" of yes and no names nobody
+      if (keys < seen.size() && (keys > 2 || isSplitBy(column))) {
+        most.put(
+            names.get(column),
+            seen.elementSet().stream().mapToInt(seen::count).max().orElseThrow());
+      }
+    });
     return most;
   }
 }

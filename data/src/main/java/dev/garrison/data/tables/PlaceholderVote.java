@@ -45,9 +45,8 @@ record PlaceholderVote(List<Path> files, Function<Path, TableFile> opener, int f
   private static void strikeOff(Map<Placeholders.Found, Vocabulary> unseen, Row row) {
     unseen
         .entrySet()
-        .removeIf(
-            entry ->
-                entry.getValue().find(row.cell(entry.getKey().field().position()))
-                    != Vocabulary.UNKNOWN);
+        .removeIf(entry ->
+            entry.getValue().find(row.cell(entry.getKey().field().position()))
+                != Vocabulary.UNKNOWN);
   }
 }

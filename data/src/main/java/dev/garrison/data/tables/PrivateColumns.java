@@ -46,12 +46,11 @@ final class PrivateColumns {
   private Optional<Integer> position(String name) {
     return file.names()
         .find(name)
-        .or(
-            () ->
-                IntStream.range(0, file.names().size())
-                    .boxed()
-                    .filter(k -> file.apparentName(k).equalsIgnoreCase(name))
-                    .findFirst())
+        .or(() ->
+            IntStream.range(0, file.names().size())
+                .boxed()
+                .filter(k -> file.apparentName(k).equalsIgnoreCase(name))
+                .findFirst())
         .or(() -> Optional.ofNullable(Ints.tryParse(name)))
         .or(() -> Optional.of(file.names().size() - 1).filter(last -> name.equals("last")));
   }

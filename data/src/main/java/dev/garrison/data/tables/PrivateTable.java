@@ -168,12 +168,11 @@ public final class PrivateTable {
   public void checkFit(Optional<String> accept) {
     Optional<String> problem = SiteTable.problem(misfits, accept, schema, notes);
     if (!terms.ownSchema()) {
-      problem.ifPresent(
-          text ->
-              LogManager.getLogger()
-                  .warn(
-                      "{} (the site goes on, since a refusal would tell the server about its rows; with schema:FILE in --data, it would stop)",
-                      text));
+      problem.ifPresent(text ->
+          LogManager.getLogger()
+              .warn(
+                  "{} (the site goes on, since a refusal would tell the server about its rows; with schema:FILE in --data, it would stop)",
+                  text));
     } else if (problem.isPresent()) {
       throw new UserException(problem.get());
     } else if (units().count() == 0) {

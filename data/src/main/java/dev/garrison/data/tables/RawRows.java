@@ -136,22 +136,20 @@ final class RawRows {
   }
 
   private void warnOfSkippedCells() {
-    skipped.forEach(
-        (field, cells) -> {
-          String effect =
-              dropsRowFor(field) ? "such rows are dropped" : "such cells count as missing";
-          notes.add(
-              cells
-                  .first()
-                  .note()
-                  .precededBy(
-                      "%s has %s from %s, and %s: "
-                          .formatted(
-                              field,
-                              Phrases.count(cells.sources().size(), "unreadable cell"),
-                              Notes.sources(cells.sources().elementSet()),
-                              effect)));
-        });
+    skipped.forEach((field, cells) -> {
+      String effect = dropsRowFor(field) ? "such rows are dropped" : "such cells count as missing";
+      notes.add(
+          cells
+              .first()
+              .note()
+              .precededBy(
+                  "%s has %s from %s, and %s: "
+                      .formatted(
+                          field,
+                          Phrases.count(cells.sources().size(), "unreadable cell"),
+                          Notes.sources(cells.sources().elementSet()),
+                          effect)));
+    });
   }
 
   private boolean dropsRowFor(Field field) {
@@ -314,10 +312,9 @@ final class RawRows {
         NoteGroup.join(
             fields.inputs().stream()
                 .filter(input -> input.vocabulary().words().size() > TableLimits.CATEGORIES)
-                .map(
-                    input ->
-                        ColumnAdvice.tooMany(
-                            input, "more than " + (input.vocabulary().words().size() - 1)))
+                .map(input ->
+                    ColumnAdvice.tooMany(
+                        input, "more than " + (input.vocabulary().words().size() - 1)))
                 .toList()));
   }
 }

@@ -161,10 +161,9 @@ public final class SampledSchema {
   private static TableFile open(TableRequest request, Path root, Path path) {
     Notes quiet = Notes.unlogged(path);
     return StreamedTable.part(root, path, request.format(), quiet)
-        .orElseGet(
-            () ->
-                TableFile.open(
-                    path, request.format(), List.of(request.label()), true, Mapping.NONE, quiet));
+        .orElseGet(() ->
+            TableFile.open(
+                path, request.format(), List.of(request.label()), true, Mapping.NONE, quiet));
   }
 
   /** A few mistakes are left to the pass over the shards, which can name their files. */

@@ -68,10 +68,9 @@ final class SecondHeader {
     List<String> cells = row.written();
     return matches(row)
         && IntStream.range(0, cells.size())
-            .anyMatch(
-                k ->
-                    isName(cells.get(k))
-                        && (k >= header.size() || !header.get(k).equals(key(cells.get(k)))));
+            .anyMatch(k ->
+                isName(cells.get(k))
+                    && (k >= header.size() || !header.get(k).equals(key(cells.get(k)))));
   }
 
   /** Describes a row that {@link #matches}. */

@@ -41,11 +41,10 @@ final class SheetChoice {
                 .filter(sheet -> Words.tidy(sheet.getName()).equalsIgnoreCase(Words.tidy(name))),
             sheets.stream().filter(sheet -> Integer.toString(sheet.getIndex()).equals(name)))
         .findFirst()
-        .orElseThrow(
-            () ->
-                notes.refusal(
-                    "has no sheet %s; give a position from 0 on, or one of %s"
-                        .formatted(Escape.quoted(name), names(sheets))));
+        .orElseThrow(() ->
+            notes.refusal(
+                "has no sheet %s; give a position from 0 on, or one of %s"
+                    .formatted(Escape.quoted(name), names(sheets))));
   }
 
   /** The first of the visible sheets that fit best. */

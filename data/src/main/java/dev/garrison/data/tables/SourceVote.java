@@ -111,10 +111,9 @@ final class SourceVote {
     // Rare classes stay if they come from sources that use nothing but a few whole numbers
     Set<Double> all =
         used.stream()
-            .filter(
-                labels ->
-                    labels.size() <= MAX_CLASSES
-                        && labels.stream().allMatch(value -> value == Math.rint(value)))
+            .filter(labels ->
+                labels.size() <= MAX_CLASSES
+                    && labels.stream().allMatch(value -> value == Math.rint(value)))
             .flatMap(Set::stream)
             .collect(Collectors.toSet());
     Set<Double> classes = all.size() <= MAX_CLASSES ? all : common;

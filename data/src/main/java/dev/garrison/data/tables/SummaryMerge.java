@@ -134,10 +134,9 @@ public final class SummaryMerge {
     return host.placeholdersOf(column)
         .filter(value -> !agreed.contains(value))
         .findFirst()
-        .map(
-            value ->
-                "has the placeholder %s, which too few others have, so it counts as a value"
-                    .formatted(Notes.number(value)));
+        .map(value ->
+            "has the placeholder %s, which too few others have, so it counts as a value"
+                .formatted(Notes.number(value)));
   }
 
   private ImmutableList<Column> columns() {
@@ -195,14 +194,11 @@ public final class SummaryMerge {
     List<ColumnSummary> labels = sites.values().stream().map(TableSummary::label).toList();
     Column column =
         ColumnMerge.elected(labels.stream().map(ColumnSummary::key), quorum - 1)
-            .flatMap(
-                key ->
-                    merge(
-                        labels.stream().filter(one -> one.key().equals(key)).toList(), " (label)"))
+            .flatMap(key ->
+                merge(labels.stream().filter(one -> one.key().equals(key)).toList(), " (label)"))
             .filter(merged -> !(merged instanceof Column.Text))
-            .map(
-                merged ->
-                    merged instanceof Column.Categorical all ? inOneCase(all, labels) : merged)
+            .map(merged ->
+                merged instanceof Column.Categorical all ? inOneCase(all, labels) : merged)
             .filter(merged -> merged instanceof Column.Numeric || merged.width() > 1)
             .orElseThrow(this::noCommonLabel);
     return column instanceof Column.Numeric numeric
@@ -255,13 +251,12 @@ public final class SummaryMerge {
   /** Rows of a site, a column, and how the site differs there from the schema. */
   public List<List<String>> differences() {
     List<List<String>> rows = new ArrayList<>();
-    sites.forEach(
-        (site, summary) ->
-            SummaryDifferences.find(
-                summary,
-                schema,
-                (column, text) ->
-                    rows.add(List.of(Escape.oneLine(site), Escape.excerpt(column), text))));
+    sites.forEach((site, summary) ->
+        SummaryDifferences.find(
+            summary,
+            schema,
+            (column, text) ->
+                rows.add(List.of(Escape.oneLine(site), Escape.excerpt(column), text))));
     return rows;
   }
 }

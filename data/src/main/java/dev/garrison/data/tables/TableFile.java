@@ -150,13 +150,12 @@ final class TableFile implements AutoCloseable {
       return row;
     }
     List<String> cells = new ArrayList<>(row.cells());
-    mapped.forEach(
-        (k, entry) -> {
-          if (!replaced.contains(k) && entry.replaces(cells.get(k))) {
-            replaced.add(k);
-          }
-          cells.set(k, entry.replace(cells.get(k)));
-        });
+    mapped.forEach((k, entry) -> {
+      if (!replaced.contains(k) && entry.replaces(cells.get(k))) {
+        replaced.add(k);
+      }
+      cells.set(k, entry.replace(cells.get(k)));
+    });
     return new Row(row.line(), cells, row.cells(), row.lineBreaks());
   }
 
@@ -167,19 +166,18 @@ final class TableFile implements AutoCloseable {
 
   /** Once all rows are read, warns of the columns in which the mapping found nothing to replace. */
   void warnOfUnusedValues() {
-    mapped.forEach(
-        (k, entry) -> {
-          if (!entry.replacements().isEmpty()
-              && !replaced.contains(k)
-              && (!sample.isEmpty() || last != null)) {
-            notes.warnOfColumn(
-                entry.name(),
-                "column %s: no cell matches the mapping's values (%s); if they are meant for cells like %s, correct the mapping",
-                entry.name(),
-                Notes.some(entry.cells().words()),
-                Escape.quoted(Iterables.getFirst(sample, last).cell(k)));
-          }
-        });
+    mapped.forEach((k, entry) -> {
+      if (!entry.replacements().isEmpty()
+          && !replaced.contains(k)
+          && (!sample.isEmpty() || last != null)) {
+        notes.warnOfColumn(
+            entry.name(),
+            "column %s: no cell matches the mapping's values (%s); if they are meant for cells like %s, correct the mapping",
+            entry.name(),
+            Notes.some(entry.cells().words()),
+            Escape.quoted(Iterables.getFirst(sample, last).cell(k)));
+      }
+    });
   }
 
   /** How the mapping converts a column's numbers, if it does. */

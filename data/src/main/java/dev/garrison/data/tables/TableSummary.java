@@ -87,16 +87,16 @@ public final class TableSummary {
   /** The text of its file, a line per column. */
   public String toJson() {
     return """
-        {
-          "format": %s,
-          "rows": %s,
-          "min-count": %s,%s%s
-          "columns": [
-            %s
-          ],
-          "label": %s
-        }
-        """
+    {
+      "format": %s,
+      "rows": %s,
+      "min-count": %s,%s%s
+      "columns": [
+        %s
+      ],
+      "label": %s
+    }
+    """
         .formatted(
             StoredFormat.SUMMARY.current(),
             rows,

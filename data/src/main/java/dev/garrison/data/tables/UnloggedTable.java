@@ -41,10 +41,8 @@ record UnloggedTable(Table table, List<Runnable> calls) {
         new UnloggedTable(
             new Table(table.schema(), table.train(), table.test(), notes),
             calls.stream()
-                .filter(
-                    call ->
-                        !(call instanceof Notes.Line line)
-                            || !line.text().endsWith(Inference.NO_DATES))
+                .filter(call ->
+                    !(call instanceof Notes.Line line) || !line.text().endsWith(Inference.NO_DATES))
                 .toList()));
   }
 }

@@ -64,11 +64,10 @@ public final class Vote {
 
   /** Warns of each file that disagrees, and then gives the advice. */
   public void log(String advice) {
-    dissent.forEach(
-        (file, how) ->
-            LOG.warn(
-                Escape.oneLine(
-                    file + ": " + how + (leftOut.contains(file) ? "; the file is left out" : ""))));
+    dissent.forEach((file, how) ->
+        LOG.warn(
+            Escape.oneLine(
+                file + ": " + how + (leftOut.contains(file) ? "; the file is left out" : ""))));
     if (!dissent.isEmpty()) {
       LOG.warn(
           "{} {}; {}",

@@ -55,11 +55,10 @@ final class SchemaReader {
                     .flatMap(key -> json.find(key).stream())
                     .flatMap(list -> list.items().stream()),
                 Stream.of(json.get("label")))
-            .flatMap(
-                part ->
-                    Stream.of("mean", "deviation", "fill")
-                        .map(part.members()::get)
-                        .filter(Objects::nonNull))
+            .flatMap(part ->
+                Stream.of("mean", "deviation", "fill")
+                    .map(part.members()::get)
+                    .filter(Objects::nonNull))
             .filter(UserJson::isNull)
             .toList();
     if (!nulls.isEmpty()) {

@@ -359,16 +359,14 @@ public final class InventedTables {
   /** Arrays give several cells. */
   private static String row(Object first, Object... more) {
     return Stream.concat(Stream.of(first), Stream.of(more))
-        .flatMap(
-            cell ->
-                cell instanceof double[] numbers
-                    ? Doubles.asList(numbers).stream()
-                    : cell instanceof int[] whole ? IntStream.of(whole).boxed() : Stream.of(cell))
-        .map(
-            cell ->
-                cell instanceof Double number
-                    ? Double.toString(Math.round(100 * number) / 100.0)
-                    : cell.toString())
+        .flatMap(cell ->
+            cell instanceof double[] numbers
+                ? Doubles.asList(numbers).stream()
+                : cell instanceof int[] whole ? IntStream.of(whole).boxed() : Stream.of(cell))
+        .map(cell ->
+            cell instanceof Double number
+                ? Double.toString(Math.round(100 * number) / 100.0)
+                : cell.toString())
         .collect(Collectors.joining(","));
   }
 }

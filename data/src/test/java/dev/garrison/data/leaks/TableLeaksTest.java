@@ -50,10 +50,9 @@ class TableLeaksTest {
         List<String> doubts = findings(file, "split:random,isolated:true").doubts();
         boolean treated =
             Tables.read(file, "").notes().stream()
-                .anyMatch(
-                    note ->
-                        note.contains(table.cause())
-                            || note.matches(".*(undoes this choice|totals:keep).*"));
+                .anyMatch(note ->
+                    note.contains(table.cause())
+                        || note.matches(".*(undoes this choice|totals:keep).*"));
         if (!treated || doubts.stream().noneMatch(doubt -> doubt.contains(table.cause()))) {
           missed.add(table + " of seed " + seed + ": " + doubts);
         }

@@ -32,31 +32,31 @@ class SavedTablesTest {
       quoteCharacter = '`',
       textBlock =
           """
-      thousands-point.csv      | decimal:comma  | table |
-      thousands-comma.csv      |                | table | line 2: column income: "1,526" is read as 1526
-      currency.csv             |                | table | cells like "$1526" are read as numbers
-      decimal-comma-tabs.tsv   |                | table |
-      windows-1252.csv         | encoding:cp1252 | table |
-      windows-1252.csv         | encoding:latin-1 | table |
-      utf-16.tsv               |                | table |
-      empty-last-column.csv    |                | table | column 4 is empty
-      empty-last-rows.csv      |                | table | skipped 2 rows
-      blank-line.csv           |                | table | skipped 1 row
-      first-line-empty.csv     |                | table |
-      sep-line.csv             |                | table |
-      title-row.csv            |                | table | begins in line 3
-      title-row.csv            | label:outcome  | table | begins in line 3
-      id-column.csv            | drop:customer  | table |
-      label-twice.csv          | label:outcome,drop:4 | table |
-      null-most.csv            | missing:mean   | null-most | 180 in income ("NULL")
-      null-few.csv             | missing:mean   | null-few | 10 in age
-      label-1.0.csv            |                | label-1.0 | reads 0.0 as 0, 1.0 as 1
-      label-na.csv             | missing:drop   | label-na | 60 of 300 rows are dropped
-      pandas-index.csv         |                | pandas-index | column 0 is a row index
-      pandas-default-names.csv |                | pandas-default-names | taken for the columns' names
-      id-column-1300.csv       | drop:id        | id-column-1300 |
-      codes.csv                | category:rooms,split:random | codes |
-      """)
+          thousands-point.csv      | decimal:comma  | table |
+          thousands-comma.csv      |                | table | line 2: column income: "1,526" is read as 1526
+          currency.csv             |                | table | cells like "$1526" are read as numbers
+          decimal-comma-tabs.tsv   |                | table |
+          windows-1252.csv         | encoding:cp1252 | table |
+          windows-1252.csv         | encoding:latin-1 | table |
+          utf-16.tsv               |                | table |
+          empty-last-column.csv    |                | table | column 4 is empty
+          empty-last-rows.csv      |                | table | skipped 2 rows
+          blank-line.csv           |                | table | skipped 1 row
+          first-line-empty.csv     |                | table |
+          sep-line.csv             |                | table |
+          title-row.csv            |                | table | begins in line 3
+          title-row.csv            | label:outcome  | table | begins in line 3
+          id-column.csv            | drop:customer  | table |
+          label-twice.csv          | label:outcome,drop:4 | table |
+          null-most.csv            | missing:mean   | null-most | 180 in income ("NULL")
+          null-few.csv             | missing:mean   | null-few | 10 in age
+          label-1.0.csv            |                | label-1.0 | reads 0.0 as 0, 1.0 as 1
+          label-na.csv             | missing:drop   | label-na | 60 of 300 rows are dropped
+          pandas-index.csv         |                | pandas-index | column 0 is a row index
+          pandas-default-names.csv |                | pandas-default-names | taken for the columns' names
+          id-column-1300.csv       | drop:id        | id-column-1300 |
+          codes.csv                | category:rooms,split:random | codes |
+          """)
   @Tag("gate")
   void givesTheExamplesOfItsTwin(String name, String arguments, String twin, String note)
       throws IOException {
@@ -79,13 +79,13 @@ class SavedTablesTest {
       delimiter = '|',
       textBlock =
           """
-      thousands-point.csv | | 300 | 2 | line 2: column income: "1.526" is read as 1.526; if it means 1526, say decimal:comma
-      label-case.csv      | | 300 | 2 | category:outcome keeps upper and lower case apart
-      label-case.csv | category:outcome | 300 | 4 | "No" and "no", "Yes" and "yes" are different classes
-      words-only.csv      | | 300 | 2 | say header:false
-      id-column.csv       | | 300 | 2 | column customer looks like the key of a person or device, and is left out
-      drop-most.csv | label:outcome,missing:drop | 20 | 2 | 280 of 300 rows are dropped for missing cells: 280 in remark
-      """)
+          thousands-point.csv | | 300 | 2 | line 2: column income: "1.526" is read as 1.526; if it means 1526, say decimal:comma
+          label-case.csv      | | 300 | 2 | category:outcome keeps upper and lower case apart
+          label-case.csv | category:outcome | 300 | 4 | "No" and "no", "Yes" and "yes" are different classes
+          words-only.csv      | | 300 | 2 | say header:false
+          id-column.csv       | | 300 | 2 | column customer looks like the key of a person or device, and is left out
+          drop-most.csv | label:outcome,missing:drop | 20 | 2 | 280 of 300 rows are dropped for missing cells: 280 in remark
+          """)
   void isReadWithAWarning(String name, String arguments, int rows, int classes, String warning)
       throws IOException {
     CsvTable table = Tables.read(file(name), arguments);
@@ -99,12 +99,12 @@ class SavedTablesTest {
       delimiter = '|',
       textBlock =
           """
-      windows-1252.csv   | or say encoding:NAME (in garrison predict, --table encoding:NAME)
-      label-na.csv       | the label "NA" stands for a missing value
-      label-twice.csv    | the name "outcome" occurs twice
-      codes.csv          | line 5: column rooms: expected a number, got "4+"; correct it, or say category:rooms
-      null-most.csv      | line 2: column income: "NULL" stands for a missing value
-      """)
+          windows-1252.csv   | or say encoding:NAME (in garrison predict, --table encoding:NAME)
+          label-na.csv       | the label "NA" stands for a missing value
+          label-twice.csv    | the name "outcome" occurs twice
+          codes.csv          | line 5: column rooms: expected a number, got "4+"; correct it, or say category:rooms
+          null-most.csv      | line 2: column income: "NULL" stands for a missing value
+          """)
   void isRefusedWithARemedy(String name, String message) throws IOException {
     Path file = file(name);
     Tables.assertRefuses(message, () -> Tables.read(file, "label:outcome"));

@@ -96,15 +96,15 @@ class SourceNotationTest {
       delimiter = '|',
       textBlock =
           """
-      ph     | 7,4        | true
-      ph     | 7,4        | false
-      bill   | pending    | false
-      bill   | €3.50      | false
-      weight | pending    | false
-      seen   | 03/25/2019 | true
-      seen   | 03/25/2019 | false
-      seen   | soon       | false
-      """)
+          ph     | 7,4        | true
+          ph     | 7,4        | false
+          bill   | pending    | false
+          bill   | €3.50      | false
+          weight | pending    | false
+          seen   | 03/25/2019 | true
+          seen   | 03/25/2019 | false
+          seen   | soon       | false
+          """)
   void oneCellChangesNoOtherSourceAndIsTracedToItsOwn(String kind, String cell, boolean underSchema)
       throws IOException {
     IntFunction<String> usual =
@@ -175,11 +175,8 @@ class SourceNotationTest {
   @Test
   void anAmbiguousSourceFollowsTheSchemaOrElseMostOthers() throws IOException {
     Path file =
-        table(
-            row ->
-                row < EACH
-                    ? "01/02/2020"
-                    : row < 2 * EACH ? "2020-01-01" : date(row, row >= 3 * EACH));
+        table(row ->
+            row < EACH ? "01/02/2020" : row < 2 * EACH ? "2020-01-01" : date(row, row >= 3 * EACH));
     assertEquals(
         (double) LocalDate.of(2020, 1, 2).toEpochDay(), values(read(file, ""), "A").get(0));
     CsvTable bySchema = read(file, schemaOf(table(row -> date(row, false))));

@@ -20,16 +20,16 @@ class TableHeadersTest {
       delimiter = '|',
       textBlock =
           """
-    2021,2022,2023,outcome         | %d,%d,%d,c%d       | true
-    region,2022,2023,2024          | r%4$d,%d,%d,%d.5   | true
-    country,2022,2023              | c%d,%d00,%d00      | true
-    400.5,412.1,431,1100           | 0.%d,0.%d,0.%d,%d  | true
-    2024-01-31,2024-02-29,sold     | %d,%d,%d           | true
-    letter,1,2,3                   | c%4$d,%d,%d,%d     | true
-    1,2,3,c0                       | %d,%d,%d,c%d       | false
-    7,1,30,rare                    | %d,%d,%d,c%d       | false
-    9000,12,30,1                   | %d,%d,%d,%d        | false
-    """)
+          2021,2022,2023,outcome         | %d,%d,%d,c%d       | true
+          region,2022,2023,2024          | r%4$d,%d,%d,%d.5   | true
+          country,2022,2023              | c%d,%d00,%d00      | true
+          400.5,412.1,431,1100           | 0.%d,0.%d,0.%d,%d  | true
+          2024-01-31,2024-02-29,sold     | %d,%d,%d           | true
+          letter,1,2,3                   | c%4$d,%d,%d,%d     | true
+          1,2,3,c0                       | %d,%d,%d,c%d       | false
+          7,1,30,rare                    | %d,%d,%d,c%d       | false
+          9000,12,30,1                   | %d,%d,%d,%d        | false
+          """)
   void aFirstRowWithNumbersIsJudgedByTheRowsBelow(String first, String row, boolean names) {
     Path file =
         Tables.write(

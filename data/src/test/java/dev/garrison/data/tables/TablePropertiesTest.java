@@ -56,27 +56,20 @@ class TablePropertiesTest {
   /** The first row decides the order of day and month, and the second lacks its amount. */
   private List<Example> examples() {
     return IntStream.range(0, ROWS)
-        .mapToObj(
-            k ->
-                new Example(
-                    k == 1 ? Double.NaN : random.nextInt(-200_000_000, 200_000_000) / 100.0,
-                    k == 0
-                        ? LocalDate.of(2020, 1, 31)
-                        : LocalDate.ofEpochDay(random.nextInt(30_000)),
-                    any("Süd", "a, b", "c;d", "say \"e\"", "two\nlines", "None"),
-                    k % 2 == 0))
+        .mapToObj(k ->
+            new Example(
+                k == 1 ? Double.NaN : random.nextInt(-200_000_000, 200_000_000) / 100.0,
+                k == 0 ? LocalDate.of(2020, 1, 31) : LocalDate.ofEpochDay(random.nextInt(30_000)),
+                any("Süd", "a, b", "c;d", "say \"e\"", "two\nlines", "None"),
+                k % 2 == 0))
         .toList();
   }
 
   private static String clean(List<Example> examples) {
     return examples.stream()
-        .map(
-            one ->
-                CSVFormat.DEFAULT.format(
-                    Double.isNaN(one.amount()) ? "" : one.amount(),
-                    one.day(),
-                    one.word(),
-                    one.label()))
+        .map(one ->
+            CSVFormat.DEFAULT.format(
+                Double.isNaN(one.amount()) ? "" : one.amount(), one.day(), one.word(), one.label()))
         .collect(Collectors.joining("\n", "amount,day,word,label\n", "\n"));
   }
 

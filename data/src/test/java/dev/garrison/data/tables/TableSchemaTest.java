@@ -84,18 +84,18 @@ class TableSchemaTest {
       delimiter = '|',
       textBlock =
           """
-      "format": 1 | "format": 7 | upgrade Garrison
-      2.0         | 0           | columns[0]: deviation: expected more than 0, got 0.0 (line 5
-      10.0        | NaN         | expected a number
-      "fill": 0.0 | "fill": 1e99 | expected a finite number
-      "fill"      | "file"      | unknown key
-      "blue"      | "red"       | the category "red" occurs twice
-      "dog"       | "fox"       | the class "fox" occurs twice
-      "who"       | "colour"    | the column "colour" occurs twice
-      "pet"       | "colour"    | is also among the other columns
-      "number"    | "float"     | expected number, date, category or text
-      "comma"     | ","         | expected one of auto, point, comma
-      """)
+          "format": 1 | "format": 7 | upgrade Garrison
+          2.0         | 0           | columns[0]: deviation: expected more than 0, got 0.0 (line 5
+          10.0        | NaN         | expected a number
+          "fill": 0.0 | "fill": 1e99 | expected a finite number
+          "fill"      | "file"      | unknown key
+          "blue"      | "red"       | the category "red" occurs twice
+          "dog"       | "fox"       | the class "fox" occurs twice
+          "who"       | "colour"    | the column "colour" occurs twice
+          "pet"       | "colour"    | is also among the other columns
+          "number"    | "float"     | expected number, date, category or text
+          "comma"     | ","         | expected one of auto, point, comma
+          """)
   void aBadEditIsRefused(String before, String after, String message) {
     Tables.assertRefuses(message, () -> Schema.parse(JSON.replace(before, after), "s"));
   }
@@ -105,13 +105,13 @@ class TableSchemaTest {
       delimiter = '|',
       textBlock =
           """
-      "red", "blue" | "blue", "red" | false
-      10.0          | 10.000001     | false
-      "fill": 0.0   | "fill": 1     | false
-      fox           | owl           | false
-      comma         | point         | true
-      who           | id            | true
-      """)
+          "red", "blue" | "blue", "red" | false
+          10.0          | 10.000001     | false
+          "fill": 0.0   | "fill": 1     | false
+          fox           | owl           | false
+          comma         | point         | true
+          who           | id            | true
+          """)
   void theDigestCoversWhatTheModelSees(String before, String after, boolean same) {
     assertEquals(
         same, SCHEMA.digest().equals(Schema.parse(JSON.replace(before, after), "s").digest()));
@@ -160,12 +160,12 @@ class TableSchemaTest {
       delimiter = '|',
       textBlock =
           """
-      colour,pay~red,1               | lacks the column net_pay
-      colour,net_pay,colour~red,1,x  | occurs twice
-      colour,net_pay~red,1~red,much  | line 3: column net_pay: expected a number
-      colour,net_pay~red,1e300       | line 2: column net_pay: 1.0E300 is too large
-      colour,net_pay~red,1~red,1,5   | line 3: expected 2 cells
-      """)
+          colour,pay~red,1               | lacks the column net_pay
+          colour,net_pay,colour~red,1,x  | occurs twice
+          colour,net_pay~red,1~red,much  | line 3: column net_pay: expected a number
+          colour,net_pay~red,1e300       | line 2: column net_pay: 1.0E300 is too large
+          colour,net_pay~red,1~red,1,5   | line 3: expected 2 cells
+          """)
   void aStreamStopsAtAMistake(String text, String message) {
     Tables.assertRefuses(message, () -> streamed(text, SCHEMA, ""));
   }
@@ -175,11 +175,11 @@ class TableSchemaTest {
       delimiter = '|',
       textBlock =
           """
-      colour,net_pay~red,9~,~red,8               | line 3 holds no example
-      colour,net_pay~~red,8                      | line 2 holds no example
-      colour,net_pay~red,9~red,900               | line 3: column net_pay: "900" is more than 20 deviations
-      colour,net_pay,who~red,9,"a~b"~red,50,c~~~ |
-      """)
+          colour,net_pay~red,9~,~red,8               | line 3 holds no example
+          colour,net_pay~~red,8                      | line 2 holds no example
+          colour,net_pay~red,9~red,900               | line 3: column net_pay: "900" is more than 20 deviations
+          colour,net_pay,who~red,9,"a~b"~red,50,c~~~ |
+          """)
   void predictionsThatWouldMisleadAreNamed(String text, String warning) {
     try (TableReader reader =
         TableReader.open(

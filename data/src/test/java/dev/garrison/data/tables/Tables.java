@@ -130,10 +130,9 @@ public final class Tables {
 
   private <E extends Enum<E>> E constant(String key, E otherwise) {
     return text(key)
-        .map(
-            word ->
-                Enum.valueOf(
-                    otherwise.getDeclaringClass(), word.toUpperCase(Locale.ROOT).replace('-', '_')))
+        .map(word ->
+            Enum.valueOf(
+                otherwise.getDeclaringClass(), word.toUpperCase(Locale.ROOT).replace('-', '_')))
         .orElse(otherwise);
   }
 }

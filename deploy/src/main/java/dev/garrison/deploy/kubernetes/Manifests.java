@@ -76,10 +76,9 @@ public record Manifests(
     ImmutableList.Builder<TaskId> slots = ImmutableList.builder();
     cluster
         .jobs()
-        .forEach(
-            (job, nodes) ->
-                IntStream.range(0, job.equals(SERVER.job()) ? 0 : nodes.size())
-                    .forEach(index -> slots.add(new TaskId(job, index))));
+        .forEach((job, nodes) ->
+            IntStream.range(0, job.equals(SERVER.job()) ? 0 : nodes.size())
+                .forEach(index -> slots.add(new TaskId(job, index))));
     try {
       return new Manifests(name, slots.build(), image, resumable(run, cluster), environment);
     } catch (UserException e) {

@@ -21,20 +21,19 @@ public final class TensorFlowMain extends ConsoleProgram {
   public static void main(String[] words) throws InterruptedException {
     EndSignals.ignoreWarnings();
     int status =
-        Program.<InterruptedException>run(
-            () -> {
-              TaskId slot = TaskId.parse(words[0]);
-              HostAndPort address = NodeAddresses.parse(words[1]);
-              TensorFlowServer.start(
-                  slot.job(),
-                  slot.index(),
-                  address,
-                  Integer.parseInt(words[2]),
-                  words.length < 4 || Boolean.parseBoolean(words[3]));
-              System.out.println("@garrison up " + address.getPort());
-              new Lifeline(System.in, PartitionLimit.SILENCE).await();
-              return 0;
-            });
+        Program.<InterruptedException>run(() -> {
+          TaskId slot = TaskId.parse(words[0]);
+          HostAndPort address = NodeAddresses.parse(words[1]);
+          TensorFlowServer.start(
+              slot.job(),
+              slot.index(),
+              address,
+              Integer.parseInt(words[2]),
+              words.length < 4 || Boolean.parseBoolean(words[3]));
+          System.out.println("@garrison up " + address.getPort());
+          new Lifeline(System.in, PartitionLimit.SILENCE).await();
+          return 0;
+        });
     System.exit(status);
   }
 }

@@ -73,12 +73,11 @@ public final class Deployment implements AutoCloseable {
       threads.add(Daemons.start("node " + keeper.node(), keeper));
     }
     return all(NodeSupervisor::settled)
-        .thenApply(
-            done ->
-                keepers.stream()
-                    .filter(keeper -> keeper.settled().getNow(false))
-                    .map(keeper -> keeper.node().slot())
-                    .collect(toImmutableSet()));
+        .thenApply(done ->
+            keepers.stream()
+                .filter(keeper -> keeper.settled().getNow(false))
+                .map(keeper -> keeper.node().slot())
+                .collect(toImmutableSet()));
   }
 
   /** Completes when no node is left and none will be restarted. */

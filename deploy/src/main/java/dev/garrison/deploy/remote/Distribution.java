@@ -179,10 +179,8 @@ public final class Distribution implements AutoCloseable {
     try (Stream<Path> inside = Files.walk(folder)) {
       inside
           .filter(Files::isRegularFile)
-          .forEach(
-              file ->
-                  files.put(
-                      name + "/" + folder.relativize(file).toString().replace('\\', '/'), file));
+          .forEach(file ->
+              files.put(name + "/" + folder.relativize(file).toString().replace('\\', '/'), file));
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }

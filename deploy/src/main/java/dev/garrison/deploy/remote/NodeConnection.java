@@ -181,11 +181,10 @@ final class NodeConnection {
           Archive archive = distribution.archive(rest);
           long bytes = archive.size();
           listener.sending(bytes);
-          write(
-              stream -> {
-                stream.write((bytes + "\n").getBytes(UTF_8));
-                archive.send(stream);
-              });
+          write(stream -> {
+            stream.write((bytes + "\n").getBytes(UTF_8));
+            archive.send(stream);
+          });
           awaitAnswer();
         }
       }

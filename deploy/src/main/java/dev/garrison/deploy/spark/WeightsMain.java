@@ -23,11 +23,10 @@ public final class WeightsMain extends ConsoleProgram {
    */
   public static void main(String[] args) {
     System.exit(
-        Program.<RuntimeException>run(
-            () -> {
-              Files.write(Path.of(args[1]), read(Path.of(args[0])));
-              return 0;
-            }));
+        Program.<RuntimeException>run(() -> {
+          Files.write(Path.of(args[1]), read(Path.of(args[0])));
+          return 0;
+        }));
   }
 
   static byte[] read(Path run) {

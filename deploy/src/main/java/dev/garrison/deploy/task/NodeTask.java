@@ -161,16 +161,15 @@ final class NodeTask {
 
   private void serve(NodeService node, Consumer<Lease> look) throws InterruptedException {
     Lease lease = new Lease("the parameter server", task.lease());
-    lease.await(
-        () -> {
-          if (node.isServing()) {
-            served = true;
-            lease.renew();
-          }
-          if (stop.isAsked() && (!node.isServing() || ++stopping > LAST_SECONDS)) {
-            lease.end();
-          }
-          look.accept(lease);
-        });
+    lease.await(() -> {
+      if (node.isServing()) {
+        served = true;
+        lease.renew();
+      }
+      if (stop.isAsked() && (!node.isServing() || ++stopping > LAST_SECONDS)) {
+        lease.end();
+      }
+      look.accept(lease);
+    });
   }
 }

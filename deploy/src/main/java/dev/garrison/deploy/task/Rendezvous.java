@@ -65,12 +65,11 @@ final class Rendezvous implements AutoCloseable {
       folder.create();
       this.lock =
           FolderLock.tryLock(path)
-              .orElseThrow(
-                  () ->
-                      UserException.option(
-                          "rendezvous",
-                          path,
-                          "another job with the same command meets there; name another folder"));
+              .orElseThrow(() ->
+                  UserException.option(
+                      "rendezvous",
+                      path,
+                      "another job with the same command meets there; name another folder"));
       for (TaskId slot : slots) {
         Files.deleteIfExists(address(slot));
       }

@@ -111,10 +111,9 @@ record TaskRequest(
     Rank rank =
         Rank.of(environment)
             .filter(own -> own.size() > 1)
-            .orElseThrow(
-                () ->
-                    new UserException(
-                        "this is not one of several ranks; start it like mpirun -np 4 garrison task, or train in one process with garrison train"));
+            .orElseThrow(() ->
+                new UserException(
+                    "this is not one of several ranks; start it like mpirun -np 4 garrison task, or train in one process with garrison train"));
     HostAndPort anywhere = HostAndPort.fromParts("anywhere", 0);
     ClusterSpec cluster =
         new ClusterSpec(

@@ -25,13 +25,13 @@ class KubectlLauncherTest extends LauncherContract {
             + Files.writeString(
                 Files.createTempFile(folder, "kubectl", ""),
                 """
-    trap '' INT HUP QUIT
-    case $* in
-      '-n lab exec --stdin pod-1 -- '*) shift 6; exec "$@" ;;
-      '-n lab get pod pod-1 --output=jsonpath={.status.podIP}') printf 127.0.0.7 ;;
-      *) exit 1 ;;
-    esac
-    """)
+                trap '' INT HUP QUIT
+                case $* in
+                  '-n lab exec --stdin pod-1 -- '*) shift 6; exec "$@" ;;
+                  '-n lab get pod pod-1 --output=jsonpath={.status.podIP}') printf 127.0.0.7 ;;
+                  *) exit 1 ;;
+                esac
+                """)
             + " -n lab");
   }
 

@@ -42,14 +42,13 @@ class LifelineTest {
       Lifeline lifeline = new Lifeline(in, Duration.ofSeconds(4));
       long begin = System.nanoTime();
       CompletableFuture<Void> ended =
-          CompletableFuture.runAsync(
-              () -> {
-                try {
-                  lifeline.await();
-                } catch (InterruptedException e) {
-                  throw new IllegalStateException(e);
-                }
-              });
+          CompletableFuture.runAsync(() -> {
+            try {
+              lifeline.await();
+            } catch (InterruptedException e) {
+              throw new IllegalStateException(e);
+            }
+          });
       // As long as bytes come the wait below times out; they come for longer than the patience
       for (int i = 0; i < 12; i++) {
         out.write('\n');

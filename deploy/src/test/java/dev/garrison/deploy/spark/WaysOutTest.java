@@ -109,8 +109,9 @@ class WaysOutTest {
     OptionValues options =
         OptionValues.parse(
                 """
-            {"model": "mlp,hidden:4", "nb-workers": 3, "nb-decl-byz-workers": 1, "max-step": 10,
-             "summary-delta": -1, "summary-period": -1}""")
+                {"model": "mlp,hidden:4", "nb-workers": 3, "nb-decl-byz-workers": 1, "max-step": 10,
+                 "summary-delta": -1, "summary-period": -1}\
+                """)
             .with("experiment", "csv,file:%s,test-file:%s,%s".formatted(train, test, kind.reading))
             .with("checkpoint-dir", dir.resolve("run").toString())
             .with("export-dir", dir.resolve("export").toString())
@@ -128,7 +129,8 @@ class WaysOutTest {
                   """
                   {"keep-best": true, "validation-share": 0.2, "validation-delta": 2,
                    "aggregator": "average", "learning-rate": 0.02,
-                   "local-attack": "blind-inversion,factor:10", "nb-local-byz-workers": 1}"""));
+                   "local-attack": "blind-inversion,factor:10", "nb-local-byz-workers": 1}\
+                  """));
     }
     return RunConfig.of(options);
   }

@@ -27,11 +27,10 @@ public final class Architecture {
   /** The product's classes in one package and those below it. */
   public static JavaClasses under(String packageName) {
     return new ClassFileImporter()
-        .withImportOption(
-            place ->
-                !place.contains("/test-classes/")
-                    && !place.contains("-tests.jar")
-                    && !place.contains("test-fixtures"))
+        .withImportOption(place ->
+            !place.contains("/test-classes/")
+                && !place.contains("-tests.jar")
+                && !place.contains("test-fixtures"))
         .importPackages(packageName);
   }
 

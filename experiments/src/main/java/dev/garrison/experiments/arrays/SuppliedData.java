@@ -61,17 +61,15 @@ public record SuppliedData(Dataset examples, Optional<Dataset> test) {
   private HeldOut divide(TestShare share) {
     return Optional.of(examples)
         .filter(all -> all.size() > 1)
-        .map(
-            all ->
-                all.rowSources()
-                    .map(sources -> HeldOut.perSource(sources, share.value(), share.seed()))
-                    .orElseGet(() -> HeldOut.of(all, share.value(), share.seed())))
+        .map(all ->
+            all.rowSources()
+                .map(sources -> HeldOut.perSource(sources, share.value(), share.seed()))
+                .orElseGet(() -> HeldOut.of(all, share.value(), share.seed())))
         .filter(parts -> parts.kept().length > 0 && parts.held().length > 0)
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "none of the %d examples can be held out for tests; add examples of each class, or give real values as a float[]"
-                        .formatted(examples.size())));
+        .orElseThrow(() ->
+            new UserException(
+                "none of the %d examples can be held out for tests; add examples of each class, or give real values as a float[]"
+                    .formatted(examples.size())));
   }
 
   private static int[] allRows(Dataset data) {

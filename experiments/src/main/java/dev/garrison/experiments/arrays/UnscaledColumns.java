@@ -38,10 +38,9 @@ public final class UnscaledColumns {
     }
     return IntStream.range(0, means.length)
         .filter(k -> means[k] > MAX_MAGNITUDE)
-        .mapToObj(
-            k ->
-                "input %d has values around %.0f, and an Experiment object is not scaled; standardize it, or train with RunConfig.builder().data(Dataset.of(x, y))"
-                    .formatted(k, means[k]))
+        .mapToObj(k ->
+            "input %d has values around %.0f, and an Experiment object is not scaled; standardize it, or train with RunConfig.builder().data(Dataset.of(x, y))"
+                .formatted(k, means[k]))
         .findFirst();
   }
 }

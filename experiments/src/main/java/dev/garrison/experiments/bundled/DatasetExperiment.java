@@ -239,13 +239,11 @@ public abstract class DatasetExperiment implements Experiment {
   /** Models that fit when built with their defaults; one that has no defaults is not judged. */
   private static Stream<String> fitting(DataShape shape, PluginRegistry registry) {
     return registry.list(Model.KIND).stream()
-        .filter(
-            model ->
-                model.arguments().stream()
-                    .noneMatch(argument -> argument.defaultValue().equals("required")))
+        .filter(model ->
+            model.arguments().stream()
+                .noneMatch(argument -> argument.defaultValue().equals("required")))
         .map(PluginDescription::name)
-        .filter(
-            candidate ->
-                registry.create(Model.KIND, PluginSpec.of(candidate), Bindings.none()).fits(shape));
+        .filter(candidate ->
+            registry.create(Model.KIND, PluginSpec.of(candidate), Bindings.none()).fits(shape));
   }
 }

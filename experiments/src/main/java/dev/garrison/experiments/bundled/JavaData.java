@@ -43,9 +43,8 @@ public final class JavaData extends DatasetExperiment {
 
   private static SuppliedData data(PluginRegistry registry) {
     return Optional.ofNullable(registry.provided().values().getInstance(SuppliedData.class))
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "the run's data were in the memory of a Java program; run that program again, or use garrison predict"));
+        .orElseThrow(() ->
+            new UserException(
+                "the run's data were in the memory of a Java program; run that program again, or use garrison predict"));
   }
 }

@@ -43,16 +43,15 @@ public final class BiasFit {
             .boxed()
             .collect(Collectors.groupingBy(row -> (int) train.target(row)));
     IntStream.Builder rows = IntStream.builder();
-    byClass.forEach(
-        (k, members) -> {
-          int taken =
-              train.size() <= MAX_ROWS
-                  ? members.size()
-                  : Ints.constrainToRange(MAX_ROWS / byClass.size(), 1, members.size());
-          counts[k] = members.size();
-          weights[k] = (double) members.size() / taken;
-          IntStream.range(0, taken).forEach(i -> rows.add(members.get((int) (i * weights[k]))));
-        });
+    byClass.forEach((k, members) -> {
+      int taken =
+          train.size() <= MAX_ROWS
+              ? members.size()
+              : Ints.constrainToRange(MAX_ROWS / byClass.size(), 1, members.size());
+      counts[k] = members.size();
+      weights[k] = (double) members.size() / taken;
+      IntStream.range(0, taken).forEach(i -> rows.add(members.get((int) (i * weights[k]))));
+    });
     sample = train.subset(rows.build().sorted().toArray());
   }
 

@@ -38,12 +38,11 @@ public record BiasShift(Map<Integer, List<Float>> byStart) {
   }
 
   private float[] add(int sign, float[] values) {
-    byStart.forEach(
-        (start, amounts) -> {
-          for (int k = 0; k < amounts.size(); k++) {
-            values[start + k] += sign * amounts.get(k);
-          }
-        });
+    byStart.forEach((start, amounts) -> {
+      for (int k = 0; k < amounts.size(); k++) {
+        values[start + k] += sign * amounts.get(k);
+      }
+    });
     return values;
   }
 }

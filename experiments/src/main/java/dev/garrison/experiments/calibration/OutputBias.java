@@ -68,10 +68,8 @@ public record OutputBias(int start, int size) {
     float[] before = logits(replica, values, example);
     return candidates(model, shape).stream()
         .limit(MAX_CANDIDATES)
-        .filter(
-            bias ->
-                differBy(
-                    trial, before, logits(replica, bias.shift(trial).addedTo(values), example)))
+        .filter(bias ->
+            differBy(trial, before, logits(replica, bias.shift(trial).addedTo(values), example)))
         .findFirst();
   }
 

@@ -36,11 +36,10 @@ public final class PriorShift {
         equallyWeighted(
             counts, own -> IntStream.of(own).mapToDouble(Integer::signum).toArray(), liars);
     return IntStream.range(0, actual.length)
-        .mapToDouble(
-            k ->
-                actual[k] == 0
-                    ? 0
-                    : StrictMath.log(uniform ? actual[k] * actual.length : actual[k] / drawn[k]))
+        .mapToDouble(k ->
+            actual[k] == 0
+                ? 0
+                : StrictMath.log(uniform ? actual[k] * actual.length : actual[k] / drawn[k]))
         .toArray();
   }
 

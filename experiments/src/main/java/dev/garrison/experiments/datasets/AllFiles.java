@@ -24,15 +24,14 @@ final class AllFiles {
     List<T> results =
         IntStream.range(0, files.size())
             .parallel()
-            .mapToObj(
-                k -> {
-                  try {
-                    return action.apply(files.get(k));
-                  } catch (UserException e) {
-                    failures[k] = e;
-                    return null;
-                  }
-                })
+            .mapToObj(k -> {
+              try {
+                return action.apply(files.get(k));
+              } catch (UserException e) {
+                failures[k] = e;
+                return null;
+              }
+            })
             .toList();
     List<UserException> failed = Stream.of(failures).filter(Objects::nonNull).toList();
     if (!failed.isEmpty()) {

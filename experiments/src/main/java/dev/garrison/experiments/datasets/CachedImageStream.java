@@ -54,15 +54,14 @@ final class CachedImageStream implements BatchStream {
     // Workers take turns, so that no two decode the same image. One decoder uses all processors.
     synchronized (images) {
       missing.clear();
-      keys.forEach(
-          (index, key) -> {
-            float[] example = cache.find(key);
-            if (example == null) {
-              missing.add(index);
-            } else {
-              examples.put(index, example);
-            }
-          });
+      keys.forEach((index, key) -> {
+        float[] example = cache.find(key);
+        if (example == null) {
+          missing.add(index);
+        } else {
+          examples.put(index, example);
+        }
+      });
       if (!missing.isEmpty()) {
         Batch decoded = new Batch(shape, missing.size());
         decoder.read(0, decoded);

@@ -85,14 +85,13 @@ final class ClassFolders {
     if (!train.equals(root)) {
       tests.stream()
           .filter(part -> !test.equals(Optional.of(part)))
-          .forEach(
-              part ->
-                  LOG.log(
-                      test.isPresent() ? Level.INFO : Level.WARN,
-                      "{} is not used, since {}",
-                      part,
-                      test.map(used -> used + " has the test images")
-                          .orElse("it has no class folders")));
+          .forEach(part ->
+              LOG.log(
+                  test.isPresent() ? Level.INFO : Level.WARN,
+                  "{} is not used, since {}",
+                  part,
+                  test.map(used -> used + " has the test images")
+                      .orElse("it has no class folders")));
     }
     FolderImages listed = ofTraining.apply(train);
     EqualImages equal =

@@ -36,11 +36,10 @@ final class DimImages {
     for (Iterator<Path> all = files.iterator(); all.hasNext() && deep.size() < DECODED; ) {
       Path file = all.next();
       decode(file)
-          .ifPresent(
-              image -> {
-                deep.add(file);
-                add(image, values);
-              });
+          .ifPresent(image -> {
+            deep.add(file);
+            add(image, values);
+          });
     }
     return deep.isEmpty() || values.getMax() - values.getMin() >= LEAST_SPAN
         ? Optional.empty()

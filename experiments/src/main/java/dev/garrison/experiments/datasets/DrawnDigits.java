@@ -45,16 +45,15 @@ public final class DrawnDigits {
     byte[] labels = new byte[images];
     IntStream.range(0, images / CHUNK)
         .parallel()
-        .forEach(
-            chunk -> {
-              DigitPen pen = new DigitPen();
-              for (int i = chunk * CHUNK; i < (chunk + 1) * CHUNK; i++) {
-                int digit = i % DIGITS;
-                SplittableRandom random = seed.derive("image", i).random();
-                pen.draw(outlines.get(digit), random, pixels, i * features);
-                labels[i] = (byte) digit;
-              }
-            });
+        .forEach(chunk -> {
+          DigitPen pen = new DigitPen();
+          for (int i = chunk * CHUNK; i < (chunk + 1) * CHUNK; i++) {
+            int digit = i % DIGITS;
+            SplittableRandom random = seed.derive("image", i).random();
+            pen.draw(outlines.get(digit), random, pixels, i * features);
+            labels[i] = (byte) digit;
+          }
+        });
     ImmutableList<Integer> input = ImmutableList.of(DigitPen.SIDE, DigitPen.SIDE, 1);
     return new ImageDataset(new DataShape(input, DIGITS), pixels, labels);
   }

@@ -87,10 +87,8 @@ public final class EmnistFiles {
   private Optional<Path> found(Path folder) {
     return WITHIN.stream()
         .map(folder::resolve)
-        .filter(
-            place ->
-                missingIn(place).size() < split.files().size()
-                    || Files.exists(place.resolve(ARCHIVE)))
+        .filter(place ->
+            missingIn(place).size() < split.files().size() || Files.exists(place.resolve(ARCHIVE)))
         .findFirst();
   }
 

@@ -139,11 +139,10 @@ final class FolderImages implements EncodedImages {
     sample()
         .filter(file -> !ImageTags.read(Path.of(file)).equals(ImageTags.PLAIN))
         .findFirst()
-        .ifPresent(
-            file ->
-                LOG.warn(
-                    "{}: its EXIF rotation or transparency is ignored; a new run or schema of imagenet applies them",
-                    file));
+        .ifPresent(file ->
+            LOG.warn(
+                "{}: its EXIF rotation or transparency is ignored; a new run or schema of imagenet applies them",
+                file));
   }
 
   /**
@@ -226,10 +225,9 @@ final class FolderImages implements EncodedImages {
     List<String> skipped =
         IntStream.range(0, folders.size())
             .boxed()
-            .flatMap(
-                k ->
-                    listings.get(k).skipped().stream()
-                        .map(name -> folders.get(k).getFileName() + "/" + name))
+            .flatMap(k ->
+                listings.get(k).skipped().stream()
+                    .map(name -> folders.get(k).getFileName() + "/" + name))
             .toList();
     if (!skipped.isEmpty()) {
       LOG.warn(

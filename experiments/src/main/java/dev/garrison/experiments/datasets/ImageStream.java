@@ -135,15 +135,14 @@ final class ImageStream implements BatchStream {
         new ImagePipeline(images, ImagePipeline.Display.STORED, Framing.CENTER, side)) {
       return IntStream.range(0, images.size())
           .parallel()
-          .peek(
-              i -> {
-                int before = done.getAndIncrement();
-                long last = said.get();
-                long now = System.nanoTime();
-                if (now - last > SAY_EVERY.toNanos() && said.compareAndSet(last, now)) {
-                  LOG.info("{} of {} images read", before, images.size());
-                }
-              })
+          .peek(i -> {
+            int before = done.getAndIncrement();
+            long last = said.get();
+            long now = System.nanoTime();
+            if (now - last > SAY_EVERY.toNanos() && said.compareAndSet(last, now)) {
+              LOG.info("{} of {} images read", before, images.size());
+            }
+          })
           .mapToObj(i -> problem(pipeline, images, i))
           .flatMap(Optional::stream)
           .collect(ImmutableList.toImmutableList());

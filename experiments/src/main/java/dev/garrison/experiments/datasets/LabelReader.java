@@ -54,10 +54,8 @@ final class LabelReader {
     CodedInputStream in = CodedInputStream.newInstance(data, BUFFER);
     in.pushLimit((int) length);
     LabelReader reader = new LabelReader(key, in);
-    return reader.fields(
-        example ->
-            reader.part(
-                example, FEATURES, features -> reader.part(features, ENTRY, reader::ofEntry)));
+    return reader.fields(example ->
+        reader.part(example, FEATURES, features -> reader.part(features, ENTRY, reader::ofEntry)));
   }
 
   /** Reads a field, or returns empty and leaves the rest to be read. */

@@ -62,10 +62,9 @@ final class Proxies extends ProxySelector {
       protected PasswordAuthentication getPasswordAuthentication() {
         return of(getRequestingURL().getProtocol(), getRequestingURL().getHost())
             .filter(proxy -> getRequestorType() == RequestorType.PROXY && proxy.user().isPresent())
-            .map(
-                proxy ->
-                    new PasswordAuthentication(
-                        proxy.user().orElseThrow(), proxy.password().orElseThrow().toCharArray()))
+            .map(proxy ->
+                new PasswordAuthentication(
+                    proxy.user().orElseThrow(), proxy.password().orElseThrow().toCharArray()))
             .orElse(null);
       }
     };

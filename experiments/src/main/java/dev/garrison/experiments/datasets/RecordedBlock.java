@@ -47,11 +47,10 @@ record RecordedBlock(String experiment, Path file, int classes) {
     try (ImageDecoder decoder = new ImageDecoder()) {
       IntStream.range(0, count)
           .parallel()
-          .forEach(
-              i -> {
-                block.labels()[i] = examples.get(i).label();
-                decode(decoder, examples.get(i), block.pixels(), i * ImageBlock.BYTES);
-              });
+          .forEach(i -> {
+            block.labels()[i] = examples.get(i).label();
+            decode(decoder, examples.get(i), block.pixels(), i * ImageBlock.BYTES);
+          });
     }
     return block;
   }

@@ -51,11 +51,10 @@ public final class SlimFiles {
         tests.stream()
             .filter(split -> !RecordFiles.in(folder, named(split)).isEmpty())
             .findFirst()
-            .orElseThrow(
-                () ->
-                    new UserException(
-                        "%s: %s; has none of %s"
-                            .formatted(subject, NEEDS, String.join(" or ", tests))));
+            .orElseThrow(() ->
+                new UserException(
+                    "%s: %s; has none of %s"
+                        .formatted(subject, NEEDS, String.join(" or ", tests))));
     ImmutableList<Path> trainFiles = RecordFiles.in(folder, named(TRAIN));
     ImmutableList<Path> testFiles = RecordFiles.in(folder, named(test));
     checkOneSet(

@@ -51,10 +51,8 @@ public final class SvhnFiles {
     this.parts =
         Stream.of("train", "test", "extra")
             .limit(extra ? 3 : 2)
-            .map(
-                part ->
-                    new RemoteFile(
-                        part + "_32x32.mat", publishers, Checksum.ofFile(SHA256.get(part))))
+            .map(part ->
+                new RemoteFile(part + "_32x32.mat", publishers, Checksum.ofFile(SHA256.get(part))))
             .collect(ImmutableList.toImmutableList());
     this.search =
         new DataSearch(

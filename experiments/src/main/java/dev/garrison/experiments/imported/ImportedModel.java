@@ -176,11 +176,10 @@ public final class ImportedModel implements ModelWithGradient {
   }
 
   private void checkInitial() {
-    initial.ifPresent(
-        function -> {
-          function.checkInputs(ImmutableSet.of(SEED));
-          function.output(PARAMETERS).check(FLOAT, Shape.of(dimension));
-        });
+    initial.ifPresent(function -> {
+      function.checkInputs(ImmutableSet.of(SEED));
+      function.output(PARAMETERS).check(FLOAT, Shape.of(dimension));
+    });
     if (stateSize > 0) {
       initial
           .orElseThrow(() -> new UserException("no signature initial, which a state needs"))

@@ -73,14 +73,13 @@ final class InputAdapter {
           .toList();
     } else if (inputs instanceof TableInputs table) {
       return table.columns().stream()
-          .map(
-              column ->
-                  column instanceof Column.Numeric numbers
-                      ? List.of(
-                          ConstantColumns.includes(column)
-                              ? new Scaling(numbers.scaling().mean(), 1)
-                              : numbers.scaling())
-                      : Collections.nCopies(column.width(), Scaling.NONE))
+          .map(column ->
+              column instanceof Column.Numeric numbers
+                  ? List.of(
+                      ConstantColumns.includes(column)
+                          ? new Scaling(numbers.scaling().mean(), 1)
+                          : numbers.scaling())
+                  : Collections.nCopies(column.width(), Scaling.NONE))
           .flatMap(List::stream)
           .toList();
     }

@@ -33,9 +33,8 @@ record WeightInit(Kernels kernels, IntFunction<Initializer> biases, float decay,
 
   /** Kernels by He where a rectifier follows, else by Glorot; biases at zero. */
   static final WeightInit ZERO_BIAS =
-      zeroBias(
-          (fanIn, fanOut, rectified) ->
-              rectified ? Initializers.heNormal(fanIn) : Initializers.glorotUniform(fanIn, fanOut));
+      zeroBias((fanIn, fanOut, rectified) ->
+          rectified ? Initializers.heNormal(fanIn) : Initializers.glorotUniform(fanIn, fanOut));
 
   /** PyTorch's default for both kinds of layers: kernels and biases uniform on ±1/√fanIn. */
   static final WeightInit FAN_IN_UNIFORM =

@@ -60,12 +60,11 @@ public record NpzData(Split split, ImmutableList<String> classes) {
           if (classes.isEmpty()) {
             labels
                 .emptyClass()
-                .ifPresent(
-                    name ->
-                        LOG.warn(
-                            "npz: no example has the class {}, but the model gets an output for it; number the classes from 0 without gaps, or confirm with classes:{}",
-                            name,
-                            labels.classes().size()));
+                .ifPresent(name ->
+                    LOG.warn(
+                        "npz: no example has the class {}, but the model gets an output for it; number the classes from 0 without gaps, or confirm with classes:{}",
+                        name,
+                        labels.classes().size()));
           }
           return labels;
         },

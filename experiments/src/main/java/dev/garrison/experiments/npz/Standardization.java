@@ -123,10 +123,9 @@ public final class Standardization {
   private static Inputs table(List<Scaling> scalings) {
     return new TableInputs(
         IntStream.range(0, scalings.size())
-            .<Column>mapToObj(
-                k ->
-                    new Column.Numeric(
-                        Integer.toString(k), false, scalings.get(k), scalings.get(k).mean()))
+            .<Column>mapToObj(k ->
+                new Column.Numeric(
+                    Integer.toString(k), false, scalings.get(k), scalings.get(k).mean()))
             .collect(ImmutableList.toImmutableList()),
         ImmutableList.of(),
         TableInputs.Missing.REFUSE,

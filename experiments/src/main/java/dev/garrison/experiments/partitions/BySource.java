@@ -68,10 +68,9 @@ public final class BySource implements Partition {
   public int[][] assign(Dataset data, int workers, Seed seed) {
     RowSources sources =
         data.rowSources()
-            .orElseThrow(
-                () ->
-                    new IllegalArgumentException(
-                        "by-source: the examples have no sources; name a table's column with --source"));
+            .orElseThrow(() ->
+                new IllegalArgumentException(
+                    "by-source: the examples have no sources; name a table's column with --source"));
     checkArgument(
         workers >= 1 && sources.count() >= workers,
         "by-source: %s sources have training rows, which cannot fill %s workers; lower --nb-workers",

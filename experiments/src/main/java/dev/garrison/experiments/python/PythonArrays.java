@@ -51,12 +51,11 @@ public record PythonArrays(List<Integer> dimensions, List<InputRange> ranges) {
   /** Hands a trigger to Python, and returns the number that asks for it in a batch. */
   public int register(Map<Integer, Float> values, float opacity) {
     return PythonCaller.current()
-        .call(
-            python -> {
-              python.writeText("trigger");
-              python.writeList(Ints.toArray(values.keySet()));
-              python.writeRows(Floats.toArray(values.values()), new float[] {opacity});
-              return python.readInt();
-            });
+        .call(python -> {
+          python.writeText("trigger");
+          python.writeList(Ints.toArray(values.keySet()));
+          python.writeRows(Floats.toArray(values.values()), new float[] {opacity});
+          return python.readInt();
+        });
   }
 }

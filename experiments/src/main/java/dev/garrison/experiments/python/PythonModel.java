@@ -38,26 +38,24 @@ record PythonModel(
       return Optional.empty();
     }
     return PythonCaller.current()
-        .call(
-            python -> {
-              python.writeText("initial-weights");
-              python.writeLong(seed.value());
-              python.flush();
-              float[] weights = new float[dimension];
-              python.readRows(weights);
-              return Optional.of(weights);
-            });
+        .call(python -> {
+          python.writeText("initial-weights");
+          python.writeLong(seed.value());
+          python.flush();
+          float[] weights = new float[dimension];
+          python.readRows(weights);
+          return Optional.of(weights);
+        });
   }
 
   @Override
   public boolean takesOffsets() {
     return PythonCaller.current()
-        .call(
-            python -> {
-              python.writeText("takes-offsets");
-              python.flush();
-              return python.readInt() != 0;
-            });
+        .call(python -> {
+          python.writeText("takes-offsets");
+          python.flush();
+          return python.readInt() != 0;
+        });
   }
 
   @Override
@@ -90,12 +88,11 @@ record PythonModel(
   public void write(Path dir, float[] values) throws IOException {
     boolean wanted =
         PythonCaller.current()
-            .call(
-                python -> {
-                  python.writeText("result");
-                  python.writeRows(values);
-                  return python.readInt() != 0;
-                });
+            .call(python -> {
+              python.writeText("result");
+              python.writeRows(values);
+              return python.readInt() != 0;
+            });
     if (wanted) {
       tensors.write(dir, values);
     }

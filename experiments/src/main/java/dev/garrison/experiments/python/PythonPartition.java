@@ -41,15 +41,14 @@ public final class PythonPartition implements Partition {
   /** Asks whether a function works for so many workers. Unlike in a run, its error ends nothing. */
   static boolean divides(String function, int workers, Seed seed) {
     return PythonCaller.current()
-        .call(
-            python -> {
-              python.writeText("divides");
-              python.writeText(function);
-              python.writeInts(workers);
-              python.writeLong(seed.value());
-              python.flush();
-              return python.readInt() != 0;
-            });
+        .call(python -> {
+          python.writeText("divides");
+          python.writeText(function);
+          python.writeInts(workers);
+          python.writeLong(seed.value());
+          python.flush();
+          return python.readInt() != 0;
+        });
   }
 
   @Override
@@ -75,18 +74,17 @@ public final class PythonPartition implements Partition {
 
   private int[][] ask(int workers, Seed seed) {
     return PythonCaller.current()
-        .call(
-            python -> {
-              python.writeText("partition");
-              python.writeText(function);
-              python.writeInts(workers);
-              python.writeLong(seed.value());
-              python.flush();
-              int[][] shards = new int[workers][];
-              for (int k = 0; k < workers; k++) {
-                shards[k] = python.readInts();
-              }
-              return shards;
-            });
+        .call(python -> {
+          python.writeText("partition");
+          python.writeText(function);
+          python.writeInts(workers);
+          python.writeLong(seed.value());
+          python.flush();
+          int[][] shards = new int[workers][];
+          for (int k = 0; k < workers; k++) {
+            shards[k] = python.readInts();
+          }
+          return shards;
+        });
   }
 }

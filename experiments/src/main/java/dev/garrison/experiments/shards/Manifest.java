@@ -292,9 +292,8 @@ public final class Manifest {
   /** A hash of the examples and of their order, wherever the files lie. */
   String digest() {
     Hasher hasher = Hashing.sha256().newHasher().putString(schema.digest() + reading, UTF_8);
-    shards.forEach(
-        shard ->
-            hasher.putInt(shard.part()).putInt(shard.rows()).putString(shard.contents(), UTF_8));
+    shards.forEach(shard ->
+        hasher.putInt(shard.part()).putInt(shard.rows()).putString(shard.contents(), UTF_8));
     return hasher.hash().toString();
   }
 }

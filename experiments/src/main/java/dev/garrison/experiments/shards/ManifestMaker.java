@@ -259,12 +259,11 @@ public final class ManifestMaker {
         given
             .schema()
             .map(Schema::read)
-            .orElseGet(
-                () ->
-                    StreamedRecords.schema(
-                        given.side().orElse(USUAL_SIDE),
-                        ClassVote.classes(files, given.firstLabel(), vote),
-                        given.fit().orElse(ImageArguments.Fit.CENTER_CROP)));
+            .orElseGet(() ->
+                StreamedRecords.schema(
+                    given.side().orElse(USUAL_SIDE),
+                    ClassVote.classes(files, given.firstLabel(), vote),
+                    given.fit().orElse(ImageArguments.Fit.CENTER_CROP)));
     if (!(schema.inputs() instanceof ImageInputs images
         && given.side().orElse(images.height()) == images.height())) {
       throw new UserException(
@@ -300,17 +299,16 @@ public final class ManifestMaker {
           ShardFormat format = ShardFormat.of(under, annotations, reading);
           return files.stream()
               .filter(file -> !leftOut.contains(file))
-              .flatMap(
-                  file ->
-                      ShardSurvey.of(
-                          format,
-                          under.shape(),
-                          folder,
-                          file,
-                          logged,
-                          scalings,
-                          row -> drift.ifPresent(all -> all.add(row)))
-                          .stream())
+              .flatMap(file ->
+                  ShardSurvey.of(
+                      format,
+                      under.shape(),
+                      folder,
+                      file,
+                      logged,
+                      scalings,
+                      row -> drift.ifPresent(all -> all.add(row)))
+                      .stream())
               .toList();
         };
     ShardNotes notes = new ShardNotes();

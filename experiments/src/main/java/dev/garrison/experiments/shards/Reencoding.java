@@ -89,9 +89,8 @@ record Reencoding(Schema from, Schema to, Path file) {
         shard.means().stream(),
         (input, mean) -> raw.put(input.key(), input.scaling().invert(mean)));
     return MeanInput.of(to).stream()
-        .map(
-            input ->
-                raw.containsKey(input.key()) ? input.scaling().apply(raw.get(input.key())) : 0.0)
+        .map(input ->
+            raw.containsKey(input.key()) ? input.scaling().apply(raw.get(input.key())) : 0.0)
         .toList();
   }
 

@@ -68,13 +68,12 @@ final class ScalingVote {
     Map<Path, ColumnSummary> reports =
         Maps.transformValues(moments, all -> ColumnSummary.of(column.name(), all.get(position)));
     ShardColumnMerge merge = new ShardColumnMerge(List.copyOf(reports.values()), f);
-    reports.forEach(
-        (file, own) ->
-            merge
-                .misfit(own, column)
-                .filter(how -> imposed)
-                .or(() -> merge.difference(own, false))
-                .ifPresent(how -> vote.disagrees(file, column.name(), how)));
+    reports.forEach((file, own) ->
+        merge
+            .misfit(own, column)
+            .filter(how -> imposed)
+            .or(() -> merge.difference(own, false))
+            .ifPresent(how -> vote.disagrees(file, column.name(), how)));
     return imposed ? column : merge.confirm(column);
   }
 }

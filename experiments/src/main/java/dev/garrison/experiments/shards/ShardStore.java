@@ -152,16 +152,15 @@ final class ShardStore {
     if (format instanceof TableShards shards && shards.hasSparseCells()) {
       SparseFile file = SparseFile.beside(shard.rows());
       StreamedTable table = shards.table();
-      file.write(
-          sparse ->
-              table.read(
-                  folder,
-                  shard.source(),
-                  unlogged -> {},
-                  (raw, cells) -> {
-                    rows.accept(raw);
-                    sparse.accept(cells);
-                  }));
+      file.write(sparse ->
+          table.read(
+              folder,
+              shard.source(),
+              unlogged -> {},
+              (raw, cells) -> {
+                rows.accept(raw);
+                sparse.accept(cells);
+              }));
     } else {
       format.read(folder, shard.source(), unlogged -> {}, rows);
     }

@@ -43,18 +43,17 @@ final class Skew {
               column -> byColumn.computeIfAbsent(column, first -> new ArrayList<>()).add(shard));
     }
     List<String> lines = new ArrayList<>();
-    byColumn.forEach(
-        (column, far) ->
-            lines.add(
-                "column %s is far off the schema's scale in %d of the %d files (%s); %s"
-                    .formatted(
-                        Escape.excerpt(column),
-                        far.size(),
-                        manifest.size(),
-                        names(manifest, far),
-                        2 * far.size() > manifest.size()
-                            ? "start a new run with a schema that is made from these shards"
-                            : "correct or remove them, and write a new manifest")));
+    byColumn.forEach((column, far) ->
+        lines.add(
+            "column %s is far off the schema's scale in %d of the %d files (%s); %s"
+                .formatted(
+                    Escape.excerpt(column),
+                    far.size(),
+                    manifest.size(),
+                    names(manifest, far),
+                    2 * far.size() > manifest.size()
+                        ? "start a new run with a schema that is made from these shards"
+                        : "correct or remove them, and write a new manifest")));
     return lines;
   }
 
@@ -80,41 +79,37 @@ final class Skew {
     double[] means = medians(workers.values(), inputs.size(), Skew::mean);
     double usualRows = medians(workers.values(), 1, (own, k) -> rows(own))[0];
     List<Difference> found = new ArrayList<>();
-    workers.forEach(
-        (worker, own) -> {
-          double error = 1 / Math.sqrt(Math.min(usualRows, rows(own)));
-          double distance =
-              IntStream.range(0, classes)
-                      .mapToDouble(k -> Math.abs(share(own, k) - shares[k]))
-                      .sum()
-                  / 2;
+    workers.forEach((worker, own) -> {
+      double error = 1 / Math.sqrt(Math.min(usualRows, rows(own)));
+      double distance =
+          IntStream.range(0, classes).mapToDouble(k -> Math.abs(share(own, k) - shares[k])).sum()
+              / 2;
+      found.add(
+          new Difference(
+              (distance - error * (ERRORS + Math.sqrt(classes)) / 2) / SHARE,
+              worker,
+              "the shares of its classes"));
+      for (int k = 0; k < inputs.size(); k++) {
+        MeanInput input = inputs.get(k);
+        double off = Math.abs(mean(own, k) - means[k]);
+        if (input.isScaled() || input.category().isPresent()) {
           found.add(
               new Difference(
-                  (distance - error * (ERRORS + Math.sqrt(classes)) / 2) / SHARE,
+                  input.isScaled()
+                      ? (off - ERRORS * error) / DEVIATIONS
+                      : (off - ERRORS * error / 2) / SHARE,
                   worker,
-                  "the shares of its classes"));
-          for (int k = 0; k < inputs.size(); k++) {
-            MeanInput input = inputs.get(k);
-            double off = Math.abs(mean(own, k) - means[k]);
-            if (input.isScaled() || input.category().isPresent()) {
-              found.add(
-                  new Difference(
-                      input.isScaled()
-                          ? (off - ERRORS * error) / DEVIATIONS
-                          : (off - ERRORS * error / 2) / SHARE,
-                      worker,
-                      "column " + Escape.excerpt(input.column())));
-            }
-          }
-        });
+                  "column " + Escape.excerpt(input.column())));
+        }
+      }
+    });
     return found.stream()
         .filter(one -> one.excess() > 1)
         .max(Comparator.comparingDouble(Difference::excess))
-        .map(
-            one ->
-                "worker %d (%s) differs from the others in %s"
-                    .formatted(
-                        one.worker(), names(manifest, workers.get(one.worker())), one.subject()));
+        .map(one ->
+            "worker %d (%s) differs from the others in %s"
+                .formatted(
+                    one.worker(), names(manifest, workers.get(one.worker())), one.subject()));
   }
 
   static String names(Manifest manifest, List<Shard> shards) {
@@ -127,10 +122,8 @@ final class Skew {
   private static double[] medians(
       Collection<List<Shard>> workers, int length, BiFunction<List<Shard>, Integer, Double> value) {
     return IntStream.range(0, length)
-        .mapToDouble(
-            k ->
-                Quantiles.median()
-                    .compute(workers.stream().map(own -> value.apply(own, k)).toList()))
+        .mapToDouble(k ->
+            Quantiles.median().compute(workers.stream().map(own -> value.apply(own, k)).toList()))
         .toArray();
   }
 

@@ -50,13 +50,11 @@ record SparseFile(Path path, int size) {
       try (DataOutputStream offsets = new DataOutputStream(openAt(part, 0));
           CountingOutputStream rows = new CountingOutputStream(openAt(part, start))) {
         offsets.writeLong(start);
-        producer.accept(
-            cells ->
-                UncheckedIo.run(
-                    () -> {
-                      rows.write(encode(cells));
-                      offsets.writeLong(start + rows.getCount());
-                    }));
+        producer.accept(cells ->
+            UncheckedIo.run(() -> {
+              rows.write(encode(cells));
+              offsets.writeLong(start + rows.getCount());
+            }));
       }
       Durable.publish(part, path);
     } finally {

@@ -62,10 +62,9 @@ public record SiteHoldout(ImmutableList<Split> kept, ImmutableList<Dataset> held
 
   private static HeldOut byGroup(Dataset train, int seat, double share, Seed seed) {
     return HeldOut.forValidation(train, share, seed)
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "sites: site %s has too few groups to hold one out for validation; add groups, or split by another column"
-                        .formatted(seat)));
+        .orElseThrow(() ->
+            new UserException(
+                "sites: site %s has too few groups to hold one out for validation; add groups, or split by another column"
+                    .formatted(seat)));
   }
 }

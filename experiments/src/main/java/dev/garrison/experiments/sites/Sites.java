@@ -129,12 +129,10 @@ public final class Sites implements Federated, ServerValidation {
             .collect(toImmutableList());
     serverValidation =
         validationData.map(spec -> new SiteData(registry, spec).forTests().read(schema).test());
-    serverValidation.ifPresent(
-        examples ->
-            Stream.concat(serverData.stream(), whole.stream())
-                .forEach(
-                    other ->
-                        TestOverlap.refuse("--validation-data", read, examples, other.test())));
+    serverValidation.ifPresent(examples ->
+        Stream.concat(serverData.stream(), whole.stream())
+            .forEach(
+                other -> TestOverlap.refuse("--validation-data", read, examples, other.test())));
     SiteHoldout divided = SiteHoldout.of(whole, validationShare, seed);
     rehearsed = divided.kept();
     heldOut = divided.heldOut();

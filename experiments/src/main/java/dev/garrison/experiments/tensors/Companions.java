@@ -68,14 +68,13 @@ final class Companions {
         .mark(MARK)
         .map(UserJson::members)
         .orElse(ImmutableMap.of())
-        .forEach(
-            (name, text) -> {
-              if (!isData(name)) {
-                throw text.error("is no data file of a tokenizer or processor")
-                    .withRemedy("write the initial file again with garrison.torch.save");
-              }
-              found.put(name, unpacked(text));
-            });
+        .forEach((name, text) -> {
+          if (!isData(name)) {
+            throw text.error("is no data file of a tokenizer or processor")
+                .withRemedy("write the initial file again with garrison.torch.save");
+          }
+          found.put(name, unpacked(text));
+        });
     return found;
   }
 

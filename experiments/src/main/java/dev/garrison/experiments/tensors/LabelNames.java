@@ -30,10 +30,9 @@ record LabelNames(ImmutableList<String> names, boolean required) {
         .mark("garrison.labels")
         .map(list -> list.items().stream().map(UserJson::text).collect(toImmutableList()))
         .map(names -> new LabelNames(names, stated))
-        .orElseGet(
-            () ->
-                new LabelNames(
-                    modelConfig.map(LabelNames::configured).orElse(ImmutableList.of()), false));
+        .orElseGet(() ->
+            new LabelNames(
+                modelConfig.map(LabelNames::configured).orElse(ImmutableList.of()), false));
   }
 
   /** Transformers' {@code id2label}, unless it has only that library's placeholders. */

@@ -116,11 +116,10 @@ final class Safetensors {
     ElementType type =
         Enums.getIfPresent(ElementType.class, dtype.text())
             .toJavaUtil()
-            .orElseThrow(
-                () ->
-                    dtype
-                        .expected("one of " + List.of(ElementType.values()))
-                        .withRemedy("save it as float32"));
+            .orElseThrow(() ->
+                dtype
+                    .expected("one of " + List.of(ElementType.values()))
+                    .withRemedy("save it as float32"));
     ImmutableList<Integer> shape =
         json.get("shape").items().stream().map(UserJson::integer).collect(toImmutableList());
     if (shape.stream().anyMatch(size -> size < 0)) {

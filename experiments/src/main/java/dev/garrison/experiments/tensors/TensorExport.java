@@ -55,13 +55,12 @@ final class TensorExport {
     }
     files
         .mark("garrison.files")
-        .ifPresent(
-            texts -> {
-              texts.allowOnly(TensorFiles.MODEL_CONFIG, TensorFiles.ADAPTER_CONFIG);
-              configuration.putAll(
-                  Maps.transformValues(
-                      texts.members(), text -> ByteSource.wrap(text.text().getBytes(UTF_8))));
-            });
+        .ifPresent(texts -> {
+          texts.allowOnly(TensorFiles.MODEL_CONFIG, TensorFiles.ADAPTER_CONFIG);
+          configuration.putAll(
+              Maps.transformValues(
+                  texts.members(), text -> ByteSource.wrap(text.text().getBytes(UTF_8))));
+        });
     files
         .mark("garrison.adapter")
         .ifPresent(names -> adapter.putAll(Maps.transformValues(names.members(), files::named)));
@@ -114,13 +113,12 @@ final class TensorExport {
           adapter.values().stream()
               .map(tensor -> roles.source(tensor.name()))
               .collect(Collectors.toSet());
-      trained.forEach(
-          (name, values) -> {
-            StoredTensor tensor = files.tensors().get(name);
-            if (!held.contains(name) && hasChanged(tensor, values)) {
-              completed.put(WRAPPERS.matcher(name).replaceAll(""), tensor);
-            }
-          });
+      trained.forEach((name, values) -> {
+        StoredTensor tensor = files.tensors().get(name);
+        if (!held.contains(name) && hasChanged(tensor, values)) {
+          completed.put(WRAPPERS.matcher(name).replaceAll(""), tensor);
+        }
+      });
     }
     return completed;
   }

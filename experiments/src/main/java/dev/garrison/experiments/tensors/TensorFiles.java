@@ -80,10 +80,9 @@ record TensorFiles(
         .map(folder::resolve)
         .filter(Files::exists)
         .findFirst()
-        .orElseThrow(
-            () ->
-                new UserException("the folder has no %s, %s or %s".formatted(MODEL, INDEX, ADAPTER))
-                    .withRemedy("name a file, such as one of garrison.torch.save(model, FILE)"));
+        .orElseThrow(() ->
+            new UserException("the folder has no %s, %s or %s".formatted(MODEL, INDEX, ADAPTER))
+                .withRemedy("name a file, such as one of garrison.torch.save(model, FILE)"));
   }
 
   private static List<Safetensors> shards(Path index, Hasher contents) {
@@ -91,13 +90,12 @@ record TensorFiles(
     UserJson.read(index)
         .get("weight_map")
         .members()
-        .forEach(
-            (tensor, shard) -> {
-              if (!shard.text().matches("[^/\\\\:\\p{Cntrl}]+")) {
-                throw shard.expected("the name of a file beside the index");
-              }
-              listed.computeIfAbsent(shard.text(), unused -> new ArrayList<>()).add(tensor);
-            });
+        .forEach((tensor, shard) -> {
+          if (!shard.text().matches("[^/\\\\:\\p{Cntrl}]+")) {
+            throw shard.expected("the name of a file beside the index");
+          }
+          listed.computeIfAbsent(shard.text(), unused -> new ArrayList<>()).add(tensor);
+        });
     List<Safetensors> shards = new ArrayList<>();
     listed.forEach((name, names) -> shards.add(shard(index.resolveSibling(name), names, contents)));
     return shards;

@@ -102,12 +102,11 @@ final class TensorRoles {
     boolean byName = files.mark(STATE).isEmpty();
     files
         .tensors()
-        .forEach(
-            (name, tensor) -> {
-              boolean known = TORCH.matcher(name).find() || (keras && KERAS.matcher(name).find());
-              roles.put(
-                  name, !tensor.type().isFloat() || (byName && known) ? Role.STATE : Role.TRAINED);
-            });
+        .forEach((name, tensor) -> {
+          boolean known = TORCH.matcher(name).find() || (keras && KERAS.matcher(name).find());
+          roles.put(
+              name, !tensor.type().isFloat() || (byName && known) ? Role.STATE : Role.TRAINED);
+        });
     listed(STATE).forEach(name -> roles.put(files.named(name).name(), Role.STATE));
   }
 
@@ -117,33 +116,31 @@ final class TensorRoles {
 
   private void tie(UserJson ties) {
     ImmutableMap<String, UserJson> members = ties.members();
-    members.forEach(
-        (name, to) -> {
-          StoredTensor source = files.named(to);
-          StoredTensor alias = files.tensors().get(name);
-          if (alias == null
-              || members.containsKey(source.name())
-              || alias.type() != source.type()
-              || !alias.shape().equals(source.shape())) {
-            throw to.expected("an untied tensor of the same shape and type");
-          }
-          sources.put(name, source.name());
-        });
+    members.forEach((name, to) -> {
+      StoredTensor source = files.named(to);
+      StoredTensor alias = files.tensors().get(name);
+      if (alias == null
+          || members.containsKey(source.name())
+          || alias.type() != source.type()
+          || !alias.shape().equals(source.shape())) {
+        throw to.expected("an untied tensor of the same shape and type");
+      }
+      sources.put(name, source.name());
+    });
   }
 
   private void trainOnly(String layers) {
     Set<String> chosen = matching("train", layers);
-    roles.replaceAll(
-        (name, role) -> {
-          if (role == Role.STATE) {
-            return role;
-          }
-          boolean trained = chosen.contains(name) && files.tensors().get(name).type().isFloat();
-          if (trained && role == Role.FROZEN && TORCH.matcher(name).find()) {
-            return Role.STATE;
-          }
-          return trained ? Role.TRAINED : Role.FROZEN;
-        });
+    roles.replaceAll((name, role) -> {
+      if (role == Role.STATE) {
+        return role;
+      }
+      boolean trained = chosen.contains(name) && files.tensors().get(name).type().isFloat();
+      if (trained && role == Role.FROZEN && TORCH.matcher(name).find()) {
+        return Role.STATE;
+      }
+      return trained ? Role.TRAINED : Role.FROZEN;
+    });
   }
 
   /** The tensors in these layers; for a tied one, its source. */

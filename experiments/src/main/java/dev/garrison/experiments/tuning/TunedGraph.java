@@ -95,9 +95,8 @@ public final class TunedGraph {
    */
   static boolean dependsOnOrder(Graph graph) {
     return Streams.stream(graph.operations())
-        .anyMatch(
-            op ->
-                SUMS.contains(op.type()) ? op.numInputs() > 2 : CALLS.matcher(op.type()).matches());
+        .anyMatch(op ->
+            SUMS.contains(op.type()) ? op.numInputs() > 2 : CALLS.matcher(op.type()).matches());
   }
 
   private static GraphDef withLengths(GraphDef.Builder graph, Map<String, Long> lengths) {

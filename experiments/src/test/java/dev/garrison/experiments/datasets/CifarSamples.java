@@ -71,16 +71,15 @@ public final class CifarSamples {
   /** An archive, not compressed. */
   static byte[] tar(Map<String, byte[]> files) {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
-    files.forEach(
-        (name, data) -> {
-          byte[] header = new byte[TAR_BLOCK];
-          put(header, 0, name);
-          put(header, 124, "%011o".formatted(data.length));
-          header[156] = '0';
-          out.writeBytes(header);
-          out.writeBytes(data);
-          out.writeBytes(new byte[Math.floorMod(-data.length, TAR_BLOCK)]);
-        });
+    files.forEach((name, data) -> {
+      byte[] header = new byte[TAR_BLOCK];
+      put(header, 0, name);
+      put(header, 124, "%011o".formatted(data.length));
+      header[156] = '0';
+      out.writeBytes(header);
+      out.writeBytes(data);
+      out.writeBytes(new byte[Math.floorMod(-data.length, TAR_BLOCK)]);
+    });
     out.writeBytes(new byte[2 * TAR_BLOCK]);
     return out.toByteArray();
   }

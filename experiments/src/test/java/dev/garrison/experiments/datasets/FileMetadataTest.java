@@ -78,8 +78,9 @@ class FileMetadataTest {
 
   private static String stays(String unit) {
     return """
-        {"format": 2, "inputs": "table", "columns": [{"name": "stay", "kind": "number"%s}],
-         "label": {"name": "y", "kind": "number"}}"""
+    {"format": 2, "inputs": "table", "columns": [{"name": "stay", "kind": "number"%s}],
+     "label": {"name": "y", "kind": "number"}}\
+    """
         .formatted(unit);
   }
 

@@ -214,9 +214,8 @@ class ImageFoldersTest {
       read(cache.stream(counted, plan, framing, SIDE), 1);
       IntStream.range(0, 4)
           .parallel()
-          .forEach(
-              worker ->
-                  assertArrayEquals(expected, read(cache.stream(counted, plan, framing, SIDE), 7)));
+          .forEach(worker ->
+              assertArrayEquals(expected, read(cache.stream(counted, plan, framing, SIDE), 7)));
       assertEquals(3, decoded.getAndSet(0));
     }
     Files.write(first, Pictures.png(Pictures.picture(9, 9, 5)));

@@ -59,16 +59,15 @@ public final class SavedModels {
       Map<String, Operand<?>> arguments = new HashMap<>();
       inner
           .getInputs()
-          .forEach(
-              (name, tensor) -> {
-                Class<? extends TType> type =
-                    tensor.dataType == DataType.DT_INT64 ? TInt64.class : TFloat32.class;
-                Operand<?> argument =
-                    tf.withName(inner.key() + "_" + name)
-                        .placeholder(type, Placeholder.shape(tensor.shape));
-                arguments.put(name, argument);
-                outer.input(name, argument);
-              });
+          .forEach((name, tensor) -> {
+            Class<? extends TType> type =
+                tensor.dataType == DataType.DT_INT64 ? TInt64.class : TFloat32.class;
+            Operand<?> argument =
+                tf.withName(inner.key() + "_" + name)
+                    .placeholder(type, Placeholder.shape(tensor.shape));
+            arguments.put(name, argument);
+            outer.input(name, argument);
+          });
       function.call(tf, arguments).forEach(outer::output);
       return outer.build();
     }

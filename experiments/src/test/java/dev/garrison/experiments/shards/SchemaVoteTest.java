@@ -103,10 +103,8 @@ class SchemaVoteTest {
     Map<String, TableSummary> hosts = new LinkedHashMap<>();
     IntStream.range(0, FILES)
         .mapToObj(k -> file(k).toString())
-        .forEach(
-            name ->
-                hosts.put(
-                    name, ManifestMaker.summary(data.set("file", name), OptionalInt.empty())));
+        .forEach(name ->
+            hosts.put(name, ManifestMaker.summary(data.set("file", name), OptionalInt.empty())));
     return SummaryMerge.ofShards(hosts, among).toJson();
   }
 

@@ -51,11 +51,10 @@ class PrivateExamplesTest extends SiteTables {
     List<String> rows = rows(examples.data().train());
     SplittableRandom random = new SplittableRandom(1);
     return IntStream.range(0, examples.units().count())
-        .mapToObj(
-            unit ->
-                IntStream.range(0, 200)
-                    .mapToObj(k -> rows.get(examples.units().draw(unit, random)))
-                    .collect(Collectors.toSet()))
+        .mapToObj(unit ->
+            IntStream.range(0, 200)
+                .mapToObj(k -> rows.get(examples.units().draw(unit, random)))
+                .collect(Collectors.toSet()))
         .collect(Collectors.toSet());
   }
 
@@ -283,11 +282,10 @@ class PrivateExamplesTest extends SiteTables {
             "keys like \"p1\" and \"P1\"",
             Optional.of("patinet"),
             "correct unit: in the budget")
-        .forEach(
-            (unit, part) -> {
-              List<String> lines = PrivateExamples.unitWarnings(keys, unit);
-              assertTrue(lines.size() == 1 && lines.get(0).contains(part), lines::toString);
-            });
+        .forEach((unit, part) -> {
+          List<String> lines = PrivateExamples.unitWarnings(keys, unit);
+          assertTrue(lines.size() == 1 && lines.get(0).contains(part), lines::toString);
+        });
     assertEquals("up to 2 rows share one patient", Persons.in(keys).orElseThrow().evidence());
     assertEquals(List.of(), PrivateExamples.unitWarnings(data(visits(0)), PATIENT));
     assertEquals(List.of(), PrivateExamples.unitWarnings(data(write("empty.csv", "")), PATIENT));

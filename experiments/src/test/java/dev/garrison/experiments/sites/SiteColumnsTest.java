@@ -50,9 +50,10 @@ class SiteColumnsTest extends SiteTables {
         write(
             "indicator.json",
             """
-        {format: 1, inputs: table, missing: mean,
-         columns: [{name: dialysis, kind: number, mean: %s, deviation: %s}],
-         label: {name: ill, kind: class, classes: [no, yes]}}"""
+            {format: 1, inputs: table, missing: mean,
+             columns: [{name: dialysis, kind: number, mean: %s, deviation: %s}],
+             label: {name: ill, kind: class, classes: [no, yes]}}\
+            """
                 .formatted(mean, deviation));
     Path file = table("t.csv", "dialysis,ill", 500, k -> k < ones ? "1,yes" : "0,no");
     assertEquals(500, size(data(file).readAtSite(schema, dir)));
@@ -68,9 +69,10 @@ class SiteColumnsTest extends SiteTables {
         write(
             "standard.json",
             """
-        {format: 1, inputs: table, missing: mean,
-         columns: [{name: age, kind: number, mean: 0, deviation: 1}],
-         label: {name: ill, kind: class, classes: [no, yes]}}""");
+            {format: 1, inputs: table, missing: mean,
+             columns: [{name: age, kind: number, mean: 0, deviation: 1}],
+             label: {name: ill, kind: class, classes: [no, yes]}}\
+            """);
     Path file = table("t.csv", "age,ill", 50, k -> age(k * k) * factor + ",yes");
     try (LoggedWarnings log = new LoggedWarnings()) {
       data(file, argument).readAtSite(schema, dir);
@@ -114,9 +116,10 @@ class SiteColumnsTest extends SiteTables {
         write(
             "map.json",
             """
-        {format: 1, header: [Befund, Monate, Sex],
-         columns: {age: {from: Monate, divide: 12, add: 30}, sex: {values: {F: 0, M: 1}},
-                   ill: {from: Befund, values: {"0": yes, "1": no, "2": no}}}}""");
+            {format: 1, header: [Befund, Monate, Sex],
+             columns: {age: {from: Monate, divide: 12, add: 30}, sex: {values: {F: 0, M: 1}},
+                       ill: {from: Befund, values: {"0": yes, "1": no, "2": no}}}}\
+            """);
     assertEquals(
         rows(data(patients(size)).read(schema()).train()),
         rows(atSite(own, "mapping:" + mapping).train()));
@@ -146,17 +149,17 @@ class SiteColumnsTest extends SiteTables {
       delimiter = '|',
       textBlock =
           """
-      {columns: {agee: {divide: 12}}} | column "agee"
-      {columns: {age: {divde: 12}}} | did you mean "divide"
-      {columns: {age: {divide: 0}}} | other than 0
-      {columns: {age: {multiply: 1e308}}} | too large
-      {columns: {sex: {add: 1}}} | not read as numbers
-      {columns: {age: {from: sex}}} | rename that one too
-      {columns: {a: {from: age}, b: {from: age}}} | twice
-      {columns: {age: {divide: null}}} | expected a number
-      {header: [a, b]} | header names 2
-      {format: 2} | upgrade Garrison
-      """)
+          {columns: {agee: {divide: 12}}} | column "agee"
+          {columns: {age: {divde: 12}}} | did you mean "divide"
+          {columns: {age: {divide: 0}}} | other than 0
+          {columns: {age: {multiply: 1e308}}} | too large
+          {columns: {sex: {add: 1}}} | not read as numbers
+          {columns: {age: {from: sex}}} | rename that one too
+          {columns: {a: {from: age}, b: {from: age}}} | twice
+          {columns: {age: {divide: null}}} | expected a number
+          {header: [a, b]} | header names 2
+          {format: 2} | upgrade Garrison
+          """)
   void aMappingThatCannotActIsRefused(String mapping, String problem) {
     assertRefused(problem, () -> atSite(patients(20), "mapping:" + write("map.json", mapping)));
   }

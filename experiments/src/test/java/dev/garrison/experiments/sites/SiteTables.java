@@ -76,7 +76,8 @@ abstract class SiteTables {
         {format: 1, inputs: table, missing: mean,
          columns: [{name: age, kind: number, mean: 50, deviation: 10},
                    {name: sex, kind: category, categories: [0, 1]}],
-         label: {name: ill, kind: class, classes: [no, yes]}}""");
+         label: {name: ill, kind: class, classes: [no, yes]}}\
+        """);
   }
 
   static SiteData data(Path file, String... arguments) {
@@ -96,11 +97,10 @@ abstract class SiteTables {
   static List<String> rows(Dataset data) {
     Batch one = new Batch(data.shape(), 1);
     return IntStream.range(0, data.size())
-        .mapToObj(
-            k -> {
-              data.read(k, one, 0);
-              return Arrays.toString(one.inputs()) + one.targets()[0];
-            })
+        .mapToObj(k -> {
+          data.read(k, one, 0);
+          return Arrays.toString(one.inputs()) + one.targets()[0];
+        })
         .toList();
   }
 

@@ -88,7 +88,8 @@ class NamedTensorsTest {
         """
         {"__metadata__": {"garrison.frozen": "['bn.weight', 'bn.running_var']"},
          "bn.weight": {"dtype": "F32", "shape": [1], "data_offsets": [0, 4]},
-         "bn.running_var": {"dtype": "F32", "shape": [1], "data_offsets": [4, 8]}}""";
+         "bn.running_var": {"dtype": "F32", "shape": [1], "data_offsets": [4, 8]}}\
+        """;
     Files.write(
         file,
         StoredTensor.buffer(16 + header.length())

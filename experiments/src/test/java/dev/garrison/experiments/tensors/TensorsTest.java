@@ -37,7 +37,8 @@ class TensorsTest {
        "n.running_var":{"dtype":"F32","shape":[1],"data_offsets":[16,20]},
        "count":{"dtype":"I64","shape":[],"data_offsets":[20,28]},
        "mask":{"dtype":"BOOL","shape":[1],"data_offsets":[28,29]},
-       "__metadata__":{"format":"pt"}}""";
+       "__metadata__":{"format":"pt"}}\
+      """;
 
   @TempDir Path folder;
 

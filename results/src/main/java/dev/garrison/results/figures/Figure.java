@@ -76,9 +76,8 @@ public record Figure(JFreeChart chart, int width, int height) {
   static int widest(LegendItemCollection curves) {
     FontRenderContext context = new FontRenderContext(null, true, true);
     return IntStream.range(0, curves.getItemCount())
-        .map(
-            i ->
-                (int) Look.font(TEXT).getStringBounds(curves.get(i).getLabel(), context).getWidth())
+        .map(i ->
+            (int) Look.font(TEXT).getStringBounds(curves.get(i).getLabel(), context).getWidth())
         .map(width -> width + ENTRY_SIGN)
         .max()
         .orElse(0);

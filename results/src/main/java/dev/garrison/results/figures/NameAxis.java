@@ -43,14 +43,13 @@ final class NameAxis extends SymbolAxis {
     List<NumberTick> ticks = super.refreshTicksHorizontal(g, area, edge);
     return isVerticalTickLabels()
         ? ticks.stream()
-            .map(
-                tick ->
-                    new NumberTick(
-                        tick.getNumber(),
-                        tick.getText(),
-                        TextAnchor.CENTER_LEFT,
-                        TextAnchor.CENTER_LEFT,
-                        -Math.PI / 2))
+            .map(tick ->
+                new NumberTick(
+                    tick.getNumber(),
+                    tick.getText(),
+                    TextAnchor.CENTER_LEFT,
+                    TextAnchor.CENTER_LEFT,
+                    -Math.PI / 2))
             .toList()
         : ticks;
   }

@@ -94,11 +94,10 @@ public final class EvaluationFile implements AutoCloseable {
         file,
         text ->
             EvaluationLine.parse(text)
-                .ifPresent(
-                    line -> {
-                      lines.tailMap(line.step()).clear();
-                      lines.put(line.step(), line);
-                    }));
+                .ifPresent(line -> {
+                  lines.tailMap(line.step()).clear();
+                  lines.put(line.step(), line);
+                }));
     return ImmutableList.copyOf(lines.values());
   }
 

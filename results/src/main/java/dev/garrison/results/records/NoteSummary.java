@@ -136,12 +136,11 @@ public final class NoteSummary {
     List<Point> points = new ArrayList<>();
     sums.get(workers)
         .stretches
-        .forEach(
-            (step, values) -> {
-              double value =
-                  Doubles.constrainToRange(statistic.applyAsDouble(values), -MAX_DRAWN, MAX_DRAWN);
-              points.add(new Point(step, value));
-            });
+        .forEach((step, values) -> {
+          double value =
+              Doubles.constrainToRange(statistic.applyAsDouble(values), -MAX_DRAWN, MAX_DRAWN);
+          points.add(new Point(step, value));
+        });
     return points;
   }
 

@@ -162,11 +162,9 @@ public record Plots(
     List<String> notes = new ArrayList<>();
     changes.forEach(change -> notes.addAll(change.note("The run")));
     run.diverged()
-        .ifPresent(
-            step ->
-                notes.add(
-                    "The model diverged at step %d: a loss was no longer a number"
-                        .formatted(step)));
+        .ifPresent(step ->
+            notes.add(
+                "The model diverged at step %d: a loss was no longer a number".formatted(step)));
     return notes;
   }
 

@@ -133,10 +133,9 @@ public record RunStatus(
     return names.isEmpty()
         ? ""
         : names.stream()
-            .map(
-                name ->
-                    Escape.oneLine(
-                        notes.containsKey(name) ? name + " (" + notes.get(name) + ")" : name))
+            .map(name ->
+                Escape.oneLine(
+                    notes.containsKey(name) ? name + " (" + notes.get(name) + ")" : name))
             .collect(Collectors.joining(", ", " " + title + ": ", "."));
   }
 }

@@ -56,14 +56,12 @@ public final class SummaryFile implements AutoCloseable {
    */
   public synchronized void scalars(long at, Map<String, Float> values) throws IOException {
     List<Event.Builder> events = new ArrayList<>();
-    values.forEach(
-        (tag, value) ->
-            events.add(
-                event(at)
-                    .setSummary(
-                        Summary.newBuilder()
-                            .addValue(
-                                Summary.Value.newBuilder().setTag(tag).setSimpleValue(value)))));
+    values.forEach((tag, value) ->
+        events.add(
+            event(at)
+                .setSummary(
+                    Summary.newBuilder()
+                        .addValue(Summary.Value.newBuilder().setTag(tag).setSimpleValue(value)))));
     write(events);
   }
 

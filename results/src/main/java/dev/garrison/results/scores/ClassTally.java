@@ -122,10 +122,9 @@ final class ClassTally implements Tally {
             Comparator.<Long>comparingInt(cell -> -mistakes.count(cell))
                 .thenComparingLong(cell -> cell))
         .limit(classes <= Diagnostics.MATRIX_CLASSES ? Long.MAX_VALUE : Diagnostics.MATRIX_CLASSES)
-        .map(
-            cell ->
-                new Diagnostics.Confusion(
-                    (int) (cell / classes), (int) (cell % classes), mistakes.count(cell)))
+        .map(cell ->
+            new Diagnostics.Confusion(
+                (int) (cell / classes), (int) (cell % classes), mistakes.count(cell)))
         .toList();
   }
 }

@@ -59,12 +59,8 @@ public final class DataNames {
                 .asList()
             : List.of();
     return IntStream.range(0, count)
-        .mapToObj(
-            site ->
-                site
-                    + (site < specs.size()
-                        ? " (" + of(PluginSpec.parse(specs.get(site))) + ")"
-                        : ""))
+        .mapToObj(site ->
+            site + (site < specs.size() ? " (" + of(PluginSpec.parse(specs.get(site))) + ")" : ""))
         .toList();
   }
 }

@@ -87,13 +87,12 @@ public final class ScoreLines {
   private static String compared(Scores scores) {
     return Stream.of(Metric.values())
         .filter(metric -> scores.baseline(metric).isPresent())
-        .map(
-            metric ->
-                "%s %s (%s)"
-                    .formatted(
-                        metric.label(),
-                        metric.format(scores.value(metric).orElseThrow()),
-                        metric.format(scores.baseline(metric).orElseThrow())))
+        .map(metric ->
+            "%s %s (%s)"
+                .formatted(
+                    metric.label(),
+                    metric.format(scores.value(metric).orElseThrow()),
+                    metric.format(scores.baseline(metric).orElseThrow())))
         .collect(
             Collectors.joining(
                 ", ", "scores (and those of always answering " + scores.constant() + "): ", ""));
@@ -110,20 +109,18 @@ public final class ScoreLines {
   public static Optional<String> worstSite(Scorecard card) {
     Metric metric = card.worstSite(Metric.ACCURACY).isPresent() ? Metric.ACCURACY : Metric.RMSE;
     return card.worstSite(metric)
-        .map(
-            site ->
-                "the worst site is %s, with an %s of %s on %s test examples"
-                        .formatted(
-                            site.name(),
-                            metric.label(),
-                            metric.format(site.scores().value(metric).orElseThrow()),
-                            site.scores().examples())
-                    + site.scores().baseline(metric).stream()
-                        .mapToObj(
-                            baseline ->
-                                "; always answering %s scores %s there"
-                                    .formatted(site.scores().constant(), metric.format(baseline)))
-                        .collect(Collectors.joining()));
+        .map(site ->
+            "the worst site is %s, with an %s of %s on %s test examples"
+                    .formatted(
+                        site.name(),
+                        metric.label(),
+                        metric.format(site.scores().value(metric).orElseThrow()),
+                        site.scores().examples())
+                + site.scores().baseline(metric).stream()
+                    .mapToObj(baseline ->
+                        "; always answering %s scores %s there"
+                            .formatted(site.scores().constant(), metric.format(baseline)))
+                    .collect(Collectors.joining()));
   }
 
   /** What the test scores might hide, a clause each. */

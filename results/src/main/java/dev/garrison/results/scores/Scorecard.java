@@ -172,22 +172,16 @@ public record Scorecard(
     Map<String, Double> named = new LinkedHashMap<>();
     test()
         .filter(scores -> isPooled())
-        .ifPresent(
-            scores ->
-                scores
-                    .value(Metric.ACCURACY)
-                    .ifPresent(value -> named.put(POOLED_ACCURACY, value)));
+        .ifPresent(scores ->
+            scores.value(Metric.ACCURACY).ifPresent(value -> named.put(POOLED_ACCURACY, value)));
     test().map(Scores::named).ifPresent(named::putAll);
     unsuspected()
-        .ifPresent(
-            scores -> {
-              named.replace(Scores.USELESS, scores.useless().isEmpty() ? 0.0 : 1.0);
-              for (Metric metric : List.of(Metric.ACCURACY, Metric.RMSE)) {
-                scores
-                    .value(metric)
-                    .ifPresent(value -> named.put(UNSUSPECTED + metric.label(), value));
-              }
-            });
+        .ifPresent(scores -> {
+          named.replace(Scores.USELESS, scores.useless().isEmpty() ? 0.0 : 1.0);
+          for (Metric metric : List.of(Metric.ACCURACY, Metric.RMSE)) {
+            scores.value(metric).ifPresent(value -> named.put(UNSUSPECTED + metric.label(), value));
+          }
+        });
     for (Metric metric : EnumSet.complementOf(EnumSet.of(Metric.LOSS))) {
       worstSite(metric)
           .ifPresent(

@@ -114,11 +114,10 @@ public record Scores(
     named.remove(Metric.LOSS.key());
     named.remove(GROUPS);
     classesByKey()
-        .forEach(
-            (key, one) -> {
-              named.put(Metric.RECALL + key, one.recall());
-              named.put(Metric.PRECISION + key, one.predicted() == 0 ? 0 : one.precision());
-            });
+        .forEach((key, one) -> {
+          named.put(Metric.RECALL + key, one.recall());
+          named.put(Metric.PRECISION + key, one.predicted() == 0 ? 0 : one.precision());
+        });
     if (!constant.isEmpty()) {
       named.put(USELESS, useless().isEmpty() ? 0.0 : 1.0);
     }
@@ -136,12 +135,11 @@ public record Scores(
             .max(Comparator.comparingLong(key -> byKey.get(key).examples()))
             .orElse("");
     Map<String, Double> baselines = new LinkedHashMap<>();
-    byKey.forEach(
-        (key, one) -> {
-          double recall = key.equals(answer) ? 1 : 0;
-          baselines.put(Metric.RECALL + key, recall);
-          baselines.put(Metric.PRECISION + key, recall * one.examples() / examples);
-        });
+    byKey.forEach((key, one) -> {
+      double recall = key.equals(answer) ? 1 : 0;
+      baselines.put(Metric.RECALL + key, recall);
+      baselines.put(Metric.PRECISION + key, recall * one.examples() / examples);
+    });
     return baselines;
   }
 

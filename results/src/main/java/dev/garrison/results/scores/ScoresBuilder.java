@@ -36,11 +36,10 @@ final class ScoresBuilder {
   void commonest(ClassShares shares, List<String> names) {
     shares
         .commonest()
-        .ifPresent(
-            k -> {
-              constant = Verdict.quoted(names.get(k));
-              values.put(Metric.ACCURACY.baselineKey(), shares.share(k));
-            });
+        .ifPresent(k -> {
+          constant = Verdict.quoted(names.get(k));
+          values.put(Metric.ACCURACY.baselineKey(), shares.share(k));
+        });
   }
 
   /** Adds all that follows from the counts per class. */

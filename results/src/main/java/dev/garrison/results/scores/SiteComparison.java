@@ -33,10 +33,9 @@ public final class SiteComparison {
         : Quantiles.median()
             .computeInPlace(
                 scored.stream()
-                    .flatMapToDouble(
-                        site ->
-                            DoubleStream.generate(() -> score.applyAsDouble(site))
-                                .limit(weight(examples.applyAsLong(site))))
+                    .flatMapToDouble(site ->
+                        DoubleStream.generate(() -> score.applyAsDouble(site))
+                            .limit(weight(examples.applyAsLong(site))))
                     .toArray());
   }
 

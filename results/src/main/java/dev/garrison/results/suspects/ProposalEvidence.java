@@ -127,11 +127,10 @@ final class ProposalEvidence {
    */
   private boolean isParallel(List<ProposalStats> rows) {
     return rows.stream()
-        .allMatch(
-            row ->
-                row.cosine() >= PARALLEL
-                    && relativeNorm(row) < SizeRemark.LONG
-                    && relativeNorm(row) > 1 / TIMES_LONGER);
+        .allMatch(row ->
+            row.cosine() >= PARALLEL
+                && relativeNorm(row) < SizeRemark.LONG
+                && relativeNorm(row) > 1 / TIMES_LONGER);
   }
 
   /** What is left to say of a worker whose size may explain its length or its little influence. */
@@ -164,9 +163,8 @@ final class ProposalEvidence {
 
   private List<ProposalStats> comparable(List<ProposalStats> rows) {
     return rows.stream()
-        .filter(
-            row ->
-                row.compared() > 0 && usual(row).norm() > 0 && !Double.isNaN(usual(row).cosine()))
+        .filter(row ->
+            row.compared() > 0 && usual(row).norm() > 0 && !Double.isNaN(usual(row).cosine()))
         .toList();
   }
 
@@ -188,11 +186,10 @@ final class ProposalEvidence {
   private Optional<Finding> oversized(List<ProposalStats> rows) {
     List<ProposalStats> found =
         rows.stream()
-            .filter(
-                row ->
-                    usual(row).peakNorm() > 0
-                        && timesLonger(row) >= TIMES_LONGER
-                        && row.greatestNorm() >= TIMES_THE_PEAK * usual(row).peakNorm())
+            .filter(row ->
+                usual(row).peakNorm() > 0
+                    && timesLonger(row) >= TIMES_LONGER
+                    && row.greatestNorm() >= TIMES_THE_PEAK * usual(row).peakNorm())
             .toList();
     return found.isEmpty() || grewGradually(rows, found)
         ? Optional.empty()
@@ -232,11 +229,10 @@ final class ProposalEvidence {
     // Only from its first window on: later, honest camps pull a model back and forth between them
     List<ProposalStats> found =
         rows.stream()
-            .takeWhile(
-                row ->
-                    usual(row).cosine() >= AGREEMENT
-                        && usual(row).greatestNorm() >= LEARNING * usual(row).peakNorm()
-                        && row.cosine() <= -usual(row).cosine() / 2)
+            .takeWhile(row ->
+                usual(row).cosine() >= AGREEMENT
+                    && usual(row).greatestNorm() >= LEARNING * usual(row).peakNorm()
+                    && row.cosine() <= -usual(row).cosine() / 2)
             .toList();
     double cosine = mean(found, ProposalStats::cosine);
     double others = mean(found, row -> usual(row).cosine());

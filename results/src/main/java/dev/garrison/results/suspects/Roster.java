@@ -89,46 +89,39 @@ public final class Roster {
   private List<Participant> workers(Optional<String> siteData) {
     List<String> names =
         siteData
-            .map(
-                data ->
-                    DataNames.ofSites(
-                        new PluginSpec("sites", ImmutableMap.of("site-data", data)), seats.size()))
+            .map(data ->
+                DataNames.ofSites(
+                    new PluginSpec("sites", ImmutableMap.of("site-data", data)), seats.size()))
             .orElse(List.of());
     return seats.stream()
-        .map(
-            row ->
-                new Participant(
-                    Iterables.get(names, row.id(), "" + row.id()),
-                    Optional.empty(),
-                    row,
-                    when("missing", row.id()),
-                    when("excluded", row.id()),
-                    statsBySeat.get(row.id()),
-                    scored.stream()
-                        .skip(row.id())
-                        .findFirst()
-                        .map(site -> site.scores().evaluation())))
+        .map(row ->
+            new Participant(
+                Iterables.get(names, row.id(), "" + row.id()),
+                Optional.empty(),
+                row,
+                when("missing", row.id()),
+                when("excluded", row.id()),
+                statsBySeat.get(row.id()),
+                scored.stream().skip(row.id()).findFirst().map(site -> site.scores().evaluation())))
         .toList();
   }
 
   private List<Participant> sites(List<Tenure> all) {
     ListMultimap<Integer, Tenure> bySeat = Multimaps.index(all, Tenure::seat);
     return all.stream()
-        .map(
-            tenure ->
-                new Participant(
-                    tenure.name(),
-                    Optional.of(tenure),
-                    counts(tenure, bySeat.get(tenure.seat())),
-                    when("missing", tenure),
-                    when("excluded", tenure),
-                    statsBySeat.get(tenure.seat()).stream()
-                        .filter(
-                            row ->
-                                row.first() > tenure.from()
-                                    && row.first() <= tenure.until().orElse(Long.MAX_VALUE))
-                        .toList(),
-                    tenure.scores().map(Tenure.Scores::evaluation)))
+        .map(tenure ->
+            new Participant(
+                tenure.name(),
+                Optional.of(tenure),
+                counts(tenure, bySeat.get(tenure.seat())),
+                when("missing", tenure),
+                when("excluded", tenure),
+                statsBySeat.get(tenure.seat()).stream()
+                    .filter(row ->
+                        row.first() > tenure.from()
+                            && row.first() <= tenure.until().orElse(Long.MAX_VALUE))
+                    .toList(),
+                tenure.scores().map(Tenure.Scores::evaluation)))
         .toList();
   }
 

@@ -59,19 +59,14 @@ final class ScoreEvidence {
     return current.stream()
         .filter(site -> !Double.isNaN(accuracy(site)))
         .min(Comparator.comparingDouble(ScoreEvidence::accuracy))
-        .map(
-            site ->
-                site.name() + ", which reports an accuracy of " + Finding.number(accuracy(site)))
-        .or(
-            () ->
-                current.stream()
-                    .filter(site -> !Double.isNaN(loss(site)))
-                    .max(Comparator.comparingDouble(ScoreEvidence::loss))
-                    .map(
-                        site ->
-                            site.name()
-                                + ", which reports a loss of "
-                                + Finding.number(loss(site))))
+        .map(site ->
+            site.name() + ", which reports an accuracy of " + Finding.number(accuracy(site)))
+        .or(() ->
+            current.stream()
+                .filter(site -> !Double.isNaN(loss(site)))
+                .max(Comparator.comparingDouble(ScoreEvidence::loss))
+                .map(site ->
+                    site.name() + ", which reports a loss of " + Finding.number(loss(site))))
         .map(text -> "The worst site is " + text + ".");
   }
 

@@ -77,9 +77,8 @@ final class SizeEvidence {
         && agreement(early) > LEAST_COSINE
         && scale() < Math.max(LONGEST_NOISE, LONGEST * agreement(first))
         && rows.stream()
-            .allMatch(
-                row ->
-                    row.greatestNorm() < JUMP * Math.max(1, scale()) * usual.apply(row).peakNorm())
+            .allMatch(row ->
+                row.greatestNorm() < JUMP * Math.max(1, scale()) * usual.apply(row).peakNorm())
         && !reverses();
   }
 

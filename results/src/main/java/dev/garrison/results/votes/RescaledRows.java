@@ -50,10 +50,9 @@ record RescaledRows(Dataset rows, Schema shared, Schema schema) implements Datas
     }
     boolean scaled =
         table.columns().stream()
-            .anyMatch(
-                column ->
-                    column instanceof Column.Numeric numeric
-                        && !numeric.scaling().equals(Scaling.NONE));
+            .anyMatch(column ->
+                column instanceof Column.Numeric numeric
+                    && !numeric.scaling().equals(Scaling.NONE));
     ImmutableList<Column> columns =
         IntStream.range(0, count)
             .mapToObj(k -> fitColumn(table.columns().get(k), values.get(k), scaled))

@@ -39,17 +39,15 @@ class FigureTest {
     return Figure.of(
         "A title <above> all",
         IntStream.range(0, rows)
-            .mapToObj(
-                row ->
-                    IntStream.range(0, columns)
-                        .mapToObj(
-                            column ->
-                                new Panel(
-                                    "title",
-                                    Axes.counts("Epoch", x),
-                                    Axes.loss("Loss", List.of(all), x, 1e99, false),
-                                    all))
-                        .collect(ImmutableList.toImmutableList()))
+            .mapToObj(row ->
+                IntStream.range(0, columns)
+                    .mapToObj(column ->
+                        new Panel(
+                            "title",
+                            Axes.counts("Epoch", x),
+                            Axes.loss("Loss", List.of(all), x, 1e99, false),
+                            all))
+                    .collect(ImmutableList.toImmutableList()))
             .collect(ImmutableList.toImmutableList()),
         "Lines: means");
   }

@@ -10,14 +10,13 @@ import org.junit.jupiter.api.Test;
 class MeansTest {
   private static List<String> items(YIntervalSeries curve) {
     return IntStream.range(0, curve.getItemCount())
-        .mapToObj(
-            i ->
-                "%s: %s in [%s, %s]"
-                    .formatted(
-                        curve.getX(i),
-                        curve.getYValue(i),
-                        curve.getYLowValue(i),
-                        curve.getYHighValue(i)))
+        .mapToObj(i ->
+            "%s: %s in [%s, %s]"
+                .formatted(
+                    curve.getX(i),
+                    curve.getYValue(i),
+                    curve.getYLowValue(i),
+                    curve.getYHighValue(i)))
         .toList();
   }
 

@@ -17,10 +17,9 @@ class MeasuredStepsTest {
         LongStream.rangeClosed(1_025, 33_024).filter(step -> steps.next(step, 0)).toArray();
     assertEquals(1000, drawn.length);
     LongStream.rangeClosed(2, 64)
-        .forEach(
-            period ->
-                assertEquals(
-                    period, LongStream.of(drawn).map(step -> step % period).distinct().count()));
+        .forEach(period ->
+            assertEquals(
+                period, LongStream.of(drawn).map(step -> step % period).distinct().count()));
   }
 
   @Test

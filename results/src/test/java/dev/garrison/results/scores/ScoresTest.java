@@ -159,11 +159,10 @@ class ScoresTest {
             binary(10, 0, 0, 0),
             "finds no example of the class \"2\"",
             of(numbers(3), 20, 0, 1, 0, 20, 0, 4, 0, 0))
-        .forEach(
-            (text, scores) -> {
-              assertEquals(List.of(), scores.useless());
-              assertTrue(Iterables.getOnlyElement(scores.doubts()).contains(text), text);
-            });
+        .forEach((text, scores) -> {
+          assertEquals(List.of(), scores.useless());
+          assertTrue(Iterables.getOnlyElement(scores.doubts()).contains(text), text);
+        });
     for (Scores good : List.of(binary(987, 0, 8, 5), of(numbers(3), 9, 0, 0, 0, 9, 0, 0, 0, 0))) {
       assertEquals(List.of(), good.useless());
       assertEquals(List.of(), good.doubts());

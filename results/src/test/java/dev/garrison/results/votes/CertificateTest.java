@@ -38,10 +38,9 @@ class CertificateTest {
     }
     return IntStream.range(0, choices.size())
         .boxed()
-        .flatMap(
-            first ->
-                multisets(choices.subList(first, choices.size()), size - 1).stream()
-                    .map(rest -> joined(List.of(choices.get(first)), rest)))
+        .flatMap(first ->
+            multisets(choices.subList(first, choices.size()), size - 1).stream()
+                .map(rest -> joined(List.of(choices.get(first)), rest)))
         .toList();
   }
 
@@ -55,18 +54,16 @@ class CertificateTest {
     return Sets.combinations(ContiguousSet.closedOpen(0, seen.size()), seen.size() - f).stream()
         .map(kept -> kept.stream().map(seen::get).filter(Double::isFinite).toList())
         .distinct()
-        .flatMap(
-            known ->
-                multisets(choices, size - known.size()).stream().map(rest -> joined(known, rest)));
+        .flatMap(known ->
+            multisets(choices, size - known.size()).stream().map(rest -> joined(known, rest)));
   }
 
   private static Set<Integer> winners(List<Double> seen, int f, List<Double> classes, int size) {
     return worlds(seen, f, classes, size)
-        .map(
-            world ->
-                Collections.max(
-                        classes, Comparator.comparingInt(one -> Collections.frequency(world, one)))
-                    .intValue())
+        .map(world ->
+            Collections.max(
+                    classes, Comparator.comparingInt(one -> Collections.frequency(world, one)))
+                .intValue())
         .collect(Collectors.toSet());
   }
 

@@ -32,20 +32,18 @@ public record ClientRequest(
 
   /** Options that concern only the client. */
   private static final ImmutableSet<String> HERE =
-      Flags.names(
-          option ->
-              option.scope() == Scope.COMMAND
-                  || List.of(HostFlags.CREDENTIALS, HostFlags.INSECURE).contains(option));
+      Flags.names(option ->
+          option.scope() == Scope.COMMAND
+              || List.of(HostFlags.CREDENTIALS, HostFlags.INSECURE).contains(option));
 
   /**
    * Options that the node decides: where a run executes, what code it loads, and when its process
    * ends.
    */
   private static final ImmutableSet<String> THERE =
-      Flags.names(
-          option ->
-              (option.scope() == Scope.LAUNCH && !HERE.contains(option.name()))
-                  || List.of(HostFlags.SERVER, Flags.PLUGINS).contains(option));
+      Flags.names(option ->
+          (option.scope() == Scope.LAUNCH && !HERE.contains(option.name()))
+              || List.of(HostFlags.SERVER, Flags.PLUGINS).contains(option));
 
   static ClientRequest read(OptionValues options, Map<String, String> environment) {
     if (HostFlags.SERVER.isGiven(options)) {
@@ -78,11 +76,10 @@ public record ClientRequest(
   private CredentialStore lastDeployed(Path folder) {
     return CredentialStore.withNode(folder, slot, server).stream()
         .findFirst()
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "--client %s: no cluster with its %s there in %s; deploy it from here, copy its folder here, or name its folder with --credentials"
-                        .formatted(server, slot, folder)));
+        .orElseThrow(() ->
+            new UserException(
+                "--client %s: no cluster with its %s there in %s; deploy it from here, copy its folder here, or name its folder with --credentials"
+                    .formatted(server, slot, folder)));
   }
 
   private static ClientCommand errand(OptionValues options) {

@@ -110,10 +110,9 @@ public final class ResumeWords {
         .filter(from -> !HostFlags.SERVER.isGiven(given) && !cluster.hasFreePorts())
         .flatMap(ConfigFile::runFolder)
         .filter(dir -> !answers(cluster))
-        .map(
-            dir ->
-                isDown(dir, cluster, List.of())
-                    + "; --server - leaves the cluster out of this command");
+        .map(dir ->
+            isDown(dir, cluster, List.of())
+                + "; --server - leaves the cluster out of this command");
   }
 
   /** Both remedies repeat the given options, since the folder does not store where outputs go. */

@@ -55,23 +55,21 @@ public final class ResumedRun {
 
   /** The cluster of the run's latest steps, whatever has become of the file that named it. */
   public Optional<ClusterSpec> cluster() {
-    return saved.get(
-        json ->
-            Optional.ofNullable(json.getAsJsonObject(RUN).getAsJsonObject("cluster"))
-                .map(cluster -> ClusterSpec.parse(cluster.get("nodes").toString())));
+    return saved.get(json ->
+        Optional.ofNullable(json.getAsJsonObject(RUN).getAsJsonObject("cluster"))
+            .map(cluster -> ClusterSpec.parse(cluster.get("nodes").toString())));
   }
 
   /** The step at which the latest command was to end; 0 if it had no end. */
   long plannedStep() {
-    return saved.get(
-        json -> {
-          JsonObject run = json.getAsJsonObject(RUN);
-          if (run.has(Flags.UNTIL_STEP.name())) {
-            return run.get(Flags.UNTIL_STEP.name()).getAsLong();
-          }
-          long steps = run.get(Flags.MAX_STEP.name()).getAsLong();
-          return steps > 0 ? LongMath.saturatedAdd(json.get("first-step").getAsLong(), steps) : 0;
-        });
+    return saved.get(json -> {
+      JsonObject run = json.getAsJsonObject(RUN);
+      if (run.has(Flags.UNTIL_STEP.name())) {
+        return run.get(Flags.UNTIL_STEP.name()).getAsLong();
+      }
+      long steps = run.get(Flags.MAX_STEP.name()).getAsLong();
+      return steps > 0 ? LongMath.saturatedAdd(json.get("first-step").getAsLong(), steps) : 0;
+    });
   }
 
   /** Whether it has ended with all its planned steps. */

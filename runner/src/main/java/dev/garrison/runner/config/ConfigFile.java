@@ -155,11 +155,10 @@ public final class ConfigFile {
             : Optional.of(OptionValues.path(OPTION, source));
     try {
       UserJson json =
-          file.map(
-                  path ->
-                      Files.isRegularFile(path.resolve(SavedRun.FILE))
-                          ? path.resolve(SavedRun.FILE)
-                          : path)
+          file.map(path ->
+                  Files.isRegularFile(path.resolve(SavedRun.FILE))
+                      ? path.resolve(SavedRun.FILE)
+                      : path)
               .map(UserJson::read)
               .orElseGet(() -> UserJson.parse(Escape.excerpt(source), source));
       if (!json.isObject()) {

@@ -39,10 +39,9 @@ public record PeerConfig(
       return Optional.empty();
     }
     ClusterSpec spec =
-        HostFlags.PEERS.blamedFor(
-            () ->
-                ClusterSource.read(HostFlags.PEERS.get(options), environment)
-                    .withFixedPorts("nodes without a server"));
+        HostFlags.PEERS.blamedFor(() ->
+            ClusterSource.read(HostFlags.PEERS.get(options), environment)
+                .withFixedPorts("nodes without a server"));
     ImmutableList<NodeAddress> nodes = nodes(spec);
     int node =
         HostFlags.NODE.required(

@@ -68,9 +68,8 @@ final class RunConfigReader {
             experiment,
             aggregator,
             options.all(Flags.PRE_AGGREGATORS.name()).stream()
-                .map(
-                    text ->
-                        OptionValues.spec(Flags.PRE_AGGREGATORS.name(), text, ImmutableList.of()))
+                .map(text ->
+                    OptionValues.spec(Flags.PRE_AGGREGATORS.name(), text, ImmutableList.of()))
                 .collect(ImmutableList.toImmutableList()),
             Flags.OPTIMIZER.get(options),
             ServerRate.of(options),

@@ -41,10 +41,9 @@ public final class WithoutEffect {
       refuse(options, Flags.BYZANTINE_PLACEMENT, "goes with --nb-real-byz-workers B");
     }
     IgnoredOptions.of(config)
-        .forEach(
-            (option, remedy) -> {
-              throw UserException.option(option, remedy);
-            });
+        .forEach((option, remedy) -> {
+          throw UserException.option(option, remedy);
+        });
   }
 
   private static void refuse(OptionValues options, RunOption<?> idle, String remedy) {

@@ -52,11 +52,9 @@ public final class DenseRows {
         || rule.arguments().stream()
             .filter(argument -> argument.type().equals("plugin"))
             .map(argument -> PluginSpec.parse(values.get(argument.name())))
-            .anyMatch(
-                inner ->
-                    (registry.knows(Aggregator.KIND, inner.name())
-                            || isRuleClass(inner.name(), rule))
-                        && isByCoordinate(registry, inner));
+            .anyMatch(inner ->
+                (registry.knows(Aggregator.KIND, inner.name()) || isRuleClass(inner.name(), rule))
+                    && isByCoordinate(registry, inner));
   }
 
   private static boolean isRuleClass(String name, PluginDescription outer) {

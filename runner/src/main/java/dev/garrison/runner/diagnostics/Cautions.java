@@ -34,10 +34,9 @@ public final class Cautions {
     return Flags.AGGREGATOR
         .find(config.options())
         .filter(rule -> has(registry, Aggregator.KIND, rule, Trait.NEEDS_FIXED_CLIPPING))
-        .map(
-            rule ->
-                "the rule %s lets plain backdoors pass; winsorize with caf slows them"
-                    .formatted(rule.name()));
+        .map(rule ->
+            "the rule %s lets plain backdoors pass; winsorize with caf slows them"
+                .formatted(rule.name()));
   }
 
   /** Warns if a rule that lets every row count lacks the clipping or the damping that it needs. */
@@ -74,10 +73,8 @@ public final class Cautions {
   private static Stream<String> named(PluginRegistry registry, PluginSpec spec) {
     return registry.kinds().stream()
         .filter(kind -> registry.knows(kind, spec.name()))
-        .flatMap(
-            kind ->
-                within(
-                    registry, registry.describe(kind, spec.name()), registry.spelled(kind, spec)));
+        .flatMap(kind ->
+            within(registry, registry.describe(kind, spec.name()), registry.spelled(kind, spec)));
   }
 
   private static Stream<String> within(
@@ -96,9 +93,8 @@ public final class Cautions {
   private static boolean isChanged(PluginDescription plugin, PluginSpec spec, String name) {
     return spec.args().containsKey(name)
         && plugin.arguments().stream()
-            .noneMatch(
-                argument ->
-                    argument.name().equals(name)
-                        && spec.args().get(name).equals(argument.defaultValue()));
+            .noneMatch(argument ->
+                argument.name().equals(name)
+                    && spec.args().get(name).equals(argument.defaultValue()));
   }
 }

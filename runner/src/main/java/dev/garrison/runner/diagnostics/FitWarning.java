@@ -118,10 +118,9 @@ final class FitWarning {
     // Only clipping makes a higher rate safe, and nets leave less room than linear models
     return rate.filter(
             falling -> isSgd() && ServerClipping.firstStage(config.options()).isPresent())
-        .map(
-            falling ->
-                "--lr %s and the defence that --f alone chooses"
-                    .formatted(FallingRate.roundedText((linear ? 4 : 3) * falling.peak())))
+        .map(falling ->
+            "--lr %s and the defence that --f alone chooses"
+                .formatted(FallingRate.roundedText((linear ? 4 : 3) * falling.peak())))
         .orElse("more steps or a larger --lr");
   }
 

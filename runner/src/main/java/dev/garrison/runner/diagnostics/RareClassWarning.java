@@ -39,10 +39,9 @@ public final class RareClassWarning {
     }
     String defence = String.join(" + ", rules);
     return RareClass.of(parts.experiment())
-        .flatMap(
-            rare ->
-                ofShards(rare, defence, parts.experiment().train(), trainer)
-                    .or(() -> ofBatches(rare, defence, parts)));
+        .flatMap(rare ->
+            ofShards(rare, defence, parts.experiment().train(), trainer)
+                .or(() -> ofBatches(rare, defence, parts)));
   }
 
   private static Optional<String> ofShards(

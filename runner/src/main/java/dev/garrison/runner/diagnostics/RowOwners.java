@@ -131,10 +131,9 @@ public final class RowOwners {
             table.ignored().stream())
         .filter(name -> matchName(name).matches())
         .findFirst()
-        .map(
-            name ->
-                "if the column %s says who supplied each row, add --source %s"
-                    .formatted(Escape.excerpt(name), ShellWords.quoted(name)));
+        .map(name ->
+            "if the column %s says who supplied each row, add --source %s"
+                .formatted(Escape.excerpt(name), ShellWords.quoted(name)));
   }
 
   /** A column of numbers like {@code pressure_sensor} holds readings, unlike {@code sensor_id}. */

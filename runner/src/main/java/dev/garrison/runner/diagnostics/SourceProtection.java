@@ -43,9 +43,8 @@ final class SourceProtection {
     names = audit.findings().stream().map(SourceFinding::name).toList();
     assignments
         .byWorker()
-        .forEach(
-            (worker, own) ->
-                sourcesIn(train, own.shard()).forEach(source -> workers.put(source, worker)));
+        .forEach((worker, own) ->
+            sourcesIn(train, own.shard()).forEach(source -> workers.put(source, worker)));
     if (parts.config().isEnsemble()) {
       checkCertificate();
     }

@@ -156,13 +156,12 @@ public final class SourceReview {
   private List<SourceReport.Score> scores(Scorecard card) {
     List<Scores> own = Stream.concat(card.test().stream(), card.unsuspected().stream()).toList();
     return IntStream.range(0, own.size())
-        .mapToObj(
-            k ->
-                new SourceReport.Score(
-                    k == 0 ? SourceReport.Score.ALL : SourceReport.Score.UNSUSPECTED,
-                    own.get(k).examples(),
-                    value(own, k),
-                    value(pooled, k)))
+        .mapToObj(k ->
+            new SourceReport.Score(
+                k == 0 ? SourceReport.Score.ALL : SourceReport.Score.UNSUSPECTED,
+                own.get(k).examples(),
+                value(own, k),
+                value(pooled, k)))
         .toList();
   }
 
@@ -196,12 +195,11 @@ public final class SourceReview {
     return IntStream.range(0, findings.size())
         .boxed()
         .sorted(Comparator.comparing(findings::get, SourceFinding.RANKING))
-        .map(
-            source ->
-                SourceReport.Entry.of(
-                    findings.get(source),
-                    protection.workerOf(source),
-                    Optional.ofNullable(errors.get(findings.get(source).name()))))
+        .map(source ->
+            SourceReport.Entry.of(
+                findings.get(source),
+                protection.workerOf(source),
+                Optional.ofNullable(errors.get(findings.get(source).name()))))
         .toList();
   }
 

@@ -72,12 +72,11 @@ public final class UnusedRows {
     return HostFlags.MAX_UNUSED_SHARE
         .find(options)
         .filter(limit -> share > limit)
-        .map(
-            limit ->
-                new Degradation(
-                    Degradation.Kind.UNUSED_ROWS,
-                    "%s of the training rows went unused, and %s is %s; train again with the absent workers, or raise the limit"
-                        .formatted(percent(share), HostFlags.MAX_UNUSED_SHARE, limit)));
+        .map(limit ->
+            new Degradation(
+                Degradation.Kind.UNUSED_ROWS,
+                "%s of the training rows went unused, and %s is %s; train again with the absent workers, or raise the limit"
+                    .formatted(percent(share), HostFlags.MAX_UNUSED_SHARE, limit)));
   }
 
   private static String percent(double share) {

@@ -42,10 +42,8 @@ public record Degradation(Kind kind, String why) {
 
   /** What a run recorded when it ended; empty if it did its work, or has not ended. */
   public static Optional<Degradation> of(SavedRun run) {
-    return run.get(
-        json ->
-            Optional.ofNullable(json.get(KEY))
-                .map(stored -> Json.parse(stored, Degradation.class)));
+    return run.get(json ->
+        Optional.ofNullable(json.get(KEY)).map(stored -> Json.parse(stored, Degradation.class)));
   }
 
   /**
@@ -54,12 +52,11 @@ public record Degradation(Kind kind, String why) {
    */
   public static Optional<Degradation> in(String summary) {
     return Arrays.stream(Kind.values())
-        .flatMap(
-            kind ->
-                summary
-                    .lines()
-                    .filter(line -> line.startsWith(prefix(kind)))
-                    .map(line -> new Degradation(kind, line.substring(prefix(kind).length()))))
+        .flatMap(kind ->
+            summary
+                .lines()
+                .filter(line -> line.startsWith(prefix(kind)))
+                .map(line -> new Degradation(kind, line.substring(prefix(kind).length()))))
         .findFirst();
   }
 

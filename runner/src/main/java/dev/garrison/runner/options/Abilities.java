@@ -96,11 +96,10 @@ public final class Abilities {
             Flags.ASSIGNMENT)
         .filter(option -> isTrainer() && !option.isGiven(options) && options.has(option.argsName()))
         // The rule has no default that its arguments could go to
-        .filter(
-            option ->
-                option.equals(Flags.AGGREGATOR)
-                    ? !declares(Feature.SERVER_RULE)
-                    : !allows(option.feature().orElseThrow()))
+        .filter(option ->
+            option.equals(Flags.AGGREGATOR)
+                ? !declares(Feature.SERVER_RULE)
+                : !allows(option.feature().orElseThrow()))
         .map(RunOption::argsName)
         .collect(ImmutableSet.toImmutableSet());
   }
@@ -142,12 +141,11 @@ public final class Abilities {
   }
 
   private static Supplier<List<PluginDescription>> bundled(RunOption<PluginSpec> role) {
-    return Suppliers.memoize(
-        () -> {
-          try (PluginRegistry registry = PluginRegistry.load(List.of(kind(role)), List.of())) {
-            return registry.list(kind(role));
-          }
-        });
+    return Suppliers.memoize(() -> {
+      try (PluginRegistry registry = PluginRegistry.load(List.of(kind(role)), List.of())) {
+        return registry.list(kind(role));
+      }
+    });
   }
 
   private static PluginKind<?> kind(RunOption<PluginSpec> role) {

@@ -59,10 +59,9 @@ public final class Flags {
           .in(Scope.RESOLVED)
           // Other experiments have it among their arguments
           .recorded(
-              Recorded.when(
-                  run ->
-                      Flags.PRIVACY.isGiven(run.given)
-                          && EXPERIMENT.get(run.given).name().equals(Tensors.NAME)));
+              Recorded.when(run ->
+                  Flags.PRIVACY.isGiven(run.given)
+                      && EXPERIMENT.get(run.given).name().equals(Tensors.NAME)));
   public static final RunOption<String> PARTITION =
       METHOD
           .text(
@@ -95,12 +94,10 @@ public final class Flags {
           .orElse("none")
           .in(Scope.RESOLVED)
           // Other experiments have the balancing itself in their partition
-          .recorded(
-              (option, run) ->
-                  Flags.SCHEMA.isGiven(run.given)
-                          || EXPERIMENT.get(run.given).name().equals("sites")
-                      ? option.unusual(run.given)
-                      : option.unusual(run.given).filter(mode -> !mode.equals("balanced")))
+          .recorded((option, run) ->
+              Flags.SCHEMA.isGiven(run.given) || EXPERIMENT.get(run.given).name().equals("sites")
+                  ? option.unusual(run.given)
+                  : option.unusual(run.given).filter(mode -> !mode.equals("balanced")))
           .refusedWith(Circumstance.PRIVACY, "draws rare examples more often");
 
   public static final RunOption<Boolean> LOGIT_OFFSET =
@@ -219,10 +216,9 @@ public final class Flags {
           .orElse("float32")
           .needs(Feature.CODECS)
           .recorded(
-              Recorded.when(
-                  run ->
-                      Abilities.ofTrainer(run.given).declares(Feature.SERVER_RULE)
-                          || Flags.CODEC.isGiven(run.given)));
+              Recorded.when(run ->
+                  Abilities.ofTrainer(run.given).declares(Feature.SERVER_RULE)
+                      || Flags.CODEC.isGiven(run.given)));
   public static final RunOption<PluginSpec> ATTACK =
       METHOD
           .plugin("attack", "attack of the simulated Byzantine workers")
@@ -251,10 +247,9 @@ public final class Flags {
               "transformations of the proposals before the rule, in order")
           .needs(Feature.PRE_AGGREGATORS)
           .recorded(
-              Recorded.when(
-                  run ->
-                      run.trainer.allows(Feature.SERVER_RULE)
-                          || Flags.PRE_AGGREGATORS.find(run.given).isPresent()));
+              Recorded.when(run ->
+                  run.trainer.allows(Feature.SERVER_RULE)
+                      || Flags.PRE_AGGREGATORS.find(run.given).isPresent()));
   public static final RunOption<List<String>> PLUGINS =
       METHOD
           .many("plugins", "PATH", "jars or class folders with plugins of your own")

@@ -156,11 +156,9 @@ public final class HostFlags {
           .needs(Feature.SITES)
           .insteadOf(SERVER, PEERS)
           // Real sites do not draw their noise from the seed
-          .recorded(
-              (option, run) ->
-                  Optional.of("real")
-                      .filter(
-                          real -> option.isGiven(run.given) && Flags.PRIVACY.isGiven(run.given)));
+          .recorded((option, run) ->
+              Optional.of("real")
+                  .filter(real -> option.isGiven(run.given) && Flags.PRIVACY.isGiven(run.given)));
   public static final RunOption<String> LISTEN =
       CLUSTER
           .text("listen", "HOST:PORT", "with --sites: the address to listen at, like 0.0.0.0:7443")

@@ -104,14 +104,11 @@ public final class OutcomeBuilder {
     Path folder = dir.orElseThrow();
     card = Scorecard.empty(step);
     // Earlier releases kept only the counts per class
-    unlessDamaged(
-        () ->
-            ClassScores.read(folder)
-                .filter(counts -> counts.step() == step)
-                .ifPresent(
-                    counts ->
-                        card =
-                            Scorecard.of(step, Optional.of(Scores.of(counts)), Optional.empty())));
+    unlessDamaged(() ->
+        ClassScores.read(folder)
+            .filter(counts -> counts.step() == step)
+            .ifPresent(counts ->
+                card = Scorecard.of(step, Optional.of(Scores.of(counts)), Optional.empty())));
     unlessDamaged(() -> Scorecard.read(folder).ifPresent(this::scorecard));
     // Until a resumed run has scored its final model, the notes are those of its earlier part
     if (ended && card.step() >= 0) {

@@ -45,11 +45,10 @@ public final class WorkerOutcome {
   static List<WorkerOutcome> all(Suspects suspects, List<Scorecard.Site> rehearsed) {
     List<SiteStatus> statuses = suspects.roster().statuses();
     Map<String, Map<String, Double>> reported = new HashMap<>();
-    statuses.forEach(
-        site ->
-            reported.put(
-                site.member(),
-                site.scores().<Map<String, Double>>map(SiteScores::metrics).orElse(Map.of())));
+    statuses.forEach(site ->
+        reported.put(
+            site.member(),
+            site.scores().<Map<String, Double>>map(SiteScores::metrics).orElse(Map.of())));
     List<WorkerOutcome> all = new ArrayList<>();
     for (Participant one : suspects.roster().participants()) {
       int id = one.counts().id();

@@ -69,9 +69,8 @@ final class ColumnsSection {
     }
     List<String> leading =
         inputs.stream()
-            .filter(
-                line ->
-                    rise.applyAsDouble(line) > Math.max(0, rise.applyAsDouble(inputs.get(0)) / 10))
+            .filter(line ->
+                rise.applyAsDouble(line) > Math.max(0, rise.applyAsDouble(inputs.get(0)) / 10))
             .limit(NAMED)
             .map(ColumnLine::name)
             .toList();

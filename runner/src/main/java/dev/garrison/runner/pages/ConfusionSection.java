@@ -28,12 +28,11 @@ final class ConfusionSection {
           "Commonest confusions",
           List.of("actual class", "predicted class", "test examples"),
           mistakes.stream()
-              .map(
-                  cell ->
-                      List.of(
-                          classes.get(cell.actual()).name(),
-                          classes.get(cell.predicted()).name(),
-                          cell.examples()))
+              .map(cell ->
+                  List.of(
+                      classes.get(cell.actual()).name(),
+                      classes.get(cell.predicted()).name(),
+                      cell.examples()))
               .toList());
     }
   }

@@ -130,11 +130,8 @@ public final class Html {
       body.append("<label>Filter <input type=\"search\"></label>");
     }
     body.append("<div class=\"wide\"><table><thead><tr>");
-    columns.forEach(
-        name ->
-            body.append("<th scope=\"col\"><button>")
-                .append(escape(name))
-                .append("</button></th>"));
+    columns.forEach(name ->
+        body.append("<th scope=\"col\"><button>").append(escape(name)).append("</button></th>"));
     body.append("</tr></thead><tbody>\n");
     for (List<?> row : rows) {
       body.append("<tr><th scope=\"row\">").append(markup(row.get(0))).append("</th>");

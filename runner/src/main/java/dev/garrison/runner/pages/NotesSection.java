@@ -65,18 +65,15 @@ final class NotesSection {
       columns.put("left out as not finite", note -> Html.text(note.nonFinite()));
     }
     List<List<Html.Part>> rows = new ArrayList<>();
-    notes.forEach(
-        (name, note) ->
-            rows.add(
-                row(Html.text(name), columns.values().stream().map(cell -> cell.apply(note)))));
+    notes.forEach((name, note) ->
+        rows.add(row(Html.text(name), columns.values().stream().map(cell -> cell.apply(note)))));
     page.table("Notes of the rule and the attack", row("note", columns.keySet().stream()), rows);
   }
 
   private static void addFigures(Html page, Map<String, NoteSummary> notes, long lastStep) {
     try {
-      notes.forEach(
-          (name, note) ->
-              page.figure("note " + name, FigureFile.svg(name, () -> chart(name, note, lastStep))));
+      notes.forEach((name, note) ->
+          page.figure("note " + name, FigureFile.svg(name, () -> chart(name, note, lastStep))));
     } catch (UserException e) {
       page.note(e.getMessage());
     }

@@ -186,16 +186,15 @@ public final class PageServer implements AutoCloseable {
   /** Remembers the links that may be followed, and returns the page without the others. */
   private String offerLinks(String markup, Path page) {
     return LINK.matcher(markup)
-        .replaceAll(
-            link -> {
-              String address = link.group(1).replace("&amp;", "&").replace("&#39;", "'");
-              Path target = page.resolveSibling(URI.create("./" + address).getPath()).normalize();
-              if (target.startsWith("..") || !linkable.test(root.resolve(target))) {
-                return "$2";
-              }
-              offered.add(target);
-              return "$0";
-            });
+        .replaceAll(link -> {
+          String address = link.group(1).replace("&amp;", "&").replace("&#39;", "'");
+          Path target = page.resolveSibling(URI.create("./" + address).getPath()).normalize();
+          if (target.startsWith("..") || !linkable.test(root.resolve(target))) {
+            return "$2";
+          }
+          offered.add(target);
+          return "$0";
+        });
   }
 
   private Optional<Html> page(Path folder) throws IOException {

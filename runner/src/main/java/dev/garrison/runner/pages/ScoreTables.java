@@ -45,9 +45,8 @@ final class ScoreTables {
   static void sites(Html page, List<Scorecard.Site> sites) {
     List<Metric> metrics =
         Stream.of(Metric.values())
-            .filter(
-                metric ->
-                    sites.stream().anyMatch(site -> site.scores().baseline(metric).isPresent()))
+            .filter(metric ->
+                sites.stream().anyMatch(site -> site.scores().baseline(metric).isPresent()))
             .toList();
     if (metrics.isEmpty()) {
       return;
@@ -85,14 +84,13 @@ final class ScoreTables {
         List.of("class", "test examples", "precision", "recall", "F1"),
         classes.stream()
             .filter(score -> score.examples() + score.predicted() > 0)
-            .map(
-                score ->
-                    List.of(
-                        score.name(),
-                        score.examples(),
-                        share(score.precision()),
-                        share(score.recall()),
-                        share(score.f1())))
+            .map(score ->
+                List.of(
+                    score.name(),
+                    score.examples(),
+                    share(score.precision()),
+                    share(score.recall()),
+                    share(score.f1())))
             .toList());
     page.note(
         "Precision is the share of a class's predictions that are right; recall is the share of its examples that are recognized.");

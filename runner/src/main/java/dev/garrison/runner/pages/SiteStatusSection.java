@@ -25,11 +25,10 @@ final class SiteStatusSection {
   void tables(Html page) {
     List<SiteStatus> scored =
         sites.stream()
-            .filter(
-                site ->
-                    site.scores()
-                        .filter(some -> site.evaluatesOnly() || !some.metrics().isEmpty())
-                        .isPresent())
+            .filter(site ->
+                site.scores()
+                    .filter(some -> site.evaluatesOnly() || !some.metrics().isEmpty())
+                    .isPresent())
             .toList();
     Multiset<String> all = TreeMultiset.create();
     scored.forEach(site -> all.addAll(site.scores().orElseThrow().metrics().keySet()));

@@ -116,11 +116,10 @@ final class SourcesFigure {
   private void names() {
     List<SourceReport.Entry> named =
         ranking.stream()
-            .filter(
-                source ->
-                    ranking.size() <= MAX_NAMES
-                        || source.faulty()
-                        || source.diagnosis() == Diagnosis.DIFFERS)
+            .filter(source ->
+                ranking.size() <= MAX_NAMES
+                    || source.faulty()
+                    || source.diagnosis() == Diagnosis.DIFFERS)
             .limit(MAX_NAMES)
             .sorted(Comparator.comparingDouble(source -> -source.agreement()))
             .toList();

@@ -43,15 +43,14 @@ final class SourcesSection {
         List.of("source", "rows", "error", "agreement", "strength", "finding"),
         report.ranking().stream()
             .limit(MAX_ROWS)
-            .map(
-                source ->
-                    List.of(
-                        source.name(),
-                        source.rows(),
-                        source.error() == null ? "" : Finding.decimals(source.error()),
-                        Finding.decimals(source.agreement()),
-                        Finding.decimals(source.strength()),
-                        Html.folded(source.diagnosis().label(), Html.code(source.evidence()))))
+            .map(source ->
+                List.of(
+                    source.name(),
+                    source.rows(),
+                    source.error() == null ? "" : Finding.decimals(source.error()),
+                    Finding.decimals(source.agreement()),
+                    Finding.decimals(source.strength()),
+                    Html.folded(source.diagnosis().label(), Html.code(source.evidence()))))
             .toList());
     page.paragraph(
         Html.text(

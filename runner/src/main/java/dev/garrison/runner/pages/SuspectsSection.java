@@ -104,7 +104,8 @@ final class SuspectsSection {
         """
         Exclusion alone shows no fault. A rule also excludes honest %ss whose data differ, and one \
         like krum keeps a single proposal per step, which may be an attacker's. The model learns \
-        mainly from those that are kept."""
+        mainly from those that are kept.\
+        """
             .formatted(roster.noun()));
   }
 
@@ -207,22 +208,26 @@ final class SuspectsSection {
           Each %s proposes an update of the model at every step. Opposed or oversized means that \
           its proposals pointed against the majority's, or were far larger. An attack does that, \
           and so do wrong units, swapped labels and data of mostly one class. Check its data, and \
-          that --f is at least the number of faulty %ss. %s"""
+          that --f is at least the number of faulty %ss. %s\
+          """
               .formatted(noun, noun, removal);
       case DEFECTIVE ->
           """
           Defective means that a %s sent values that are no finite numbers or malformed messages, \
-          or lost a vote or an audit. Check its log, its hardware and its software. %s"""
+          or lost a vote or an audit. Check its log, its hardware and its software. %s\
+          """
               .formatted(noun, removal);
       case UNUSUAL ->
           """
           An unusual %s may be an honest one whose data the defence suppresses. Check how well the \
-          model does on its data before you act."""
+          model does on its data before you act.\
+          """
               .formatted(noun);
       case ABSENT ->
           """
           An absent %s missed many steps, so the model has learnt less from its data. Check its \
-          machine and its connection, or raise --step-timeout."""
+          machine and its connection, or raise --step-timeout.\
+          """
               .formatted(noun);
     };
   }

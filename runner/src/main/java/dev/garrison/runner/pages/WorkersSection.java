@@ -68,9 +68,8 @@ final class WorkersSection {
         .limit(1)
         .flatMap(first -> first.cells().keySet().stream())
         .filter(name -> workers.stream().anyMatch(worker -> !"0".equals(worker.cells().get(name))))
-        .forEach(
-            name ->
-                columns.put(name.replace('_', ' '), worker -> Html.text(worker.cells().get(name))));
+        .forEach(name ->
+            columns.put(name.replace('_', ' '), worker -> Html.text(worker.cells().get(name))));
     if (!excluded.isEmpty()) {
       columns.put("excluded when", worker -> timeline(worker.id()));
     }

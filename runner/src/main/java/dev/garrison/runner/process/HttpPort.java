@@ -123,12 +123,11 @@ public final class HttpPort implements AutoCloseable {
 
   /** The JDK's server blocks on a channel, which an interrupt closes. */
   private synchronized void dropLate() {
-    deadlines.forEach(
-        (thread, deadline) -> {
-          if (System.nanoTime() - deadline > 0) {
-            thread.interrupt();
-          }
-        });
+    deadlines.forEach((thread, deadline) -> {
+      if (System.nanoTime() - deadline > 0) {
+        thread.interrupt();
+      }
+    });
   }
 
   @Override

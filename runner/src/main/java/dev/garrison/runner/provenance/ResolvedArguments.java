@@ -51,11 +51,10 @@ public record ResolvedArguments(PluginRegistry registry) {
         }
       }
       // Some arguments name the class of a Java program's object, which may be a bundled one
-      args.replaceAll(
-          (key, text) ->
-              text.isJsonPrimitive()
-                  ? new JsonPrimitive(Retired.withoutPackages(text.getAsString()))
-                  : text);
+      args.replaceAll((key, text) ->
+          text.isJsonPrimitive()
+              ? new JsonPrimitive(Retired.withoutPackages(text.getAsString()))
+              : text);
     }
   }
 

@@ -42,12 +42,13 @@ record RunIdentity(PluginRegistry registry, RunConfig config, Optional<String> i
           Splitter.onPattern("\\s")
               .split(
                   """
-      experiment aggregator pre-aggregators optimizer codec learning-rate attack assignment
-      state-aggregator audit exclude-after trainer nb-workers nb-decl-byz-workers
-      byzantine-ids local-attack local-attack-ids trusted-workers trusted-examples
-      local-steps local-learning-rate participation round-f buffer max-staleness
-      staleness-power pace weights weight-cap seed worker-momentum worker-clip
-      worker-threads sites batch-size onednn l1-regularize l2-regularize gpu init-from"""));
+                  experiment aggregator pre-aggregators optimizer codec learning-rate attack assignment
+                  state-aggregator audit exclude-after trainer nb-workers nb-decl-byz-workers
+                  byzantine-ids local-attack local-attack-ids trusted-workers trusted-examples
+                  local-steps local-learning-rate participation round-f buffer max-staleness
+                  staleness-power pace weights weight-cap seed worker-momentum worker-clip
+                  worker-threads sites batch-size onednn l1-regularize l2-regularize gpu init-from\
+                  """));
 
   JsonObject toJson() {
     ResolvedOptions run = resolved();

@@ -149,11 +149,10 @@ final class GradientProbe implements AutoCloseable {
   private static List<BatchSampler> samplers(
       Dataset data, BatchOrder order, int count, List<int[]> shares) {
     return IntStream.range(0, count)
-        .mapToObj(
-            k -> {
-              int[] rows = shares.get(k % shares.size());
-              return new BatchSampler(data, rows, SEED.derive("batches", k), order);
-            })
+        .mapToObj(k -> {
+          int[] rows = shares.get(k % shares.size());
+          return new BatchSampler(data, rows, SEED.derive("batches", k), order);
+        })
         .toList();
   }
 

@@ -162,12 +162,11 @@ public record Recommendation(OptionValues chosen, List<String> notes, List<Strin
           .find(saved.orElseThrow().options())
           .flatMap(FallingRate::of)
           .map(rate -> run.givenPeak().map(rate::withPeak).orElse(rate))
-          .ifPresent(
-              rate ->
-                  run.schedule(
-                      HostFlags.DELIVER_TO.isGiven(run.given)
-                          ? rate
-                          : rate.extendedTo(run.lastStep(step.get()))));
+          .ifPresent(rate ->
+              run.schedule(
+                  HostFlags.DELIVER_TO.isGiven(run.given)
+                      ? rate
+                      : rate.extendedTo(run.lastStep(step.get()))));
     }
     return true;
   }

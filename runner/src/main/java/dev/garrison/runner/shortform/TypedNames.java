@@ -71,14 +71,13 @@ public final class TypedNames {
 
   /** Like {@link Program#run}, for a program that takes the options of a run. */
   public static <E extends Exception> int run(String[] words, Program.Body<E> body) throws E {
-    return Program.<E>run(
-        () -> {
-          try {
-            return body.run();
-          } catch (UserException e) {
-            throw in(e, words);
-          }
-        });
+    return Program.<E>run(() -> {
+      try {
+        return body.run();
+      } catch (UserException e) {
+        throw in(e, words);
+      }
+    });
   }
 
   /**

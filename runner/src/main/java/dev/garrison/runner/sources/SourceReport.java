@@ -175,14 +175,13 @@ public record SourceReport(
     return Stream.concat(
             ranking.stream()
                 .limit(Math.min(MAX_LINES, notable))
-                .map(
-                    source ->
-                        "\"%s\" (%s rows) %s: %s"
-                            .formatted(
-                                Escape.excerpt(source.name()),
-                                source.rows(),
-                                source.faulty() ? "looks faulty" : "differs",
-                                source.evidence())),
+                .map(source ->
+                    "\"%s\" (%s rows) %s: %s"
+                        .formatted(
+                            Escape.excerpt(source.name()),
+                            source.rows(),
+                            source.faulty() ? "looks faulty" : "differs",
+                            source.evidence())),
             Stream.of(FILE + " has " + (notable - MAX_LINES) + " more")
                 .filter(line -> notable > MAX_LINES))
         .toList();
@@ -200,13 +199,12 @@ public record SourceReport(
     List<String> worst =
         worstFirst
             .limit(WORST_SOURCES)
-            .map(
-                source ->
-                    "\"%s\" %s (%s rows)"
-                        .formatted(
-                            Escape.excerpt(source.name()),
-                            format(byError ? source.error() : source.agreement()),
-                            byError ? source.heldOutRows() : source.rows()))
+            .map(source ->
+                "\"%s\" %s (%s rows)"
+                    .formatted(
+                        Escape.excerpt(source.name()),
+                        format(byError ? source.error() : source.agreement()),
+                        byError ? source.heldOutRows() : source.rows()))
             .toList();
     String opening =
         byError
@@ -220,18 +218,17 @@ public record SourceReport(
   /** Returns a clause for each of the scores. */
   public List<String> scoreLines() {
     return scores.stream()
-        .map(
-            score ->
-                "%s %s on %s%s"
-                    .formatted(
-                        metric,
-                        format(score.model()),
-                        Score.ALL.equals(score.on())
-                            ? "all " + score.rows() + " test rows"
-                            : "the " + score.rows() + " test rows of unsuspected sources",
-                        score.pooled() == null
-                            ? ""
-                            : "; plain pooled training scores " + format(score.pooled())))
+        .map(score ->
+            "%s %s on %s%s"
+                .formatted(
+                    metric,
+                    format(score.model()),
+                    Score.ALL.equals(score.on())
+                        ? "all " + score.rows() + " test rows"
+                        : "the " + score.rows() + " test rows of unsuspected sources",
+                    score.pooled() == null
+                        ? ""
+                        : "; plain pooled training scores " + format(score.pooled())))
         .toList();
   }
 

@@ -73,12 +73,11 @@ public record Checkpoint(long step, String run, ImmutableSortedMap<String, Param
   /** The vectors whose names start with a prefix and a slash, by the rest of the name. */
   public ImmutableSortedMap<String, Parameters> under(String prefix) {
     ImmutableSortedMap.Builder<String, Parameters> found = ImmutableSortedMap.naturalOrder();
-    vectors.forEach(
-        (name, vector) -> {
-          if (name.startsWith(prefix + "/")) {
-            found.put(name.substring(prefix.length() + 1), vector);
-          }
-        });
+    vectors.forEach((name, vector) -> {
+      if (name.startsWith(prefix + "/")) {
+        found.put(name.substring(prefix.length() + 1), vector);
+      }
+    });
     return found.build();
   }
 

@@ -118,11 +118,10 @@ public final class Corrections {
     return ALL.stream()
         .filter(
             correction -> format <= correction.lastFormat() && correction.settings().test(identity))
-        .flatMap(
-            correction ->
-                correction.plugins().stream()
-                    .filter(plugin -> isAmong(PluginSpec.parse(plugin), used))
-                    .map(plugin -> plugin + " " + correction.effect()))
+        .flatMap(correction ->
+            correction.plugins().stream()
+                .filter(plugin -> isAmong(PluginSpec.parse(plugin), used))
+                .map(plugin -> plugin + " " + correction.effect()))
         .toList();
   }
 
@@ -143,9 +142,8 @@ public final class Corrections {
 
   private static boolean isAmong(PluginSpec plugin, List<PluginSpec> used) {
     return used.stream()
-        .anyMatch(
-            spec ->
-                spec.name().equals(plugin.name())
-                    && spec.args().entrySet().containsAll(plugin.args().entrySet()));
+        .anyMatch(spec ->
+            spec.name().equals(plugin.name())
+                && spec.args().entrySet().containsAll(plugin.args().entrySet()));
   }
 }

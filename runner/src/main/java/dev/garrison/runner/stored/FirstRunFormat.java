@@ -75,10 +75,9 @@ final class FirstRunFormat {
     }
     options
         .entrySet()
-        .removeIf(
-            option ->
-                DEFAULTS.containsKey(option.getKey())
-                    && option.getValue().getAsString().equals(DEFAULTS.get(option.getKey())));
+        .removeIf(option ->
+            DEFAULTS.containsKey(option.getKey())
+                && option.getValue().getAsString().equals(DEFAULTS.get(option.getKey())));
     return OptionValues.of(options);
   }
 

@@ -61,11 +61,10 @@ public final class SavedRun {
   /** Reads a folder that must have a run. */
   public static SavedRun read(Path dir) {
     return find(dir)
-        .orElseThrow(
-            () ->
-                new UserException(
-                    dir
-                        + ": has no run.json; name the folder of a run that has begun, not of a sweep"));
+        .orElseThrow(() ->
+            new UserException(
+                dir
+                    + ": has no run.json; name the folder of a run that has begun, not of a sweep"));
   }
 
   /** Reads a folder; empty if no run has begun there. */
@@ -136,11 +135,10 @@ public final class SavedRun {
 
   /** The run's options as stored. To build its plugins, use {@link #options(PluginRegistry)}. */
   public OptionValues options() {
-    return get(
-        run ->
-            format == 1
-                ? FirstRunFormat.options(run)
-                : OptionValues.of(run.getAsJsonObject("options")));
+    return get(run ->
+        format == 1
+            ? FirstRunFormat.options(run)
+            : OptionValues.of(run.getAsJsonObject("options")));
   }
 
   /**
@@ -148,31 +146,29 @@ public final class SavedRun {
    * ones are left out.
    */
   public OptionValues options(PluginRegistry registry) {
-    return get(
-        run -> {
-          JsonObject identity = identity();
-          OptionValues options = PrivacyClaim.inherit(options(), identity);
-          options = ServerRate.asIn(identity, OneDnnSetting.inherit(options, identity));
-          options = new AddedArguments(registry).complete(options, identity);
-          options = new RetiredForms(registry).removedFrom(options);
-          options = ServerRate.namedIn(EarlierDefaults.namedIn(options, this, registry));
-          options = PeerAlgorithmOption.namedIn(MissingF.answered(registry, options));
-          return new StoredData(registry).migrate(AttackerDataOption.namedIn(options), this);
-        });
+    return get(run -> {
+      JsonObject identity = identity();
+      OptionValues options = PrivacyClaim.inherit(options(), identity);
+      options = ServerRate.asIn(identity, OneDnnSetting.inherit(options, identity));
+      options = new AddedArguments(registry).complete(options, identity);
+      options = new RetiredForms(registry).removedFrom(options);
+      options = ServerRate.namedIn(EarlierDefaults.namedIn(options, this, registry));
+      options = PeerAlgorithmOption.namedIn(MissingF.answered(registry, options));
+      return new StoredData(registry).migrate(AttackerDataOption.namedIn(options), this);
+    });
   }
 
   /** The descriptions of the ranges of steps that one command made, earliest first. */
   public List<JsonObject> parts() {
-    return get(
-        run -> {
-          List<JsonObject> parts = new ArrayList<>();
-          if (run.has("history")) {
-            run.getAsJsonArray("history").forEach(part -> parts.add(part.getAsJsonObject()));
-          }
-          run.addProperty(StoredFormat.KEY, format);
-          parts.add(run);
-          return parts;
-        });
+    return get(run -> {
+      List<JsonObject> parts = new ArrayList<>();
+      if (run.has("history")) {
+        run.getAsJsonArray("history").forEach(part -> parts.add(part.getAsJsonObject()));
+      }
+      run.addProperty(StoredFormat.KEY, format);
+      parts.add(run);
+      return parts;
+    });
   }
 
   /** Returns the format that one of the {@link #parts} was written in. */
@@ -202,20 +198,19 @@ public final class SavedRun {
    * AddedArguments#inheritedBy} names them.
    */
   public Set<String> inherited() {
-    return get(
-        run -> {
-          Set<String> names = new TreeSet<>();
-          if (run.has(INHERITED)) {
-            run.getAsJsonArray(INHERITED).forEach(name -> names.add(name.getAsString()));
-          }
-          if (!(identity().get("aggregator") instanceof JsonObject rule
-              && rule.get("name").getAsString().equals("geometric-median"))) {
-            names.remove(RFA);
-          } else if (format == 1) {
-            names.add(RFA);
-          }
-          return names;
-        });
+    return get(run -> {
+      Set<String> names = new TreeSet<>();
+      if (run.has(INHERITED)) {
+        run.getAsJsonArray(INHERITED).forEach(name -> names.add(name.getAsString()));
+      }
+      if (!(identity().get("aggregator") instanceof JsonObject rule
+          && rule.get("name").getAsString().equals("geometric-median"))) {
+        names.remove(RFA);
+      } else if (format == 1) {
+        names.add(RFA);
+      }
+      return names;
+    });
   }
 
   /** Returns whether its table has sources, but one notation for all of them. */
@@ -249,16 +244,15 @@ public final class SavedRun {
 
   /** A copy of the description, with {@code format}, {@code options} and {@code ended} migrated. */
   public JsonObject json() {
-    return get(
-        run -> {
-          run.addProperty(StoredFormat.KEY, format);
-          if (format == 1) {
-            run.add("options", options().toJson());
-            FirstRunFormat.ended(file, run)
-                .ifPresent(time -> run.addProperty("ended", time.toString()));
-          }
-          return run;
-        });
+    return get(run -> {
+      run.addProperty(StoredFormat.KEY, format);
+      if (format == 1) {
+        run.add("options", options().toJson());
+        FirstRunFormat.ended(file, run)
+            .ifPresent(time -> run.addProperty("ended", time.toString()));
+      }
+      return run;
+    });
   }
 
   /** Reads a part that all formats have in common, from a copy of the description. */

@@ -87,11 +87,10 @@ final class AttackTracker {
       throw Flags.MEASURE_ATTACK.refusal("needs examples on the server; give --test-data");
     }
     return targeted(parts, Flags.MEASURE_ATTACK, spec)
-        .orElseThrow(
-            () ->
-                Flags.MEASURE_ATTACK.refusal(
-                    spec.name()
-                        + " has no target; name an attack like backdoor or targeted-label-flip"));
+        .orElseThrow(() ->
+            Flags.MEASURE_ATTACK.refusal(
+                spec.name()
+                    + " has no target; name an attack like backdoor or targeted-label-flip"));
   }
 
   /** The attack whose success the evaluations report. */

@@ -162,17 +162,16 @@ final class ClassCorrection {
     trainer
         .assignments()
         .byWorker()
-        .forEach(
-            (id, own) -> {
-              OutputBias packed =
-                  new OutputBias(PackedModels.start(id, values) + bias.start(), bias.size());
-              byStart.putAll(
-                  packed
-                      .shift(
-                          ClassBalance.priorShift(
-                              parts.config().options(), List.of(counts(parts, own)), 0))
-                      .byStart());
-            });
+        .forEach((id, own) -> {
+          OutputBias packed =
+              new OutputBias(PackedModels.start(id, values) + bias.start(), bias.size());
+          byStart.putAll(
+              packed
+                  .shift(
+                      ClassBalance.priorShift(
+                          parts.config().options(), List.of(counts(parts, own)), 0))
+                  .byStart());
+        });
     return corrected(
         parts,
         new BiasShift(byStart),

@@ -29,9 +29,8 @@ record CodeChanges(Map<String, String> now, Map<String, String> stored) {
       parts
           .registry()
           .kinds()
-          .forEach(
-              kind ->
-                  parts.registry().list(kind).forEach(plugin -> unlisted.remove(plugin.type())));
+          .forEach(kind ->
+              parts.registry().list(kind).forEach(plugin -> unlisted.remove(plugin.type())));
     }
     UserCode code = new UserCode();
     unlisted.stream()

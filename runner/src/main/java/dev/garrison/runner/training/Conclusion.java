@@ -158,12 +158,11 @@ final class Conclusion {
     ImmutableMap.Builder<String, Double> all =
         ImmutableMap.<String, Double>builder().putAll(scores(result.evaluation()));
     PrivacyClaim.of(run.identity)
-        .map(
-            claim ->
-                outcome
-                    .filter(reached -> reached.step() == result.step())
-                    .map(reached -> reached.epsilon().orElseThrow())
-                    .orElseGet(() -> claim.epsilon(result.step())))
+        .map(claim ->
+            outcome
+                .filter(reached -> reached.step() == result.step())
+                .map(reached -> reached.epsilon().orElseThrow())
+                .orElseGet(() -> claim.epsilon(result.step())))
         .ifPresent(epsilon -> all.put(PrivacyClaim.KEY, epsilon));
     outcome
         .map(RunOutcome::unusedShare)

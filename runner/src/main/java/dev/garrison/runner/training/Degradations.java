@@ -44,20 +44,18 @@ final class Degradations {
                       : "give the command again")));
     }
     return (trainer instanceof Degradable own ? own.degradation() : Optional.<Degradation>empty())
-        .or(
-            () ->
-                SkippedSteps.judge(
-                    run.identity,
-                    skipped,
-                    made,
-                    DatagramLoss.behindSkips(config, trainer.counts(), skipped)))
-        .or(
-            () ->
-                config
-                    .outputs()
-                    .runDir()
-                    .filter(dir -> made < trainer.step())
-                    .flatMap(dir -> ofRecords(run.identity, dir, trainer.step())));
+        .or(() ->
+            SkippedSteps.judge(
+                run.identity,
+                skipped,
+                made,
+                DatagramLoss.behindSkips(config, trainer.counts(), skipped)))
+        .or(() ->
+            config
+                .outputs()
+                .runDir()
+                .filter(dir -> made < trainer.step())
+                .flatMap(dir -> ofRecords(run.identity, dir, trainer.step())));
   }
 
   /** Describes a run that was stopped before its last step. */
@@ -76,9 +74,8 @@ final class Degradations {
   static Optional<Degradation> stored(JsonObject identity, Path dir, long step) {
     return SavedRun.findIntact(dir)
         // A longer run may have ended badly after this checkpoint, or for reasons outside its model
-        .filter(
-            run ->
-                run.get(json -> json.has("last-step") && json.get("last-step").getAsLong() == step))
+        .filter(run ->
+            run.get(json -> json.has("last-step") && json.get("last-step").getAsLong() == step))
         .flatMap(Degradation::of)
         .filter(found -> found.kind() != Kind.FAILED && found.kind() != Kind.NEVER_STARTED)
         .filter(found -> found.kind() != Kind.STOPPED)

@@ -180,16 +180,15 @@ final class Evaluations implements AutoCloseable {
   private void submit(long step, Parameters parameters) {
     evaluator.announce(step, parameters);
     Parameters kept = parameters.retain();
-    background.submit(
-        () -> {
-          try (kept) {
-            Evaluation evaluation = evaluator.evaluate(step, kept);
-            note(step, evaluation);
-            if (Evaluator.isScored(evaluation)) {
-              record.accept(step, kept, evaluation);
-            }
-          }
-        });
+    background.submit(() -> {
+      try (kept) {
+        Evaluation evaluation = evaluator.evaluate(step, kept);
+        note(step, evaluation);
+        if (Evaluator.isScored(evaluation)) {
+          record.accept(step, kept, evaluation);
+        }
+      }
+    });
     trigger.done(step);
   }
 

@@ -84,11 +84,10 @@ final class FurtherScores {
             ? federated.rehearsed().stream().map(Split::test).toList()
             : List.of();
     siteNames = DataNames.ofSites(parts.config().experiment(), sites.size());
-    measured.ifPresent(
-        attack -> {
-          trigger("", experiment.test(), attack);
-          validation.ifPresent(data -> trigger(EvaluationLine.VALIDATION, data, attack));
-        });
+    measured.ifPresent(attack -> {
+      trigger("", experiment.test(), attack);
+      validation.ifPresent(data -> trigger(EvaluationLine.VALIDATION, data, attack));
+    });
   }
 
   private void trigger(String prefix, Dataset data, AttackTarget attack) {
@@ -247,9 +246,8 @@ final class FurtherScores {
       Scorecard joint =
           Scorecard.empty(step).withSites(siteNames, scoreParts(model, heldOutBySite));
       Map<String, Double> all =
-          own.map(
-                  models ->
-                      joint.withPersonal(here.scoring().ofParts(models, heldOutBySite).each()))
+          own.map(models ->
+                  joint.withPersonal(here.scoring().ofParts(models, heldOutBySite).each()))
               .orElse(joint)
               .named();
       Stream.concat(

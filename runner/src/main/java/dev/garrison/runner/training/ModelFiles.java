@@ -134,12 +134,11 @@ final class ModelFiles {
     StoredModel stored = StoredModel.read(dir, 1);
     stored
         .step()
-        .ifPresent(
-            step ->
-                LOG.info(
-                    "using the {} step {}",
-                    stored.isBest() ? "best model by validation loss, from" : "checkpoint of",
-                    step));
+        .ifPresent(step ->
+            LOG.info(
+                "using the {} step {}",
+                stored.isBest() ? "best model by validation loss, from" : "checkpoint of",
+                step));
     Optional<Schema> schema = StoredModel.schema(dir);
     try {
       if (schema.isEmpty() && stored.step().isPresent()) {

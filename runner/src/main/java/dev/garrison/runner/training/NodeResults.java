@@ -71,12 +71,11 @@ final class NodeResults {
 
   private static void write(Path file, Map<Integer, Evaluation> all) throws IOException {
     StringBuilder text = new StringBuilder("node,loss,accuracy\n");
-    all.forEach(
-        (node, one) -> {
-          text.append(node).append(',').append(one.loss()).append(',');
-          one.accuracy().ifPresent(text::append);
-          text.append('\n');
-        });
+    all.forEach((node, one) -> {
+      text.append(node).append(',').append(one.loss()).append(',');
+      one.accuracy().ifPresent(text::append);
+      text.append('\n');
+    });
     Durable.write(file, text.toString());
   }
 
@@ -84,11 +83,8 @@ final class NodeResults {
       throws IOException {
     ImmutableList<Double> percents =
         IntStream.range(0, graph.nodes())
-            .mapToObj(
-                node ->
-                    all.containsKey(node)
-                        ? 100 * all.get(node).accuracy().orElseThrow()
-                        : Double.NaN)
+            .mapToObj(node ->
+                all.containsKey(node) ? 100 * all.get(node).accuracy().orElseThrow() : Double.NaN)
             .collect(ImmutableList.toImmutableList());
     String note =
         "Test accuracy (%) of each node's own model"

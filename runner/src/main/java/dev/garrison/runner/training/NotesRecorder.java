@@ -49,12 +49,10 @@ final class NotesRecorder implements Closeable {
     parts
         .notes()
         .ofPlugins()
-        .moveTo(
-            (name, sender, value) -> {
-              int worker =
-                  sender == NoteSink.NO_WORKER ? sender : sender % parts.copies().workers();
-              byWorker.add(name, worker, value);
-            });
+        .moveTo((name, sender, value) -> {
+          int worker = sender == NoteSink.NO_WORKER ? sender : sender % parts.copies().workers();
+          byWorker.add(name, worker, value);
+        });
     return byWorker.takeMeans();
   }
 

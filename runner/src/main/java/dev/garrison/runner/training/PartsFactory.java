@@ -88,11 +88,10 @@ final class PartsFactory {
   void announceChoices() {
     // A short form has printed its defence in its command, but the warnings belong to the run
     recommendation()
-        .ifPresent(
-            found -> {
-              (recommended.isPresent() ? found.lines() : found.noteLines()).forEach(choices);
-              found.warnings().forEach(LOG::warn);
-            });
+        .ifPresent(found -> {
+          (recommended.isPresent() ? found.lines() : found.noteLines()).forEach(choices);
+          found.warnings().forEach(LOG::warn);
+        });
   }
 
   private Optional<Recommendation> recommendation() {

@@ -30,10 +30,8 @@ public final class Prediction {
     return outputs.length == width
         ? List.of(this)
         : IntStream.range(0, outputs.length / width)
-            .mapToObj(
-                k ->
-                    new Prediction(
-                        meaning, Arrays.copyOfRange(outputs, k * width, (k + 1) * width)))
+            .mapToObj(k ->
+                new Prediction(meaning, Arrays.copyOfRange(outputs, k * width, (k + 1) * width)))
             .toList();
   }
 

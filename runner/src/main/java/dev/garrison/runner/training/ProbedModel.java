@@ -81,10 +81,9 @@ public final class ProbedModel implements AutoCloseable {
   public Optional<Double> ceiling(AttackTarget attack, boolean validation) {
     return run.parts
         .ensemble()
-        .flatMap(
-            models ->
-                triggered(attack, validation)
-                    .map(examples -> models.ballots(result.model(), examples).ceiling()));
+        .flatMap(models ->
+            triggered(attack, validation)
+                .map(examples -> models.ballots(result.model(), examples).ceiling()));
   }
 
   private Optional<Dataset> triggered(AttackTarget attack, boolean validation) {

@@ -144,12 +144,11 @@ final class RunRecorder implements AutoCloseable {
     if (restored || isInRuns) {
       EvaluationFile.cutBack(path.get(), stepsKept());
       List<EvaluationLine> lines = EvaluationFile.read(path.get());
-      lines.forEach(
-          line -> {
-            evaluated = line.step();
-            line.evaluation().ifPresent(scores -> trend.evaluated(scores.loss()));
-            attack.evaluated(line.step(), line.metrics());
-          });
+      lines.forEach(line -> {
+        evaluated = line.step();
+        line.evaluation().ifPresent(scores -> trend.evaluated(scores.loss()));
+        attack.evaluated(line.step(), line.metrics());
+      });
       if (!lines.isEmpty()) {
         // The process may have been killed between this line and its summary
         EvaluationLine last = lines.get(lines.size() - 1);

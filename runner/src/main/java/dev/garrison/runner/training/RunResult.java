@@ -119,12 +119,11 @@ public record RunResult(
   private static String pageLine(Optional<Path> dir, Function<Path, Optional<Suspects>> findings) {
     return dir.map(folder -> folder.resolve(RunPage.FILE))
         .filter(Files::exists)
-        .map(
-            page ->
-                dir.flatMap(findings).map(RunResult::findingLines).orElse("")
-                    + "report: "
-                    + page
-                    + "\n")
+        .map(page ->
+            dir.flatMap(findings).map(RunResult::findingLines).orElse("")
+                + "report: "
+                + page
+                + "\n")
         .orElse("");
   }
 

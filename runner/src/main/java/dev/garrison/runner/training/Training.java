@@ -233,11 +233,10 @@ public final class Training implements AutoCloseable {
     ForkJoinPool threads = new ForkJoinPool(run.config.numerics().aggregationThreads());
     try {
       threads.invoke(
-          ForkJoinTask.adapt(
-              () -> {
-                Helpers.startTogether();
-                session.run();
-              }));
+          ForkJoinTask.adapt(() -> {
+            Helpers.startTogether();
+            session.run();
+          }));
     } finally {
       threads.shutdown();
     }
@@ -350,13 +349,11 @@ public final class Training implements AutoCloseable {
         // Without an outcome, a caller has brought the result of another training
         .orElseGet(() -> Degradation.in(result.timing()))
         // A server that a signal stops can resume at any time, but a peer's neighbours do not wait
-        .filter(
-            found ->
-                found.kind() != Degradation.Kind.NEVER_STARTED || run.config.peers().isPresent())
-        .ifPresent(
-            found -> {
-              throw new DivergedException(found.why());
-            });
+        .filter(found ->
+            found.kind() != Degradation.Kind.NEVER_STARTED || run.config.peers().isPresent())
+        .ifPresent(found -> {
+          throw new DivergedException(found.why());
+        });
   }
 
   /**

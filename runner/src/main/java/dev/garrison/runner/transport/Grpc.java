@@ -169,10 +169,9 @@ public final class Grpc implements Transport {
   public Evaluator evaluator(TransportRun run, Evaluator here) {
     return cluster()
         .evaluator()
-        .<Evaluator>map(
-            node ->
-                new NodeEvaluator(
-                    new RemoteEvaluator(route(node), run.setup(), data), here, run.stopAsked()))
+        .<Evaluator>map(node ->
+            new NodeEvaluator(
+                new RemoteEvaluator(route(node), run.setup(), data), here, run.stopAsked()))
         .orElse(here);
   }
 }

@@ -99,10 +99,8 @@ public final class PooledTraining {
       // The file may have changed during the run
       return SourceInput.addTo(config.experiment(), own.train())
           .filter(table -> !HostFlags.INIT_FROM.isGiven(config.options()))
-          .map(
-              table ->
-                  Quietly.get(
-                      () -> Experiment.create(run.registry(), table, config.numerics().seed())))
+          .map(table ->
+              Quietly.get(() -> Experiment.create(run.registry(), table, config.numerics().seed())))
           .filter(read -> SourceInput.haveSameLabels(read.train(), own.train()))
           .filter(read -> SourceInput.haveSameLabels(read.test(), own.test()));
     } catch (UserException e) {

@@ -197,11 +197,10 @@ public record TrialRun(OptionValues options) {
         };
     new PluginTree(registry).rewrite(option.name(), spec, collect);
     return types.stream()
-        .anyMatch(
-            type ->
-                UserCode.isOutside(type)
-                    || type == PythonPreAggregator.class
-                    || type == PythonRule.class);
+        .anyMatch(type ->
+            UserCode.isOutside(type)
+                || type == PythonPreAggregator.class
+                || type == PythonRule.class);
   }
 
   private static PluginSpec compressed(
@@ -278,11 +277,10 @@ public record TrialRun(OptionValues options) {
   private static boolean advance(Trainer trainer, long steps, StopSignal stop) {
     trainer.endsAt(steps);
     while (trainer.step() < steps && !stop.isAsked()) {
-      trainer.advance(
-          (report, details) -> {
-            DivergedException.refuse(report);
-            return report.step() < steps && !stop.isAsked();
-          });
+      trainer.advance((report, details) -> {
+        DivergedException.refuse(report);
+        return report.step() < steps && !stop.isAsked();
+      });
     }
     return trainer.step() >= steps;
   }

@@ -57,13 +57,12 @@ final class ValidationLoss implements ToDoubleFunction<Parameters> {
         examples.size() < ENOUGH
             ? Optional.of("the validation set has a size of only " + examples.size())
             : scarceClass();
-    return lack.map(
-        text ->
-            text
-                + ", so the choice of the best step may be chance; "
-                + (experiment.partition().holdsOut()
-                    ? "raise --validation-share, or add examples"
-                    : "add examples"));
+    return lack.map(text ->
+        text
+            + ", so the choice of the best step may be chance; "
+            + (experiment.partition().holdsOut()
+                ? "raise --validation-share, or add examples"
+                : "add examples"));
   }
 
   private Optional<String> scarceClass() {
@@ -81,10 +80,9 @@ final class ValidationLoss implements ToDoubleFunction<Parameters> {
         .filter(k -> trained.map(all -> all[k] > 0).orElse(true) && held[k] < ENOUGH)
         .boxed()
         .min(Comparator.comparingInt(k -> held[k]))
-        .map(
-            k ->
-                "the class \"%s\" has %s of the %s validation examples"
-                    .formatted(Escape.excerpt(classes.names().get(k)), held[k], examples.size()));
+        .map(k ->
+            "the class \"%s\" has %s of the %s validation examples"
+                .formatted(Escape.excerpt(classes.names().get(k)), held[k], examples.size()));
   }
 
   @Override

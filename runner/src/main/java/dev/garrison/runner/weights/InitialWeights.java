@@ -32,12 +32,11 @@ public record InitialWeights(Path dir, StoredModel stored) {
    */
   public static Optional<InitialWeights> of(RunConfig config) {
     int threads = config.numerics().workerThreads();
-    return HostFlags.INIT_FROM.blamedFor(
-        () ->
-            config
-                .options()
-                .path(OPTION)
-                .map(dir -> new InitialWeights(dir, StoredModel.read(dir, threads))));
+    return HostFlags.INIT_FROM.blamedFor(() ->
+        config
+            .options()
+            .path(OPTION)
+            .map(dir -> new InitialWeights(dir, StoredModel.read(dir, threads))));
   }
 
   /** Returns whether their probabilities are known to be those of equally common classes. */

@@ -60,10 +60,9 @@ public final class SchemaChanges {
       // Folders of images may be renamed, as long as no class takes another's place
       boolean moved =
           IntStream.range(0, Math.min(old.names().size(), classes.names().size()))
-              .anyMatch(
-                  k ->
-                      !old.names().get(k).equals(classes.names().get(k))
-                          && old.names().contains(classes.names().get(k)));
+              .anyMatch(k ->
+                  !old.names().get(k).equals(classes.names().get(k))
+                      && old.names().contains(classes.names().get(k)));
       names(
           ofTable || moved ? Harm.LAYOUT : Harm.SLIGHT,
           "the classes",

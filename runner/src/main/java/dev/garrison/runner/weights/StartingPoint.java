@@ -51,10 +51,9 @@ public final class StartingPoint {
       Optional<float[]> stored;
       try {
         stored =
-            Quietly.get(
-                () ->
-                    InitialWeights.of(parts.config())
-                        .map(given -> given.valuesFor(parts.experiment())));
+            Quietly.get(() ->
+                InitialWeights.of(parts.config())
+                    .map(given -> given.valuesFor(parts.experiment())));
       } catch (UserException e) {
         LogManager.getLogger().debug("the initial weights are not measured: {}", e.getMessage());
         return Optional.empty();

@@ -109,10 +109,9 @@ public record StoredModel(
   private static Checkpoint latest(Path dir, int threads) throws IOException {
     return new CheckpointStore(dir, 1, threads)
         .latest()
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "the run has no checkpoint; name its export, or train with checkpoints on"));
+        .orElseThrow(() ->
+            new UserException(
+                "the run has no checkpoint; name its export, or train with checkpoints on"));
   }
 
   /** Reads each worker's model from the run of an ensemble; empty for one that has failed. */
@@ -129,17 +128,11 @@ public record StoredModel(
       }
       boolean balanced = StoredShift.isMissing(run, checkpoint);
       return IntStream.range(0, workers)
-          .mapToObj(
-              id ->
-                  PackedModels.read(packed, id, workers)
-                      .map(
-                          values ->
-                              new StoredModel(
-                                  graph,
-                                  values,
-                                  OptionalLong.of(checkpoint.step()),
-                                  false,
-                                  balanced)))
+          .mapToObj(id ->
+              PackedModels.read(packed, id, workers)
+                  .map(values ->
+                      new StoredModel(
+                          graph, values, OptionalLong.of(checkpoint.step()), false, balanced)))
           .toList();
     }
   }

@@ -84,11 +84,10 @@ public final class TransposedWeights {
     }
     String name = graph.variables().get(variable).name();
     return graph.graph().getNodeList().stream()
-        .filter(
-            node ->
-                node.getOp().equals("MatMul")
-                    && node.getInputCount() > 1
-                    && node.getInput(1).equals(name))
+        .filter(node ->
+            node.getOp().equals("MatMul")
+                && node.getInputCount() > 1
+                && node.getInput(1).equals(name))
         .map(node -> node.getAttrOrDefault("transpose_b", AttrValue.getDefaultInstance()).getB())
         .collect(Collectors.toSet());
   }

@@ -81,11 +81,10 @@ public final class MeasuredRun {
     ListMultimap<Integer, Finding> found = LinkedListMultimap.create();
     rows.stream()
         .collect(Collectors.groupingBy(ProposalStats::worker))
-        .forEach(
-            (worker, own) -> {
-              found.putAll(worker, evidence.about(own));
-              evidence.nonFinite(own).ifPresent(finding -> found.put(worker, finding));
-            });
+        .forEach((worker, own) -> {
+          found.putAll(worker, evidence.about(own));
+          evidence.nonFinite(own).ifPresent(finding -> found.put(worker, finding));
+        });
     return found;
   }
 

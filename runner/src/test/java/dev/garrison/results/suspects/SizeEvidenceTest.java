@@ -114,16 +114,15 @@ class SizeEvidenceTest {
   void aLowAccuracyOnFewRowsMayBeChance() {
     List<Participant> sites =
         Stream.of(0.6, 0.9, 0.9)
-            .map(
-                accuracy ->
-                    new Participant(
-                        "site",
-                        Optional.empty(),
-                        new WorkerRow(Map.of()),
-                        new BitSet(),
-                        new BitSet(),
-                        List.of(),
-                        Optional.of(new Evaluation(1, OptionalDouble.of(accuracy)))))
+            .map(accuracy ->
+                new Participant(
+                    "site",
+                    Optional.empty(),
+                    new WorkerRow(Map.of()),
+                    new BitSet(),
+                    new BitSet(),
+                    List.of(),
+                    Optional.of(new Evaluation(1, OptionalDouble.of(accuracy)))))
             .toList();
     assertTrue(new ScoreEvidence(sites, site -> 0).about(sites.get(0), 10).isEmpty());
     assertTrue(new ScoreEvidence(sites, site -> 0).about(sites.get(0), 50).isPresent());

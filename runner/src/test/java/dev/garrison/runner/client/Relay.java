@@ -52,17 +52,16 @@ final class Relay implements AutoCloseable {
 
   private void start(Work work) {
     Thread thread =
-        new Thread(
-            () -> {
-              try {
-                work.run();
-              } catch (IOException e) {
-                // A socket that this closed, or whose other end did
-                if (sockets.stream().noneMatch(Socket::isClosed) && !listening.isClosed()) {
-                  throw new UncheckedIOException(e);
-                }
-              }
-            });
+        new Thread(() -> {
+          try {
+            work.run();
+          } catch (IOException e) {
+            // A socket that this closed, or whose other end did
+            if (sockets.stream().noneMatch(Socket::isClosed) && !listening.isClosed()) {
+              throw new UncheckedIOException(e);
+            }
+          }
+        });
     thread.setDaemon(true);
     thread.start();
   }

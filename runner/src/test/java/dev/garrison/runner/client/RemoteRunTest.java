@@ -63,12 +63,8 @@ class RemoteRunTest {
       StopSignal stop = new StopSignal();
       HostAndPort server = at(silent.getLocalPort());
       CompletableFuture<Integer> status =
-          CompletableFuture.supplyAsync(
-              () ->
-                  run(
-                      new RemoteRun(server, SERVER, Optional.empty(), Optional.empty()),
-                      errand,
-                      stop));
+          CompletableFuture.supplyAsync(() ->
+              run(new RemoteRun(server, SERVER, Optional.empty(), Optional.empty()), errand, stop));
       try (Socket client = silent.accept()) {
         stop.ask();
         assertEquals(130, status.get());

@@ -85,12 +85,9 @@ abstract class OptimizerContract {
               values(expected.parameters()), values(actual.parameters()), tried.spec());
           expected
               .slots()
-              .forEach(
-                  (name, slot) ->
-                      assertArrayEquals(
-                          values(slot),
-                          values(actual.slots().get(name)),
-                          tried.spec() + ": " + name));
+              .forEach((name, slot) ->
+                  assertArrayEquals(
+                      values(slot), values(actual.slots().get(name)), tried.spec() + ": " + name));
         }
       }
     }
@@ -111,10 +108,9 @@ abstract class OptimizerContract {
           assertArrayEquals(before, values(snapshot.parameters()), tried.spec());
           snapshot
               .slots()
-              .forEach(
-                  (name, slot) ->
-                      assertArrayEquals(
-                          slotsBefore.get(name), values(slot), tried.spec() + ": " + name));
+              .forEach((name, slot) ->
+                  assertArrayEquals(
+                      slotsBefore.get(name), values(slot), tried.spec() + ": " + name));
         }
       }
     }
@@ -128,12 +124,11 @@ abstract class OptimizerContract {
       compare(tried.spec() + " parameters, seed " + SEED, expected, snapshot.parameters());
       snapshot
           .slots()
-          .forEach(
-              (name, slot) ->
-                  compare(
-                      tried.spec() + " slot " + name + ", seed " + SEED,
-                      slots.stream().mapToDouble(all -> all.get(name)).toArray(),
-                      slot));
+          .forEach((name, slot) ->
+              compare(
+                  tried.spec() + " slot " + name + ", seed " + SEED,
+                  slots.stream().mapToDouble(all -> all.get(name)).toArray(),
+                  slot));
     }
   }
 

@@ -154,9 +154,8 @@ class OptionsByTrainerTest {
     loss(with(least, "--checkpoint-dir TRAINED"));
     assertAll(
         Flags.all()
-            .filter(
-                option ->
-                    Set.of(Scope.RESULT, Scope.RESOLVED, Scope.LENGTH).contains(option.scope()))
+            .filter(option ->
+                Set.of(Scope.RESULT, Scope.RESOLVED, Scope.LENGTH).contains(option.scope()))
             .filter(option -> !UNSEEN.contains(option) && isAllowed(option, least))
             .filter(option -> !RunConfig.isEnsemble(least) || changesAnEnsemble(option))
             .map(option -> () -> assertActs(option, least)));

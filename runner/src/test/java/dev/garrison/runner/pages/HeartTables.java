@@ -55,9 +55,9 @@ public final class HeartTables {
     Files.writeString(
         folder.resolve("schema.json"),
         """
-      {"format": 1, "inputs": "table", "missing": "mean", "columns": %s,
-       "label": {"name": "ill", "kind": "class", "classes": ["0", "1"]}}
-      """
+        {"format": 1, "inputs": "table", "missing": "mean", "columns": %s,
+         "label": {"name": "ill", "kind": "class", "classes": ["0", "1"]}}
+        """
             .formatted(IntStream.range(0, COLUMNS).mapToObj(k -> column(pooled, k)).toList()));
   }
 

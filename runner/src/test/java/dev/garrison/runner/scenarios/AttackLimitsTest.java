@@ -54,15 +54,15 @@ class AttackLimitsTest {
       delimiter = '|',
       textBlock =
           """
-      --lr 0.001 --aggregator median | false-averages | did not apply: no running averages
-      --lr 0.001 --aggregator median | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
-      --lr 0.001 --aggregator median --experiment-args features:200 | optimal-little,columns:64 | searched on a sample
-      --lr 0.001 --aggregator median --pre-aggregators reputation | optimal-empire | searched as if no worker were evicted
-      --lr 0.001 --aggregator median --trainer asynchronous | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
-      --lr 0.001 --trainer peer-to-peer,graph:complete | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
-      --lr 0.001 --aggregator cge | adaptive | tailored to the trimmed mean
-      --lr 0.001 --trainer peer-to-peer,graph:complete | optimal-little | could not search
-      """)
+          --lr 0.001 --aggregator median | false-averages | did not apply: no running averages
+          --lr 0.001 --aggregator median | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
+          --lr 0.001 --aggregator median --experiment-args features:200 | optimal-little,columns:64 | searched on a sample
+          --lr 0.001 --aggregator median --pre-aggregators reputation | optimal-empire | searched as if no worker were evicted
+          --lr 0.001 --aggregator median --trainer asynchronous | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
+          --lr 0.001 --trainer peer-to-peer,graph:complete | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
+          --lr 0.001 --aggregator cge | adaptive | tailored to the trimmed mean
+          --lr 0.001 --trainer peer-to-peer,graph:complete | optimal-little | could not search
+          """)
   void theReportSaysWhatAnAttackCouldNotDo(String defence, String attack, String remark) {
     String out = train(defence + ATTACK + attack).out();
     assertTrue(out.contains("attack: " + remark), out);
@@ -73,10 +73,10 @@ class AttackLimitsTest {
       delimiter = '|',
       textBlock =
           """
-      median-of-means | true
-      in-parts,rule:median-of-means | true
-      median-of-means,buckets:5 | false
-      """)
+          median-of-means | true
+          in-parts,rule:median-of-means | true
+          median-of-means,buckets:5 | false
+          """)
   void aDefaultThatDoesNotProtectIsWarnedOf(String rule, boolean warned) {
     String said = train("--lr 0.001 --aggregator " + rule).err();
     assertEquals(warned, said.contains("warn: median-of-means: With the default"), said);

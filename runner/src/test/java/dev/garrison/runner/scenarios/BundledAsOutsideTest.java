@@ -49,28 +49,24 @@ class BundledAsOutsideTest {
         specs(Aggregator.KIND, Aggregator.class)
             .map(rule -> "--aggregator " + rule + ATTACK + "optimal-empire"),
         specs(PreAggregator.KIND, PreAggregator.class)
-            .map(
-                stage ->
-                    "--aggregator median --pre-aggregators " + stage + ATTACK + "optimal-empire"),
+            .map(stage ->
+                "--aggregator median --pre-aggregators " + stage + ATTACK + "optimal-empire"),
         specs(Attack.KIND, ColludingAttack.class)
             .map(attack -> "--aggregator multi-krum" + ATTACK + attack),
         specs(Attack.KIND, NeighbourhoodAttack.class)
-            .map(
-                attack ->
-                    "--trainer peer-to-peer,graph:complete,algorithm:robust" + ATTACK + attack),
+            .map(attack ->
+                "--trainer peer-to-peer,graph:complete,algorithm:robust" + ATTACK + attack),
         specs(PeerAlgorithm.KIND, MixingRule.class)
-            .map(
-                rule ->
-                    "--trainer peer-to-peer,graph:complete,algorithm:" + rule + ATTACK + "little"));
+            .map(rule ->
+                "--trainer peer-to-peer,graph:complete,algorithm:" + rule + ATTACK + "little"));
   }
 
   private static Stream<String> specs(PluginKind<?> kind, Class<?> type) {
     return Stepper.REGISTRY.list(kind).stream()
         .filter(plugin -> type.isAssignableFrom(plugin.type()))
-        .map(
-            plugin ->
-                plugin.name()
-                    + (type == MixingRule.class ? "" : NEEDS.getOrDefault(plugin.name(), "")));
+        .map(plugin ->
+            plugin.name()
+                + (type == MixingRule.class ? "" : NEEDS.getOrDefault(plugin.name(), "")));
   }
 
   @ParameterizedTest

@@ -31,14 +31,13 @@ class CatalogueRunsTest {
   @TempDir private Path folder;
 
   private Outcome attempt(String name, String options) {
-    return Outcome.of(
-        () ->
-            Main.run(
-                new StopSignal(),
-                RunFiles.words(
-                    "--dataset blobs,features:8 --nb-workers 7 --nb-decl-byz-workers 1 " + options,
-                    "--checkpoint-dir",
-                    folder.resolve(name).toString())));
+    return Outcome.of(() ->
+        Main.run(
+            new StopSignal(),
+            RunFiles.words(
+                "--dataset blobs,features:8 --nb-workers 7 --nb-decl-byz-workers 1 " + options,
+                "--checkpoint-dir",
+                folder.resolve(name).toString())));
   }
 
   private Path run(String name, String options) {

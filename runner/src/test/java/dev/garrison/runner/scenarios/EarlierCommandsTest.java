@@ -42,16 +42,16 @@ class EarlierCommandsTest {
       delimiter = '|',
       textBlock =
           """
-      --aggregator-args m:3 | --trainer peer-to-peer
-      --optimizer-args momentum:0.5 | --trainer peer-to-peer
-      --state-aggregator-args m:3 | --trainer peer-to-peer
-      --codec-args ratio:0.1 | --trainer replicated-servers --aggregator median
-      --local-attack blind-inversion --nb-local-byz-workers 1 | --trainer peer-to-peer --attack label-flip --nb-real-byz-workers 1
-      --local-attack noise --nb-local-byz-workers 1 | --trainer replicated-servers --aggregator median --attack label-flip --nb-real-byz-workers 1
-      --trusted-examples 5 | --aggregator average
-      --attack little,zz:1 | --aggregator average --nb-real-byz-workers 0
-      --local-attack nois | --aggregator average --nb-local-byz-workers 0
-      """)
+          --aggregator-args m:3 | --trainer peer-to-peer
+          --optimizer-args momentum:0.5 | --trainer peer-to-peer
+          --state-aggregator-args m:3 | --trainer peer-to-peer
+          --codec-args ratio:0.1 | --trainer replicated-servers --aggregator median
+          --local-attack blind-inversion --nb-local-byz-workers 1 | --trainer peer-to-peer --attack label-flip --nb-real-byz-workers 1
+          --local-attack noise --nb-local-byz-workers 1 | --trainer replicated-servers --aggregator median --attack label-flip --nb-real-byz-workers 1
+          --trusted-examples 5 | --aggregator average
+          --attack little,zz:1 | --aggregator average --nb-real-byz-workers 0
+          --local-attack nois | --aggregator average --nb-local-byz-workers 0
+          """)
   void anIgnoredOptionIsNamedAndChangesNothing(String option, String rest) {
     String said = train(rest + " " + option).err();
     assertTrue(said.contains("warn: " + warningAbout(option)), said);
@@ -63,16 +63,16 @@ class EarlierCommandsTest {
       delimiter = '|',
       textBlock =
           """
-      --attack-args z:3 | --f 1
-      --local-attack-args a:1 | --f 1
-      --ev-job-name ps | --f 1
-      --evaluation-file e | --evaluation-period -1
-      --summary-dir s | --summary-period -1
-      --summary-delta 5 | --summary-dir -
-      --checkpoint-delta 10 | --checkpoint-dir -
-      --checkpoint-keep 2 | --checkpoint-period -1
-      --credentials here | --server {"ps":["127.0.0.1:1"]} --wk-job-name ps
-      """)
+          --attack-args z:3 | --f 1
+          --local-attack-args a:1 | --f 1
+          --ev-job-name ps | --f 1
+          --evaluation-file e | --evaluation-period -1
+          --summary-dir s | --summary-period -1
+          --summary-delta 5 | --summary-dir -
+          --checkpoint-delta 10 | --checkpoint-dir -
+          --checkpoint-keep 2 | --checkpoint-period -1
+          --credentials here | --server {"ps":["127.0.0.1:1"]} --wk-job-name ps
+          """)
   void onlyACommandLineMayHaveWhatOnlyTheFirstReleaseIgnored(String option, String rest) {
     String clean = TINY + "--aggregator average " + rest;
     String[] words = RunFiles.words(clean + " " + option);

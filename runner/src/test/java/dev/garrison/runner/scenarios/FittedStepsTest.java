@@ -110,11 +110,11 @@ class FittedStepsTest {
       delimiter = '|',
       textBlock =
           """
-      --aggregator average --lr 0.3 --max-step 100 | a larger --lr
-      --local-steps 3 --local-learning-rate 0.1 --max-step 100 | a larger --local-learning-rate
-      --local-steps 30 --local-learning-rate 0.1 --max-step 10 | a larger --local-learning-rate
-      --privacy rate:0.2,noise:0.3 --lr 0.3 --max-step 100 | a larger --lr
-      """)
+          --aggregator average --lr 0.3 --max-step 100 | a larger --lr
+          --local-steps 3 --local-learning-rate 0.1 --max-step 100 | a larger --local-learning-rate
+          --local-steps 30 --local-learning-rate 0.1 --max-step 10 | a larger --local-learning-rate
+          --privacy rate:0.2,noise:0.3 --lr 0.3 --max-step 100 | a larger --lr
+          """)
   void everyKindOfRunSaysThatItUnderfits(String options, String remedy) throws IOException {
     Outcome outcome = train(patterns(1) + " --model jvm-logistic " + options);
 

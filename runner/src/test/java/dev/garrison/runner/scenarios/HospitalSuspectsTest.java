@@ -37,10 +37,9 @@ class HospitalSuspectsTest {
   private ListMultimap<Integer, Finding> findings(int sites, String options) throws IOException {
     String data =
         IntStream.range(0, sites)
-            .mapToObj(
-                k ->
-                    "csv,file:%1$s.csv,test-file:%1$s-test.csv"
-                        .formatted(folder.resolve(HOSPITALS.get(k % HOSPITALS.size()))))
+            .mapToObj(k ->
+                "csv,file:%1$s.csv,test-file:%1$s-test.csv"
+                    .formatted(folder.resolve(HOSPITALS.get(k % HOSPITALS.size()))))
             .collect(Collectors.joining(" "));
     String command =
         "--site-data %s --schema %s --model logistic --lr 0.1 --f 1 --nb-workers %s %s"

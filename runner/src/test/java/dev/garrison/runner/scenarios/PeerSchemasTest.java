@@ -79,10 +79,10 @@ class PeerSchemasTest {
         Files.writeString(
             folder.resolve("schema.json"),
             """
-        {"format": 1, "inputs": "table",
-         "columns": [{"name": "colour", "kind": "category", "categories": ["blue", "red"]}],
-         "label": {"name": "label", "kind": "class", "classes": ["no", "yes"]}}
-        """);
+            {"format": 1, "inputs": "table",
+             "columns": [{"name": "colour", "kind": "category", "categories": ["blue", "red"]}],
+             "label": {"name": "label", "kind": "class", "classes": ["no", "yes"]}}
+            """);
     for (Future<RunResult> node : train("schema:" + schema)) {
       assertEquals(1, node.get().evaluation().accuracy().getAsDouble());
     }

@@ -64,19 +64,18 @@ class PeersTest {
       List<CompletableFuture<RunResult>> runs =
           IntStream.range(0, NODES)
               .filter(which)
-              .mapToObj(
-                  node -> {
-                    RunConfigBuilder run =
-                        run(trainer, steps)
-                            .option("peers", peers)
-                            .option("node", "" + node)
-                            .option("insecure")
-                            .runDir(folder.resolve("node" + node));
-                    for (int k = 0; k < more.length; k += 2) {
-                      run.option(more[k], more[k + 1]);
-                    }
-                    return CompletableFuture.supplyAsync(() -> Training.run(run.build()), threads);
-                  })
+              .mapToObj(node -> {
+                RunConfigBuilder run =
+                    run(trainer, steps)
+                        .option("peers", peers)
+                        .option("node", "" + node)
+                        .option("insecure")
+                        .runDir(folder.resolve("node" + node));
+                for (int k = 0; k < more.length; k += 2) {
+                  run.option(more[k], more[k + 1]);
+                }
+                return CompletableFuture.supplyAsync(() -> Training.run(run.build()), threads);
+              })
               .toList();
       return runs.stream().map(CompletableFuture::join).toList();
     } finally {

@@ -128,17 +128,17 @@ class PrivateRunsTest {
       delimiter = '|',
       textBlock =
           """
-      --aggregator median --audit 0.5                   | --audit
-      --aggregator median --assignment groups,size:5    | --assignment
-      --aggregator average --weights examples           | --weights
-      --aggregator median --class-weights balanced      | --class-weights
-      --aggregator median --logit-offset                | --logit-offset
-      --aggregator median --partition consecutive       | --partition
-      --aggregator median --partition all-examples               | several times
-      --aggregator fltrust                              | fltrust
-      --trainer peer-to-peer,algorithm:mozi             | mozi
-      --trainer peer-to-peer,graph:complete,replay:2    | replay
-      """)
+          --aggregator median --audit 0.5                   | --audit
+          --aggregator median --assignment groups,size:5    | --assignment
+          --aggregator average --weights examples           | --weights
+          --aggregator median --class-weights balanced      | --class-weights
+          --aggregator median --logit-offset                | --logit-offset
+          --aggregator median --partition consecutive       | --partition
+          --aggregator median --partition all-examples               | several times
+          --aggregator fltrust                              | fltrust
+          --trainer peer-to-peer,algorithm:mozi             | mozi
+          --trainer peer-to-peer,graph:complete,replay:2    | replay
+          """)
   void whatTheAccountantDoesNotCoverIsRefusedByName(String options, String named) {
     String said =
         assertThrows(UserException.class, () -> Stepper.train(BLOBS + PRIVACY + options, 1))
@@ -158,17 +158,17 @@ class PrivateRunsTest {
       delimiter = '|',
       textBlock =
           """
-      3                                 | expected settings
-      noise:1                           | needs a rate
-      rate:0.1                          | noise or epsilon
-      rate:0.1,noise:0                  | noise: expected
-      rate:NaN,noise:1                  | rate: expected
-      rate:0.1,sigma:1                  | unknown argument
-      rate:0.1,noise:1,noise:2          | twice
-      rate:0.1,epsilon:3 --max-epoch 1  | length in steps
-      rate:0.1,epsilon:3 --max-step 0   | length in steps
-      rate:0.1,noise:1,epsilon:3 --max-step 0 | endless
-      """)
+          3                                 | expected settings
+          noise:1                           | needs a rate
+          rate:0.1                          | noise or epsilon
+          rate:0.1,noise:0                  | noise: expected
+          rate:NaN,noise:1                  | rate: expected
+          rate:0.1,sigma:1                  | unknown argument
+          rate:0.1,noise:1,noise:2          | twice
+          rate:0.1,epsilon:3 --max-epoch 1  | length in steps
+          rate:0.1,epsilon:3 --max-step 0   | length in steps
+          rate:0.1,noise:1,epsilon:3 --max-step 0 | endless
+          """)
   void badSettingsAreRefused(String settings, String reason) {
     assertRefused(reason, train("--privacy " + settings));
   }

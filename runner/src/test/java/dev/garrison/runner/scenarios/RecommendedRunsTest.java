@@ -80,27 +80,27 @@ class RecommendedRunsTest {
       delimiter = '|',
       textBlock =
           """
-      --seed 1 | --pre-aggregators clipping,threshold:0.23 winsorize --aggregator caf --worker-momentum 0.9 --look-ahead auto --optimizer sgdw,weight-decay:0.0012,undecayed:10 --learning-rate polynomial,initial-rate:7.7,end-rate:0,decay-step:60 | class-weights
-      --partition dirichlet,alpha:5 | --class-weights soft | offset
-      --partition dirichlet,alpha:0.2 | --class-weights soft | warn
-      --partition dirichlet,alpha:5 --logit-offset | --class-weights balanced-training | weights soft
-      --partition dirichlet,alpha:5 --class-weights none | caf | balanced
-      --validation-share 0.1 | caf | balanced
-      --pre-aggregators nnm --worker-momentum 0.5 | --worker-clip 1 | winsorize
-      --lr fixed,initial-rate:0.3 | --worker-momentum 0.9 | polynomial
-      --local-steps 3 | --aggregator anchored,clamp:false --local-learning-rate 1 --learning-rate 1 | momentum
-      --participation 4 | --worker-momentum 0.83 | warn
-      --weights examples | trimmed-mean | winsorize
-      --codec top-k,ratio:0.1 | no defence is known to be safe | pre-aggregators
-      --codec rand-k,ratio:0.04 | initial-rate:5.1, | warn
-      --codec sign | majority-vote | winsorize
-      --optimizer adam,opt-epsilon:1e-8 | has a momentum of its own | worker-momentum
-      --optimizer momentum | initial-rate:0.1, | worker-momentum
-      --audit 0.1 | workers keep no momentum | worker-momentum
-      --trainer asynchronous,fair:true | winsorize | warn
-      --trainer replicated-servers | winsorize | warn
-      --privacy rate:0.05,epsilon:8 --batch-size 64 --partition dirichlet,alpha:5 | rules out class weights | worker-clip
-      """)
+          --seed 1 | --pre-aggregators clipping,threshold:0.23 winsorize --aggregator caf --worker-momentum 0.9 --look-ahead auto --optimizer sgdw,weight-decay:0.0012,undecayed:10 --learning-rate polynomial,initial-rate:7.7,end-rate:0,decay-step:60 | class-weights
+          --partition dirichlet,alpha:5 | --class-weights soft | offset
+          --partition dirichlet,alpha:0.2 | --class-weights soft | warn
+          --partition dirichlet,alpha:5 --logit-offset | --class-weights balanced-training | weights soft
+          --partition dirichlet,alpha:5 --class-weights none | caf | balanced
+          --validation-share 0.1 | caf | balanced
+          --pre-aggregators nnm --worker-momentum 0.5 | --worker-clip 1 | winsorize
+          --lr fixed,initial-rate:0.3 | --worker-momentum 0.9 | polynomial
+          --local-steps 3 | --aggregator anchored,clamp:false --local-learning-rate 1 --learning-rate 1 | momentum
+          --participation 4 | --worker-momentum 0.83 | warn
+          --weights examples | trimmed-mean | winsorize
+          --codec top-k,ratio:0.1 | no defence is known to be safe | pre-aggregators
+          --codec rand-k,ratio:0.04 | initial-rate:5.1, | warn
+          --codec sign | majority-vote | winsorize
+          --optimizer adam,opt-epsilon:1e-8 | has a momentum of its own | worker-momentum
+          --optimizer momentum | initial-rate:0.1, | worker-momentum
+          --audit 0.1 | workers keep no momentum | worker-momentum
+          --trainer asynchronous,fair:true | winsorize | warn
+          --trainer replicated-servers | winsorize | warn
+          --privacy rate:0.05,epsilon:8 --batch-size 64 --partition dirichlet,alpha:5 | rules out class weights | worker-clip
+          """)
   @Tag("gate")
   void theRecipeFitsTheRunAndItsPrintedOptionsRepeatIt(String options, String said, String absent) {
     String command = DIGITS + options + " --max-step 60";
@@ -248,13 +248,13 @@ class RecommendedRunsTest {
       delimiter = '|',
       textBlock =
           """
-      --participation 2 | needs 2f + 1 = 3 workers in a step, got 2; lower it, or raise --participation
-      --assignment groups,size:5 | --pre-aggregators vote
-      --weights examples --codec top-k | leave one of the two out
-      --aggregator-args m:3 | goes with --aggregator NAME
-      --optimizer momentum,momentum:1 | give its peak
-      --lr -1 | initial-rate
-      """)
+          --participation 2 | needs 2f + 1 = 3 workers in a step, got 2; lower it, or raise --participation
+          --assignment groups,size:5 | --pre-aggregators vote
+          --weights examples --codec top-k | leave one of the two out
+          --aggregator-args m:3 | goes with --aggregator NAME
+          --optimizer momentum,momentum:1 | give its peak
+          --lr -1 | initial-rate
+          """)
   void whatHasNoRecommendationIsRefusedWithTheRemedy(String options, String remedy) {
     Outcome outcome = attempt(BLOBS + options, "-");
     assertEquals(2, outcome.status(), outcome.err());

@@ -49,12 +49,11 @@ public final class RunFiles {
       Map<String, float[]> all = new TreeMap<>();
       checkpoint
           .vectors()
-          .forEach(
-              (name, vector) -> {
-                float[] values = new float[vector.dimension()];
-                vector.copyTo(values);
-                all.put(name, values);
-              });
+          .forEach((name, vector) -> {
+            float[] values = new float[vector.dimension()];
+            vector.copyTo(values);
+            all.put(name, values);
+          });
       return all;
     }
   }
@@ -93,9 +92,8 @@ public final class RunFiles {
     SortedMap<String, List<Point>> curves = EventRecords.curves(dir);
     assertEquals(
         EvaluationFile.read(dir.resolve("eval")).stream()
-            .map(
-                line ->
-                    new Point(line.step(), line.metrics().get(EvaluationLine.LOSS).floatValue()))
+            .map(line ->
+                new Point(line.step(), line.metrics().get(EvaluationLine.LOSS).floatValue()))
             .toList(),
         curves.get("evaluation/loss"));
     assertEquals(

@@ -183,14 +183,13 @@ class RunTest {
     Path dir = folder.resolve("stopped");
     StopSignal stop = new StopSignal();
     Thread asker =
-        new Thread(
-            () -> {
-              // Once there are metrics, the run is on its way.
-              while (!Files.exists(dir.resolve("metrics.csv"))) {
-                Thread.onSpinWait();
-              }
-              stop.ask();
-            });
+        new Thread(() -> {
+          // Once there are metrics, the run is on its way.
+          while (!Files.exists(dir.resolve("metrics.csv"))) {
+            Thread.onSpinWait();
+          }
+          stop.ask();
+        });
     asker.start();
     Outcome outcome =
         Runs.run(
@@ -356,11 +355,10 @@ class RunTest {
         outcome
             .err()
             .lines()
-            .anyMatch(
-                line ->
-                    line.matches(
-                        "step 2: compute .* ms, attack .* ms, aggregate .* ms, apply .* ms,"
-                            + " total .* ms")),
+            .anyMatch(line ->
+                line.matches(
+                    "step 2: compute .* ms, attack .* ms, aggregate .* ms, apply .* ms,"
+                        + " total .* ms")),
         outcome.err());
     assertTrue(outcome.out().contains("timing, with the first step: 2 steps in"), outcome.out());
     assertTrue(outcome.out().contains("timing, without the first step: 1 steps in"), outcome.out());

@@ -70,12 +70,11 @@ class RunningAveragesTest {
       Assignments shares = run.trainer.assignments();
       peers
           .models()
-          .forEach(
-              (id, model) ->
-                  Vectors.axpy(
-                      (float) shares.weights()[id] / shares.examples(),
-                      averages(StoredModel.flatten(model)),
-                      expected));
+          .forEach((id, model) ->
+              Vectors.axpy(
+                  (float) shares.weights()[id] / shares.examples(),
+                  averages(StoredModel.flatten(model)),
+                  expected));
       assertTrue(Vectors.squaredDistance(expected, averages(run.model())) > 1e-6, "weights matter");
     }
     assertArrayEquals(expected, averages(uneven + MEAN + " --weights examples", 1), ROUNDING);

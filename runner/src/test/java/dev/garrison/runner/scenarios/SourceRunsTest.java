@@ -202,9 +202,8 @@ class SourceRunsTest {
       try (Checkpoint saved = new CheckpointStore(run, 1, 1).read(5).orElseThrow()) {
         models.add(
             IntStream.range(0, 5)
-                .mapToObj(
-                    id ->
-                        Arrays.toString(PackedModels.read(saved.parameters(), id, 5).orElseThrow()))
+                .mapToObj(id ->
+                    Arrays.toString(PackedModels.read(saved.parameters(), id, 5).orElseThrow()))
                 .toList());
       }
     }
@@ -242,19 +241,19 @@ class SourceRunsTest {
       delimiter = '|',
       textBlock =
           """
-      4 | ,1,2,0   | --source source                     | line 2: column source: is empty
-      2 | s0,1,2,0 | --source source                     | has only 2 sources
-      4 | s0,1,2,0 | --source a                          | names rows and not their sources
-      4 | s0,1,2,0 | --source y                          | is the label
-      4 | s0,1,2,0 | --source sauce                      | has no column
-      4 | s0,1,2,0 | --source source text:source         | an input only as a category
-      4 | s0,1,2,0 | --source source category:source drop:a+b | is the only input
-      4 | s0,1,2,0 | --source source exclude-sources:s9  | has no source "s9"
-      4 | s0,1,2,0 | exclude-sources:s0                  | name it with --source
-      4 | s0,1,2,0 | --source source --f 2               | give at most 1
-      4 | s0,1,2,0 | --source source --nb-workers 5      | cannot fill 5 workers
-      4 | s0,1,2,0 | --source source --trainer ensemble --partition iid | hashed:true
-      """)
+          4 | ,1,2,0   | --source source                     | line 2: column source: is empty
+          2 | s0,1,2,0 | --source source                     | has only 2 sources
+          4 | s0,1,2,0 | --source a                          | names rows and not their sources
+          4 | s0,1,2,0 | --source y                          | is the label
+          4 | s0,1,2,0 | --source sauce                      | has no column
+          4 | s0,1,2,0 | --source source text:source         | an input only as a category
+          4 | s0,1,2,0 | --source source category:source drop:a+b | is the only input
+          4 | s0,1,2,0 | --source source exclude-sources:s9  | has no source "s9"
+          4 | s0,1,2,0 | exclude-sources:s0                  | name it with --source
+          4 | s0,1,2,0 | --source source --f 2               | give at most 1
+          4 | s0,1,2,0 | --source source --nb-workers 5      | cannot fill 5 workers
+          4 | s0,1,2,0 | --source source --trainer ensemble --partition iid | hashed:true
+          """)
   void badInputIsRefused(int honest, String line, String options, String message)
       throws IOException {
     write(honest, 2, List.of(line));

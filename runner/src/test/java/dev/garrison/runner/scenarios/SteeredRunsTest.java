@@ -104,10 +104,8 @@ class SteeredRunsTest {
       List<Float> sent = new ArrayList<>();
       run.start()
           .trainer
-          .advance(
-              (report, summary) ->
-                  sent.addAll(
-                      Floats.asList(run.trainer.proposals().orElseThrow().proposals().row(0))));
+          .advance((report, summary) ->
+              sent.addAll(Floats.asList(run.trainer.proposals().orElseThrow().proposals().row(0))));
       assertTrue(sent.stream().anyMatch(value -> value != 0));
       return sent;
     }

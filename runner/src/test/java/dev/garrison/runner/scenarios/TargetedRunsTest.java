@@ -134,10 +134,8 @@ class TargetedRunsTest {
       List<Float> sent = new ArrayList<>();
       run.start()
           .trainer
-          .advance(
-              (report, summary) ->
-                  sent.addAll(
-                      Floats.asList(run.trainer.proposals().orElseThrow().proposals().row(0))));
+          .advance((report, summary) ->
+              sent.addAll(Floats.asList(run.trainer.proposals().orElseThrow().proposals().row(0))));
       assertEquals(sent.size() / 2, Collections.frequency(sent, 0f));
     }
   }
@@ -158,17 +156,17 @@ class TargetedRunsTest {
       delimiter = '|',
       textBlock =
           """
-      --attack backdoor | the examples are not images
-      --attack backdoor,columns:bought,target:yes | is the label
-      --attack backdoor,columns:age,target:yes | give one of x, plan, noise
-      --attack backdoor,columns:plan=d,target:yes | one of its categories
-      --attack backdoor,columns:x=NaN,target:yes | expected a finite number
-      --attack backdoor,columns:x=big,target:yes | expected a number
-      --attack backdoor,columns:x,target:yes --batch-size 3 | in a batch is none
-      --attack backdoor,columns:(x,noise),target:yes,distributed:true | needs as many attackers
-      --attack targeted-label-flip | give one of no, yes
-      --attack zero --measure-attack little | has no target
-      """)
+          --attack backdoor | the examples are not images
+          --attack backdoor,columns:bought,target:yes | is the label
+          --attack backdoor,columns:age,target:yes | give one of x, plan, noise
+          --attack backdoor,columns:plan=d,target:yes | one of its categories
+          --attack backdoor,columns:x=NaN,target:yes | expected a finite number
+          --attack backdoor,columns:x=big,target:yes | expected a number
+          --attack backdoor,columns:x,target:yes --batch-size 3 | in a batch is none
+          --attack backdoor,columns:(x,noise),target:yes,distributed:true | needs as many attackers
+          --attack targeted-label-flip | give one of no, yes
+          --attack zero --measure-attack little | has no target
+          """)
   void refusesBeforeItWrites(String options, String reason) {
     Path dir = folder.resolve("run");
     String said = train(2, "--nb-real-byz-workers 1 --checkpoint-dir " + dir + " " + options).err();
@@ -182,9 +180,9 @@ class TargetedRunsTest {
         Files.writeString(
             folder.resolve("Mine.java"),
             """
-        @dev.garrison.core.Plugin(name = "backdoor", summary = "mine")
-        public final class Mine implements dev.garrison.attacks.LocalAttack {}
-        """);
+            @dev.garrison.core.Plugin(name = "backdoor", summary = "mine")
+            public final class Mine implements dev.garrison.attacks.LocalAttack {}
+            """);
     assertEquals(
         0,
         ToolProvider.getSystemJavaCompiler()

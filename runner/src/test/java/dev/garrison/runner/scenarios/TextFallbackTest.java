@@ -73,15 +73,14 @@ class TextFallbackTest {
   /** Returns a table's predictions as the output, with the warnings. */
   private static Outcome predict(String dir, String table) throws IOException {
     Path input = Files.writeString(folder.resolve("new.csv"), table);
-    return Outcome.of(
-        () -> {
-          try (TrainedModel model = TrainedModel.load(folder.resolve(dir))) {
-            model.writeCsv(input, "", List.of("days"), System.out);
-            return 0;
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        });
+    return Outcome.of(() -> {
+      try (TrainedModel model = TrainedModel.load(folder.resolve(dir))) {
+        model.writeCsv(input, "", List.of("days"), System.out);
+        return 0;
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    });
   }
 
   @Test

@@ -139,18 +139,18 @@ class VerdictTest {
       delimiter = '|',
       textBlock =
           """
-      --aggregator average --f 1 |
-      --aggregator trimmed-mean --f 0 |
-      --trainer peer-to-peer,algorithm:(robust,rule:average) |
-      --aggregator median --local-steps 5 --local-learning-rate fixed |
-      --trainer peer-to-peer |
-      --aggregator multi-krum --f 1 | multi-krum
-      --aggregator cge --f 1 --trainer asynchronous | cge
-      --aggregator caf --f 1 --trainer replicated-servers | caf
-      --aggregator trimmed-mean --f 1 --pre-aggregators nnm | nnm + trimmed-mean
-      --aggregator average --pre-aggregators nnm --f 1 | nnm
-      --trainer peer-to-peer,algorithm:robust --f 1 | median
-      """)
+          --aggregator average --f 1 |
+          --aggregator trimmed-mean --f 0 |
+          --trainer peer-to-peer,algorithm:(robust,rule:average) |
+          --aggregator median --local-steps 5 --local-learning-rate fixed |
+          --trainer peer-to-peer |
+          --aggregator multi-krum --f 1 | multi-krum
+          --aggregator cge --f 1 --trainer asynchronous | cge
+          --aggregator caf --f 1 --trainer replicated-servers | caf
+          --aggregator trimmed-mean --f 1 --pre-aggregators nnm | nnm + trimmed-mean
+          --aggregator average --pre-aggregators nnm --f 1 | nnm
+          --trainer peer-to-peer,algorithm:robust --f 1 | median
+          """)
   void everyTrainerScoresAndOnlyRulesThatRejectOutliersWarn(String options, String rules)
       throws IOException {
     Outcome outcome = train(rare() + "--max-step 1 --checkpoint-dir - " + options);
@@ -199,9 +199,9 @@ class VerdictTest {
         Files.writeString(
             folder.resolve("schema.json"),
             """
-        {"format": 1, "inputs": "table", "columns": [{"name": "x", "kind": "number"}],
-         "label": {"name": "fraud", "kind": "class", "classes": ["no", "yes<b>"]}}
-        """);
+            {"format": 1, "inputs": "table", "columns": [{"name": "x", "kind": "number"}],
+             "label": {"name": "fraud", "kind": "class", "classes": ["no", "yes<b>"]}}
+            """);
     String sites =
         Stream.of(
                 table("a.csv", 40, 20, 1), table("odd.csv", 20, 10, -1), table("c.csv", 40, 20, 1))

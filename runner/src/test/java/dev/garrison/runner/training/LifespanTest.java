@@ -13,12 +13,12 @@ class LifespanTest {
       delimiter = '|',
       textBlock =
           """
-      10 | 20 steps, from a success of 0.9000 at step 10, evaluated every 10 steps
-      25 | at most 5 steps, from a success of 0.4000 at step 30, evaluated every 10 steps
-      30 | 0 steps, from a success of 0.4000 at step 30, evaluated every 10 steps
-      40 | over 10 steps, from a success of 0.6000 at step 40, evaluated every 10 steps
-      50 | ''
-      """)
+          10 | 20 steps, from a success of 0.9000 at step 10, evaluated every 10 steps
+          25 | at most 5 steps, from a success of 0.4000 at step 30, evaluated every 10 steps
+          30 | 0 steps, from a success of 0.4000 at step 30, evaluated every 10 steps
+          40 | over 10 steps, from a success of 0.6000 at step 40, evaluated every 10 steps
+          50 | ''
+          """)
   void endsAtTheFirstSuccessBelowOneHalf(long lastAttack, String expected) {
     assertEquals(
         expected,

@@ -52,12 +52,11 @@ class SiteSelectionTest {
         (step, model) -> {
           int call = requests++ / 2;
           return losses.apply((long) StoredModel.flatten(model)[0]).entrySet().stream()
-              .map(
-                  one ->
-                      new SiteLoss(
-                          one.getKey(),
-                          List.of(one.getKey(), one.getKey() < LIAR ? 0 : call),
-                          one.getValue()))
+              .map(one ->
+                  new SiteLoss(
+                      one.getKey(),
+                      List.of(one.getKey(), one.getKey() < LIAR ? 0 : call),
+                      one.getValue()))
               .toList();
         };
     Supplier<ModelSelection> fresh =

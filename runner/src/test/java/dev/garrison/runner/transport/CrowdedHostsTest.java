@@ -28,10 +28,8 @@ class CrowdedHostsTest {
     List<Optional<String>> hosts =
         Splitter.on(' ')
             .splitToStream(names)
-            .map(
-                name ->
-                    new NodeAddress(new TaskId("workers", 0), HostAndPort.fromParts(name, 1))
-                        .host())
+            .map(name ->
+                new NodeAddress(new TaskId("workers", 0), HostAndPort.fromParts(name, 1)).host())
             .toList();
     assertEquals(Optional.ofNullable(expected), CrowdedHosts.warning(hosts, workers, f));
   }

@@ -224,11 +224,10 @@ public final class Federation {
           List<Member> members = members();
           Member old =
               named(members, name)
-                  .orElseThrow(
-                      () ->
-                          new UserException(
-                              "no site is called \"%s\"; garrison site list shows the names"
-                                  .formatted(PeerText.clean(name))));
+                  .orElseThrow(() ->
+                      new UserException(
+                          "no site is called \"%s\"; garrison site list shows the names"
+                              .formatted(PeerText.clean(name))));
           members.set(
               old.number(),
               new Member(old.number(), name, old.tokenHash(), old.expires(), old.key(), true));
@@ -259,9 +258,8 @@ public final class Federation {
               members.stream()
                   .filter(member -> member.tokenHash().equals(hash))
                   .findAny()
-                  .orElseThrow(
-                      () ->
-                          denied("the invitation is unknown here, or a later one has replaced it"));
+                  .orElseThrow(() ->
+                      denied("the invitation is unknown here, or a later one has replaced it"));
           if (!old.isActive(now())) {
             throw denied(
                 old.revoked()

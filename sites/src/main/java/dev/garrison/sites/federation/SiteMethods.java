@@ -62,9 +62,8 @@ public final class SiteMethods {
     ImmutableMap<String, String> given = registry.foundOnly().spelled(kind, spec).args();
     if (CharMatcher.anyOf("/\\").matchesAnyOf(spec.toString())
         || registry.describe(kind, spec.name()).arguments().stream()
-            .anyMatch(
-                argument ->
-                    argument.type().matches("path|plugin") && given.containsKey(argument.name()))) {
+            .anyMatch(argument ->
+                argument.type().matches("path|plugin") && given.containsKey(argument.name()))) {
       throw new UserException(
           "%s %s: a server may name no path or other plugin to a site; leave that argument out"
               .formatted(kind.name(), spec));

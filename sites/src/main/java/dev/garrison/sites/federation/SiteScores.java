@@ -40,9 +40,8 @@ public record SiteScores(
                     : OptionalDouble.empty()),
             ImmutableSortedMap.copyOf(
                 claim.getMetricsMap().entrySet().stream()
-                    .filter(
-                        one ->
-                            NAME.matcher(one.getKey()).matches() && Double.isFinite(one.getValue()))
+                    .filter(one ->
+                        NAME.matcher(one.getKey()).matches() && Double.isFinite(one.getValue()))
                     .sorted(Map.Entry.comparingByKey())
                     .limit(MOST_METRICS)
                     .toList())));

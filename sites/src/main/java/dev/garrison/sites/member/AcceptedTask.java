@@ -91,10 +91,8 @@ final class AcceptedTask implements AutoCloseable {
   Optional<Double> validationLoss(ModelValues model) {
     return examples
         .validation()
-        .flatMap(
-            set ->
-                measure(
-                    model, tensors -> set.loss(replica(), tensors, experiment.evalBatchSize())));
+        .flatMap(set ->
+            measure(model, tensors -> set.loss(replica(), tensors, experiment.evalBatchSize())));
   }
 
   /** Tells the member the scores of the run's result, as the home keeps it. */

@@ -58,11 +58,10 @@ final class DialledCall {
     call.request(1);
     Optional<ToNode> message =
         Objects.requireNonNullElse(greeting.poll(1, TimeUnit.MINUTES), Optional.empty());
-    return message.orElseThrow(
-        () ->
-            status
-                .getNow(Status.DEADLINE_EXCEEDED.withDescription("it does not answer"))
-                .asRuntimeException());
+    return message.orElseThrow(() ->
+        status
+            .getNow(Status.DEADLINE_EXCEEDED.withDescription("it does not answer"))
+            .asRuntimeException());
   }
 
   /**

@@ -81,9 +81,8 @@ public final class HomeFiles {
             alone ? ProcessLock.Mode.EXCLUSIVE : ProcessLock.Mode.SHARED,
             ProcessLock.Fallback.NONE,
             Durable.ownerOnly())
-        .orElseThrow(
-            () ->
-                UserException.option(
-                    "home", home.path(), "another site is running with it; stop that one first"));
+        .orElseThrow(() ->
+            UserException.option(
+                "home", home.path(), "another site is running with it; stop that one first"));
   }
 }

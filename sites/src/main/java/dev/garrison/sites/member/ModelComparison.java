@@ -101,11 +101,10 @@ public final class ModelComparison implements AutoCloseable {
             : today;
     DataVersion.of(experiment)
         .changeSince(stored.version())
-        .ifPresent(
-            change ->
-                LOG.warn(
-                    "since the run, {}; if the joint model was trained on some of today's test examples, its scores are too good",
-                    change));
+        .ifPresent(change ->
+            LOG.warn(
+                "since the run, {}; if the joint model was trained on some of today's test examples, its scores are too good",
+                change));
     joint = HomeModels.values(models.joint(), stored);
     replica = policy.replica(task, experiment);
     training = new LocalTraining(replica, experiment, new Seed(task.getSeed()));

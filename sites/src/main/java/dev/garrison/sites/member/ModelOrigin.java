@@ -60,14 +60,13 @@ public final class ModelOrigin {
     Event model = saved.get();
     log().info("the home's model is of {}, saved at {}", name(model), time(model));
     laterRun(events, model)
-        .ifPresent(
-            later ->
-                log()
-                    .warn(
-                        "this model may be outdated: the home joined {} at {}, and does not hold its final model; once that run is complete, {}",
-                        name(later),
-                        time(later),
-                        REMEDY));
+        .ifPresent(later ->
+            log()
+                .warn(
+                    "this model may be outdated: the home joined {} at {}, and does not hold its final model; once that run is complete, {}",
+                    name(later),
+                    time(later),
+                    REMEDY));
   }
 
   /** The last task since the model was saved, or else a run that began after the model's. */
@@ -75,10 +74,9 @@ public final class ModelOrigin {
     Map<String, Event> runs = new LinkedHashMap<>();
     accepted(events).forEach(event -> runs.putIfAbsent(event.run(), event));
     return Streams.findLast(accepted(events.subList(events.lastIndexOf(model), events.size())))
-        .or(
-            () ->
-                Streams.findLast(runs.values().stream())
-                    .filter(newest -> !model.run().isEmpty() && !newest.run().equals(model.run())));
+        .or(() ->
+            Streams.findLast(runs.values().stream())
+                .filter(newest -> !model.run().isEmpty() && !newest.run().equals(model.run())));
   }
 
   private static Stream<Event> accepted(List<Event> events) {

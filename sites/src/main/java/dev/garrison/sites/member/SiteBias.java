@@ -35,12 +35,11 @@ final class SiteBias {
     this.training = training;
     batchSize = training.evalBatchSize();
     fit =
-        Suppliers.memoize(
-            () ->
-                offer.fitsBias() && consent.budget().isEmpty()
-                    ? OutputBias.find(training, replica.get())
-                        .map(bias -> new BiasFit(bias, training.train()))
-                    : Optional.empty());
+        Suppliers.memoize(() ->
+            offer.fitsBias() && consent.budget().isEmpty()
+                ? OutputBias.find(training, replica.get())
+                    .map(bias -> new BiasFit(bias, training.train()))
+                : Optional.empty());
   }
 
   /** Returns the model that the home keeps. */
@@ -88,14 +87,13 @@ final class SiteBias {
       return fit.get()
           .orElseThrow()
           .greatestCost(replica.get(), tensors, batchSize)
-          .map(
-              cost ->
-                  "this site's own bias costs \"%s\" most: the model finds %d of %d training examples, and %d with garrison predict --joint"
-                      .formatted(
-                          PeerText.clean(classes.names().get(cost.label())),
-                          cost.foundAfter(),
-                          cost.examples(),
-                          cost.foundBefore()));
+          .map(cost ->
+              "this site's own bias costs \"%s\" most: the model finds %d of %d training examples, and %d with garrison predict --joint"
+                  .formatted(
+                      PeerText.clean(classes.names().get(cost.label())),
+                      cost.foundAfter(),
+                      cost.examples(),
+                      cost.foundBefore()));
     }
   }
 

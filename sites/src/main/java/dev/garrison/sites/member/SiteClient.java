@@ -274,10 +274,9 @@ public final class SiteClient {
     boolean wrong =
         status.getCause() != null
             && Throwables.getCausalChain(status.getCause()).stream()
-                .anyMatch(
-                    cause ->
-                        cause instanceof CertificateException
-                            || cause instanceof NotSslRecordException);
+                .anyMatch(cause ->
+                    cause instanceof CertificateException
+                        || cause instanceof NotSslRecordException);
     String stranger =
         "it has no valid certificate of the invitation's federation, so nothing was sent";
     // During a run, a stranger in the network's path must not make the site give up
@@ -349,12 +348,11 @@ public final class SiteClient {
     NettyChannelBuilder builder =
         routes
             .element()
-            .map(
-                some ->
-                    NettyChannelBuilder.forAddress(address.getHost(), address.getPort())
-                        .proxyDetector(target -> through(some, target))
-                        .overrideAuthority(TlsContexts.HOST_NAME)
-                        .sslContext(tls))
+            .map(some ->
+                NettyChannelBuilder.forAddress(address.getHost(), address.getPort())
+                    .proxyDetector(target -> through(some, target))
+                    .overrideAuthority(TlsContexts.HOST_NAME)
+                    .sslContext(tls))
             .orElseGet(() -> new Destination(address, tls).channel());
     ManagedChannel channel = Dialler.forFrames(Sockets.withKeyUpdates(builder));
     current = Optional.of(channel);

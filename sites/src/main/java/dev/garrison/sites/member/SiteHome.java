@@ -91,9 +91,8 @@ final class SiteHome {
   /** Empty if the site has yet to enrol, or its certificate is in its last day or over. */
   Optional<Credentials> credentials() {
     Instant tomorrow = Instant.now().plus(Duration.ofDays(1));
-    return credentials.filter(
-        own ->
-            TlsContexts.certificate(own.certificate()).getNotAfter().toInstant().isAfter(tomorrow));
+    return credentials.filter(own ->
+        TlsContexts.certificate(own.certificate()).getNotAfter().toInstant().isAfter(tomorrow));
   }
 
   EnrolRequest request() {

@@ -131,11 +131,10 @@ public final class SiteLimits {
   void write(PrivateFolder home) throws IOException {
     JsonObject json = StoredFormat.HOME_RECORDS.newObject();
     inForce()
-        .forEach(
-            (limit, value) ->
-                json.add(
-                    limit.option(),
-                    limit.isSwitch() ? new JsonPrimitive(true) : new JsonPrimitive(number(limit))));
+        .forEach((limit, value) ->
+            json.add(
+                limit.option(),
+                limit.isSwitch() ? new JsonPrimitive(true) : new JsonPrimitive(number(limit))));
     home.writeText(FILE, Json.INDENTED.text(json) + "\n");
   }
 

@@ -28,11 +28,11 @@ final class TaskText {
   static String of(OfferedTask offer, Optional<String> unit, String data) {
     String run = offer.task().getRun();
     return """
-        run: %s, %s
-        will %s: %s, on %s
-        will read: %s
-        %s
-        """
+    run: %s, %s
+    will %s: %s, on %s
+    will read: %s
+    %s
+    """
         .formatted(
             run.isEmpty() ? "unnamed" : run,
             length(offer),

@@ -48,9 +48,8 @@ final class FinalDelivery {
       registry.joined().forEach(this::include);
       AnswerLimit.pause(open.values().stream().map(Recipient::answer));
       long elapsed = System.nanoTime() - start;
-      open.forEach(
-          (member, recipient) ->
-              recipient.outcome(elapsed, limit).ifPresent(text -> outcomes.put(member, text)));
+      open.forEach((member, recipient) ->
+          recipient.outcome(elapsed, limit).ifPresent(text -> outcomes.put(member, text)));
       open.keySet().removeAll(outcomes.keySet());
       if (open.size() <= outcomes.size()) {
         // The others may be in the middle of a round
@@ -115,11 +114,10 @@ final class FinalDelivery {
   /** Says which sites are left without the model, given the result of {@link #run}. */
   static void report(Map<Member, String> deliveries, Seats seats) {
     Maps.filterValues(deliveries, problem -> !problem.isEmpty())
-        .forEach(
-            (member, problem) -> {
-              LOG.warn("site {}: {}", member.name(), problem);
-              seats.note(member, problem);
-            });
+        .forEach((member, problem) -> {
+          LOG.warn("site {}: {}", member.name(), problem);
+          seats.note(member, problem);
+        });
     Set<String> absent = new TreeSet<>(seats.absent());
     deliveries.keySet().forEach(member -> absent.remove(member.name()));
     if (!absent.isEmpty()) {

@@ -72,12 +72,11 @@ final class ScoreCollector implements AutoCloseable {
 
   private Map<SiteSession, SiteScores> scores() {
     Map<Member, Map.Entry<SiteSession, SiteScores>> byMember = new LinkedHashMap<>();
-    requests.forEach(
-        (site, request) ->
-            request
-                .answer()
-                .getNow(Optional.empty())
-                .ifPresent(scores -> byMember.put(site.member, Map.entry(site, scores))));
+    requests.forEach((site, request) ->
+        request
+            .answer()
+            .getNow(Optional.empty())
+            .ifPresent(scores -> byMember.put(site.member, Map.entry(site, scores))));
     return ImmutableMap.copyOf(byMember.values());
   }
 

@@ -146,11 +146,10 @@ final class Seats {
     seat.stream()
         .mapToObj(held::get)
         .filter(tenure -> tenure != null && tenure.member().equals(member.tokenHash()))
-        .forEach(
-            tenure ->
-                held.put(
-                    tenure.seat(),
-                    tenure.scored(new Tenure.Scores(scores.step(), scores.evaluation()))));
+        .forEach(tenure ->
+            held.put(
+                tenure.seat(),
+                tenure.scored(new Tenure.Scores(scores.step(), scores.evaluation()))));
   }
 
   /** No seat is kept free for a site that only evaluates. */
@@ -269,12 +268,11 @@ final class Seats {
   synchronized String describe(int seat) {
     return Optional.ofNullable(held.get(seat))
         .map(Tenure::name)
-        .or(
-            () ->
-                unseated().stream()
-                    .skip(free().filter(other -> other < seat).count())
-                    .findFirst()
-                    .map(Member::name))
+        .or(() ->
+            unseated().stream()
+                .skip(free().filter(other -> other < seat).count())
+                .findFirst()
+                .map(Member::name))
         .map(name -> "site " + name)
         .orElse("empty seat " + seat + " (garrison site invite fills it)");
   }

@@ -51,10 +51,8 @@ final class SiteBudgets {
   Optional<String> units() {
     Map<String, List<String>> sites = seats.byPrivacyUnit();
     List<String> parts = new ArrayList<>();
-    sites.forEach(
-        (unit, names) ->
-            parts.add(
-                "each " + (unit.isEmpty() ? "row" : unit) + " at " + String.join(", ", names)));
+    sites.forEach((unit, names) ->
+        parts.add("each " + (unit.isEmpty() ? "row" : unit) + " at " + String.join(", ", names)));
     return sites.keySet().stream().allMatch(String::isEmpty)
         ? Optional.empty()
         : Optional.of(String.join(" and ", parts));

@@ -47,9 +47,8 @@ final class SiteEvaluations {
       List<SiteLoss> losses = new ArrayList<>();
       collector
           .await(new AnswerLimit(patience), modelBytes, log)
-          .forEach(
-              (site, scores) ->
-                  losses.add(new SiteLoss(site.member.number(), site, scores.evaluation().loss())));
+          .forEach((site, scores) ->
+              losses.add(new SiteLoss(site.member.number(), site, scores.evaluation().loss())));
       losses.removeIf(claim -> WithheldLoss.is(claim.loss()));
       return losses;
     }

@@ -139,16 +139,14 @@ final class SiteRegistry {
 
   /** A call has sent a message that is no answer; an empty one stands for any other frame. */
   void received(SiteCall call, ToServer message) {
-    thread.execute(
-        () -> {
-          SiteSession session = sessions.get(call);
-          if (session != null) {
-            Runnable replace =
-                () ->
-                    endEach(other -> other.joined && other.member.equals(session.member), REPLACED);
-            handshake.receive(session, message, replace).ifPresent(status -> end(call, status));
-          }
-        });
+    thread.execute(() -> {
+      SiteSession session = sessions.get(call);
+      if (session != null) {
+        Runnable replace =
+            () -> endEach(other -> other.joined && other.member.equals(session.member), REPLACED);
+        handshake.receive(session, message, replace).ifPresent(status -> end(call, status));
+      }
+    });
   }
 
   /** The sites that have joined and are connected. Not for the registry's own thread. */
@@ -166,14 +164,13 @@ final class SiteRegistry {
 
   /** Changes the task, and has each site that knows the earlier one dial again. */
   void replaceTask(TaskOffer next, Runnable beforeAnyJoins) {
-    thread.await(
-        () -> {
-          handshake.replace(next);
-          endEach(
-              session -> session.negotiation != null,
-              Status.UNAVAILABLE.withDescription("the task has changed"));
-          beforeAnyJoins.run();
-        });
+    thread.await(() -> {
+      handshake.replace(next);
+      endEach(
+          session -> session.negotiation != null,
+          Status.UNAVAILABLE.withDescription("the task has changed"));
+      beforeAnyJoins.run();
+    });
   }
 
   private void endEach(Predicate<SiteSession> which, Status status) {
@@ -207,14 +204,13 @@ final class SiteRegistry {
 
   /** The same, with the remark that there may be for a site that has joined. */
   void endAll(Status status, Function<SiteSession, Optional<String>> remarks) {
-    thread.await(
-        () -> {
-          Status first = closeStatus.orElse(status);
-          closeStatus = Optional.of(first);
-          for (SiteSession session : List.copyOf(sessions.values())) {
-            Optional<String> remark = session.joined ? remarks.apply(session) : Optional.empty();
-            end(session.call, remark.map(first::augmentDescription).orElse(first));
-          }
-        });
+    thread.await(() -> {
+      Status first = closeStatus.orElse(status);
+      closeStatus = Optional.of(first);
+      for (SiteSession session : List.copyOf(sessions.values())) {
+        Optional<String> remark = session.joined ? remarks.apply(session) : Optional.empty();
+        end(session.call, remark.map(first::augmentDescription).orElse(first));
+      }
+    });
   }
 }

@@ -107,11 +107,11 @@ class MemberRecordsTest extends MemberFixture {
       delimiter = '|',
       textBlock =
           """
-      limits.json | {"format":2} | upgrade Garrison
-      limits.json | {"format":1,"min-batc":3} | min-batc
-      limits.json | {"format":1,"min-batch":-3} | 0 or more
-      log.jsonl | {"format":2} | upgrade Garrison
-      """)
+          limits.json | {"format":2} | upgrade Garrison
+          limits.json | {"format":1,"min-batc":3} | min-batc
+          limits.json | {"format":1,"min-batch":-3} | 0 or more
+          log.jsonl | {"format":2} | upgrade Garrison
+          """)
   void recordsThatCannotBeUnderstoodStopTheSite(String file, String text, String reason)
       throws Exception {
     PrivateFolder folder = new PrivateFolder(home);

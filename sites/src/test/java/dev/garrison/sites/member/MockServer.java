@@ -73,11 +73,10 @@ final class MockServer {
                 ServerServiceDefinition.builder(SiteMethods.SERVICE)
                     .addMethod(
                         SiteMethods.ENROL,
-                        ServerCalls.asyncUnaryCall(
-                            (request, reply) -> {
-                              reply.onNext(enrol(sites, request, enrolments));
-                              reply.onCompleted();
-                            }))
+                        ServerCalls.asyncUnaryCall((request, reply) -> {
+                          reply.onNext(enrol(sites, request, enrolments));
+                          reply.onCompleted();
+                        }))
                     .addMethod(SiteMethods.JOIN, join)
                     .build())
             .build()

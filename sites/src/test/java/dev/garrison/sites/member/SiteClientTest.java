@@ -228,15 +228,14 @@ class SiteClientTest {
   void theServersTrustInAGraphIsNotTheSites() throws IOException {
     String file = Files.writeString(sites.dir.resolve("number"), "1").toString();
     try (SitePool pool =
-        offering(
-            tf ->
-                Signature.builder("initial")
-                    .output(
-                        "parameters",
-                        tf.fill(
-                            tf.array(TestFederation.D),
-                            tf.strings.toNumber(tf.io.readFile(tf.constant(file)))))
-                    .build())) {
+        offering(tf ->
+            Signature.builder("initial")
+                .output(
+                    "parameters",
+                    tf.fill(
+                        tf.array(TestFederation.D),
+                        tf.strings.toNumber(tf.io.readFile(tf.constant(file)))))
+                .build())) {
       assertRefused("--trusted", sites.join(invitation));
       assertArrayEquals(new long[1], pool.claims());
     }

@@ -96,11 +96,10 @@ class SiteProtocolTest {
   }
 
   private CompletableFuture<Void> finish(long step, Parameters model) {
-    return CompletableFuture.runAsync(
-        () -> {
-          pool.deliver(step, model);
-          pool.complete();
-        });
+    return CompletableFuture.runAsync(() -> {
+      pool.deliver(step, model);
+      pool.complete();
+    });
   }
 
   private static void assertEnds(ScriptedSite site, Status.Code code, String text) {

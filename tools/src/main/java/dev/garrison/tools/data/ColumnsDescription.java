@@ -24,14 +24,13 @@ final class ColumnsDescription {
         Math.min(
             lines.stream().mapToInt(line -> line.name().length()).max().orElseThrow(), width / 3);
     return lines.stream()
-        .map(
-            line ->
-                "%s  %-8s  %6s  %s"
-                    .formatted(
-                        Strings.padEnd(cut(line.name(), room), room, ' '),
-                        line.kind(),
-                        line.inputs(),
-                        line.details()))
+        .map(line ->
+            "%s  %-8s  %6s  %s"
+                .formatted(
+                    Strings.padEnd(cut(line.name(), room), room, ' '),
+                    line.kind(),
+                    line.inputs(),
+                    line.details()))
         .map(line -> cut(line.stripTrailing(), width) + "\n")
         .collect(Collectors.joining());
   }

@@ -15,11 +15,9 @@ final class OutputText {
 
   /** Whether the file has this text, perhaps under an earlier format number. */
   static boolean isIn(Path file, String json) {
-    return UncheckedIo.get(
-        () ->
-            file.toFile().length() == json.getBytes(UTF_8).length
-                && StoredFormat.haveSameContents(
-                    new String(Files.readAllBytes(file), UTF_8), json));
+    return UncheckedIo.get(() ->
+        file.toFile().length() == json.getBytes(UTF_8).length
+            && StoredFormat.haveSameContents(new String(Files.readAllBytes(file), UTF_8), json));
   }
 
   static boolean differs(Path file, String json) {

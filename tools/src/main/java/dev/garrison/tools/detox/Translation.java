@@ -222,11 +222,10 @@ final class Translation {
     }
     return hosts
         .map(Hosts::workers)
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "-n: missing; give the number of processes, one parameter server and P workers,"
-                        + " like -n 46"));
+        .orElseThrow(() ->
+            new UserException(
+                "-n: missing; give the number of processes, one parameter server and P workers,"
+                    + " like -n 46"));
   }
 
   private int failing() {

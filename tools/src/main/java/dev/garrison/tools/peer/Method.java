@@ -24,11 +24,10 @@ enum Method {
     return Arrays.stream(values())
         .filter(method -> method.label.equals(text))
         .findFirst()
-        .orElseThrow(
-            () ->
-                new UserException(
-                    "OPTIMIZER: expected PdmmISVR, AdmmISVR, DSgd, sgd or adam, got \"%s\""
-                        .formatted(text)));
+        .orElseThrow(() ->
+            new UserException(
+                "OPTIMIZER: expected PdmmISVR, AdmmISVR, DSgd, sgd or adam, got \"%s\""
+                    .formatted(text)));
   }
 
   /** Whether one node trains on all data. */

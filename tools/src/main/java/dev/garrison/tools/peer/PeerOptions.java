@@ -139,14 +139,13 @@ final class PeerOptions {
       SYNTAX.flag("overwrite", "start over in OUTPUT_DIR, replacing the existing run");
 
   static {
-    WITHOUT_EFFECT.forEach(
-        (name, reason) -> {
-          if (FLAGS.contains(name)) {
-            SYNTAX.flag(name, "ignored: " + reason);
-          } else {
-            SYNTAX.one(name, "X", "ignored: " + reason);
-          }
-        });
+    WITHOUT_EFFECT.forEach((name, reason) -> {
+      if (FLAGS.contains(name)) {
+        SYNTAX.flag(name, "ignored: " + reason);
+      } else {
+        SYNTAX.one(name, "X", "ignored: " + reason);
+      }
+    });
   }
 
   private PeerOptions() {}

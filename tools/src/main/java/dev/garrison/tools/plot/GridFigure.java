@@ -94,13 +94,12 @@ final class GridFigure {
         request
             .view()
             .x()
-            .orElseGet(
-                () ->
-                    curves.stream()
-                        .map(DatasetUtils::findDomainBounds)
-                        .filter(Objects::nonNull)
-                        .map(all -> Axes.upTo((long) all.getUpperBound()))
-                        .reduce(Axes.upTo(1), Range::combine));
+            .orElseGet(() ->
+                curves.stream()
+                    .map(DatasetUtils::findDomainBounds)
+                    .filter(Objects::nonNull)
+                    .map(all -> Axes.upTo((long) all.getUpperBound()))
+                    .reduce(Axes.upTo(1), Range::combine));
     boolean first = metric == request.metrics().get(0);
     ImmutableList.Builder<Panel> panels = ImmutableList.builder();
     for (int i = 0; i < curves.size(); i++) {

@@ -35,10 +35,9 @@ record RunFilter(ImmutableMap<String, ImmutableSet<Double>> allowed) {
   /** An option for each of those settings. */
   static final ImmutableList<Option<ImmutableSet<Double>>> OPTIONS =
       VALUES.keySet().stream()
-          .map(
-              name ->
-                  new OptionSet()
-                      .one(name, "LIST", RunFilter::numbers, "only runs with one of these values"))
+          .map(name ->
+              new OptionSet()
+                  .one(name, "LIST", RunFilter::numbers, "only runs with one of these values"))
           .collect(ImmutableList.toImmutableList());
 
   static RunFilter read(Arguments arguments) {
@@ -74,22 +73,18 @@ record RunFilter(ImmutableMap<String, ImmutableSet<Double>> allowed) {
 
   boolean allow(Study study) {
     return allowed.entrySet().stream()
-        .allMatch(
-            filter ->
-                !concerns(filter.getKey(), study.optimizer())
-                    || filter
-                        .getValue()
-                        .contains(VALUES.get(filter.getKey()).applyAsDouble(study)));
+        .allMatch(filter ->
+            !concerns(filter.getKey(), study.optimizer())
+                || filter.getValue().contains(VALUES.get(filter.getKey()).applyAsDouble(study)));
   }
 
   /** The filter as a part of a file name; empty if it allows all runs. */
   String label() {
     return allowed.entrySet().stream()
-        .map(
-            filter ->
-                filter.getValue().stream()
-                    .map(Study::plain)
-                    .collect(Collectors.joining("_", "-" + filter.getKey(), "")))
+        .map(filter ->
+            filter.getValue().stream()
+                .map(Study::plain)
+                .collect(Collectors.joining("_", "-" + filter.getKey(), "")))
         .collect(Collectors.joining());
   }
 }

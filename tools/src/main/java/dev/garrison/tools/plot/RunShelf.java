@@ -46,9 +46,8 @@ final class RunShelf {
             ? "it is a red team's; draw its runs with garrison sweep query DIR --figure curves --columns defence"
             : "neither eval nor metrics.csv is in it";
     return UncheckedIo.get(new RunRecords(folder)::curves)
-        .orElseThrow(
-            () ->
-                new UserException("DIR: %s is not a run's folder: %s".formatted(folder, problem)));
+        .orElseThrow(() ->
+            new UserException("DIR: %s is not a run's folder: %s".formatted(folder, problem)));
   }
 
   /** The settings that all runs share; empty if none are known. */

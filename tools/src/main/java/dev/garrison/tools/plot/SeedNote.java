@@ -45,9 +45,8 @@ final class SeedNote {
     }
     for (CurveRuns cell : cells) {
       cell.unfinished()
-          .forEach(
-              (seed, extent) ->
-                  lines.add("Not finished: %s, seed %d, %s".formatted(name(cell), seed, extent)));
+          .forEach((seed, extent) ->
+              lines.add("Not finished: %s, seed %d, %s".formatted(name(cell), seed, extent)));
     }
     return String.join("\n", lines);
   }

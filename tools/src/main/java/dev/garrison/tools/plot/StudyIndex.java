@@ -157,11 +157,10 @@ final class StudyIndex {
   /** An existing run of the figure that differs from a missing one only in its adversaries. */
   private Optional<StudyFile> like(Method optimizer) {
     return runs.values().stream()
-        .filter(
-            run ->
-                request.blind().contains(run.study().blind())
-                    && request.byzantine().contains(run.study().byzantine())
-                    && fits(run.study(), optimizer, run.study().blind(), run.study().byzantine()))
+        .filter(run ->
+            request.blind().contains(run.study().blind())
+                && request.byzantine().contains(run.study().byzantine())
+                && fits(run.study(), optimizer, run.study().blind(), run.study().byzantine()))
         .findFirst();
   }
 }

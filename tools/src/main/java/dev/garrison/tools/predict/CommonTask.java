@@ -41,10 +41,9 @@ record CommonTask(Schema schema, VoteClasses classes) {
     String name =
         ofMost(claims, models, one -> List.of(one.label()))
             .findAny()
-            .orElseThrow(
-                () ->
-                    new UserException(
-                        "most models must predict the same column, and these do not; train them with the same --label"));
+            .orElseThrow(() ->
+                new UserException(
+                    "most models must predict the same column, and these do not; train them with the same --label"));
     VoteClasses classes =
         given.orElseGet(
             () -> VoteClasses.infer(claims.stream().map(ModelClaims::classes).toList(), models, f));

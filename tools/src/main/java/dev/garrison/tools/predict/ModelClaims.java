@@ -70,10 +70,9 @@ record ModelClaims(
       boolean scaled =
           schema.inputs() instanceof TableInputs table
               && table.columns().stream()
-                  .anyMatch(
-                      column ->
-                          column instanceof Column.Numeric numeric
-                              && !numeric.scaling().equals(Scaling.NONE));
+                  .anyMatch(column ->
+                      column instanceof Column.Numeric numeric
+                          && !numeric.scaling().equals(Scaling.NONE));
       return new Origin(
           StoredModel.read(dir, 1).hash(),
           identity.has("data") ? DataFingerprint.of(identity.get("data")).train().contents() : "",

@@ -66,9 +66,8 @@ final class ModelLinks {
     return foldersByLocation.entrySet().stream()
         .filter(folder -> files.stream().anyMatch(file -> file.startsWith(folder.getKey())))
         .findFirst()
-        .map(
-            folder ->
-                "its files lead outside its folder, into %s; ask its owner for files instead of links"
-                    .formatted(folder.getValue()));
+        .map(folder ->
+            "its files lead outside its folder, into %s; ask its owner for files instead of links"
+                .formatted(folder.getValue()));
   }
 }

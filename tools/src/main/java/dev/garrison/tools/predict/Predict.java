@@ -109,9 +109,8 @@ public final class Predict extends ConsoleProgram {
     }
     Optional<Path> inHome =
         JOINT.isGiven(arguments) ? HomeModels.asDelivered(named) : HomeModels.current(named);
-    inHome.ifPresent(
-        export ->
-            LogManager.getLogger().info("using {} ({})", export, HomeModels.describe(export)));
+    inHome.ifPresent(export ->
+        LogManager.getLogger().info("using {} ({})", export, HomeModels.describe(export)));
     Path dir = inHome.orElse(named);
     ModelOrigin.tellIfInHome(dir);
     if (ProbabilityNote.JOINT.isIn(dir)) {

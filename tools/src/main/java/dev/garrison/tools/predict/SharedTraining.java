@@ -58,11 +58,10 @@ final class SharedTraining {
       }
     }
     sharing(ballots, ModelClaims.Origin::scaling)
-        .forEach(
-            names ->
-                LOG.warn(
-                    "{} scale their columns alike, so they share a table or a schema; the certificate holds only if no liar had a part in it",
-                    names));
+        .forEach(names ->
+            LOG.warn(
+                "{} scale their columns alike, so they share a table or a schema; the certificate holds only if no liar had a part in it",
+                names));
   }
 
   private static List<String> problems(List<Ballot> ballots, Predicate<String> comparedStart) {
@@ -91,8 +90,7 @@ final class SharedTraining {
         .entrySet()
         .stream()
         .filter(group -> !group.getKey().isEmpty() && group.getValue().size() > 1)
-        .map(
-            group ->
-                group.getValue().stream().map(Ballot::model).collect(Collectors.joining(" and ")));
+        .map(group ->
+            group.getValue().stream().map(Ballot::model).collect(Collectors.joining(" and ")));
   }
 }

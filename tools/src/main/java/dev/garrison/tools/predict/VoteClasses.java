@@ -134,11 +134,10 @@ record VoteClasses(List<String> names, boolean inferred) {
   double[] votesFor(List<String> own) {
     ClassNames lookup = new ClassNames(names);
     return own.stream()
-        .mapToDouble(
-            name -> {
-              int position = lookup.indexOf(name);
-              return position >= 0 ? position : missingVote(name);
-            })
+        .mapToDouble(name -> {
+          int position = lookup.indexOf(name);
+          return position >= 0 ? position : missingVote(name);
+        })
         .toArray();
   }
 

@@ -178,11 +178,10 @@ record VoteRequest(
   /** It depends on the input alone, so that no model can shorten another's time. */
   Duration timeoutFor(Path input) throws IOException {
     try (Stream<Path> files = Files.walk(input, FileVisitOption.FOLLOW_LINKS)) {
-      return timeout.orElseGet(
-          () ->
-              Duration.ofMinutes(1)
-                  .plusSeconds(
-                      files.mapToLong(file -> file.toFile().length()).sum() / BYTES_PER_SECOND));
+      return timeout.orElseGet(() ->
+          Duration.ofMinutes(1)
+              .plusSeconds(
+                  files.mapToLong(file -> file.toFile().length()).sum() / BYTES_PER_SECOND));
     }
   }
 }

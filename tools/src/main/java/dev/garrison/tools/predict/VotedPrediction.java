@@ -63,11 +63,10 @@ final class VotedPrediction implements Closeable {
             classes);
     collector.reject(ballot -> task.misfit(ballot.claims()));
     List<KeptColumn> kept = read(input, task, (cells, label, text) -> rows++);
-    collector.reject(
-        ballot ->
-            Optional.of(ballot.file().toFile().length() / Double.BYTES)
-                .filter(read -> read != rows)
-                .map(read -> "it read %d examples, and the input has %d".formatted(read, rows)));
+    collector.reject(ballot ->
+        Optional.of(ballot.file().toFile().length() / Double.BYTES)
+            .filter(read -> read != rows)
+            .map(read -> "it read %d examples, and the input has %d".formatted(read, rows)));
     List<Ballot> ballots = collector.ballots();
     if (request.ensemble().isEmpty()) {
       SharedTraining.check(ballots, request.allowShared());

@@ -25,16 +25,15 @@ public final class Voter extends ConsoleProgram {
   public static void main(String[] words) {
     EndOfInput.watch(() -> Runtime.getRuntime().halt(Failure.STATUS));
     System.exit(
-        Program.<RuntimeException>run(
-            () -> {
-              vote(
-                  Path.of(words[0]),
-                  Path.of(words[1]),
-                  words[2],
-                  Boolean.parseBoolean(words[3]),
-                  Path.of(words[4]));
-              return 0;
-            }));
+        Program.<RuntimeException>run(() -> {
+          vote(
+              Path.of(words[0]),
+              Path.of(words[1]),
+              words[2],
+              Boolean.parseBoolean(words[3]),
+              Path.of(words[4]));
+          return 0;
+        }));
   }
 
   private static void vote(Path named, Path input, String format, boolean trusted, Path results)

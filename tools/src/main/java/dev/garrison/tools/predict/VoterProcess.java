@@ -132,9 +132,8 @@ final class VoterProcess {
   private static Stream<String> lines(String said, String prefix) {
     return said.lines()
         .filter(line -> line.startsWith(prefix))
-        .map(
-            line ->
-                Escape.oneLine(
-                    Ascii.truncate(line.substring(prefix.length()), MOST_CHARACTERS, "...")));
+        .map(line ->
+            Escape.oneLine(
+                Ascii.truncate(line.substring(prefix.length()), MOST_CHARACTERS, "...")));
   }
 }

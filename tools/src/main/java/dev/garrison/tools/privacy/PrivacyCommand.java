@@ -137,11 +137,9 @@ public final class PrivacyCommand extends ConsoleProgram {
             text(roundedUp(account.epsilon())),
             text(account.budget().delta()),
             account.gradients(),
-            next.map(
-                    at ->
-                        " steps-left=%s rate=%s noise=%s"
-                            .formatted(
-                                account.answersLeft(at, 1), text(at.rate()), text(at.noise())))
+            next.map(at ->
+                    " steps-left=%s rate=%s noise=%s"
+                        .formatted(account.answersLeft(at, 1), text(at.rate()), text(at.noise())))
                 .orElse(""));
   }
 

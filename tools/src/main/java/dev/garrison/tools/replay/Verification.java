@@ -201,12 +201,11 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
         try (Checkpoint checkpoint =
             store
                 .read(start)
-                .orElseThrow(
-                    () ->
-                        UserException.option(
-                            "verify",
-                            "the checkpoint of step %d cannot be read; begin earlier"
-                                .formatted(start)))) {
+                .orElseThrow(() ->
+                    UserException.option(
+                        "verify",
+                        "the checkpoint of step %d cannot be read; begin earlier"
+                            .formatted(start)))) {
           new CheckpointStore(scratch.path(), 1, 1).save(checkpoint);
         }
       }
@@ -283,10 +282,9 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
       SavedRun run, String stretch, long step, long last, NavigableSet<Long> saved) {
     for (JsonObject part : run.get(json -> parts(run, step - 1, step).toList())) {
       List<String> corrected =
-          run.get(
-              json ->
-                  Corrections.since(
-                      registry, SavedRun.formatOf(part), part.getAsJsonObject("identity")));
+          run.get(json ->
+              Corrections.since(
+                  registry, SavedRun.formatOf(part), part.getAsJsonObject("identity")));
       if (!corrected.isEmpty()) {
         long end = part.has("last-step") ? part.get("last-step").getAsLong() : last;
         Long later = saved.ceiling(end);
@@ -314,11 +312,10 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
   /** One for each part of the run within the stretch; unknown for nodes, and in older runs. */
   private static List<Optional<String>> processors(SavedRun run, long start, long to) {
     return parts(run, start, to)
-        .map(
-            part ->
-                Optional.ofNullable(part.getAsJsonObject("machine").get("processor"))
-                    .filter(name -> !part.getAsJsonObject("run").has("cluster"))
-                    .map(JsonElement::getAsString))
+        .map(part ->
+            Optional.ofNullable(part.getAsJsonObject("machine").get("processor"))
+                .filter(name -> !part.getAsJsonObject("run").has("cluster"))
+                .map(JsonElement::getAsString))
         .toList();
   }
 }

@@ -51,9 +51,8 @@ final class EpochRecorder implements RunObserver, AutoCloseable {
    * run does not have.
    */
   private void dropEvaluationOfStop() {
-    UncheckedIo.run(
-        () ->
-            EvaluationFile.cutBack(request.folder().resolve("eval"), epoch * run.stepsPerEpoch()));
+    UncheckedIo.run(() ->
+        EvaluationFile.cutBack(request.folder().resolve("eval"), epoch * run.stepsPerEpoch()));
   }
 
   @Override

@@ -75,9 +75,8 @@ final class MetricTables implements AutoCloseable {
   }
 
   synchronized void add(long epoch, Scores mean, Map<Integer, Scores> workers) {
-    byWorker.forEach(
-        (worker, table) ->
-            UncheckedIo.run(() -> table.add(epoch, worker == MEAN ? mean : workers.get(worker))));
+    byWorker.forEach((worker, table) ->
+        UncheckedIo.run(() -> table.add(epoch, worker == MEAN ? mean : workers.get(worker))));
     if (epoch % saveStep == 0) {
       flush();
     }

@@ -80,12 +80,11 @@ final class StudyRun {
   static FolderLock lock(Path folder) throws IOException {
     Path place = folder.resolveSibling(".locks").resolve(folder.getFileName());
     return FolderLock.tryLock(Durable.createFolders(place))
-        .orElseThrow(
-            () ->
-                new UserException(
-                    folder
-                        + ": this run is being made by another process; wait for it, or give"
-                        + " --results another folder"));
+        .orElseThrow(() ->
+            new UserException(
+                folder
+                    + ": this run is being made by another process; wait for it, or give"
+                    + " --results another folder"));
   }
 
   /** The existing result, if {@code --keep} accepts it. */
@@ -253,13 +252,12 @@ final class StudyRun {
 
   private String line(long epoch, Optional<Scores> scores) {
     StringBuilder line = new StringBuilder("result: epoch=" + epoch);
-    scores.ifPresent(
-        mean -> {
-          add(line, "training-loss", mean.trainingLoss());
-          add(line, "training-acc", mean.trainingAcc());
-          add(line, "test-loss", mean.testLoss());
-          add(line, "test-acc", mean.testAcc());
-        });
+    scores.ifPresent(mean -> {
+      add(line, "training-loss", mean.trainingLoss());
+      add(line, "training-acc", mean.trainingAcc());
+      add(line, "test-loss", mean.testLoss());
+      add(line, "test-acc", mean.testAcc());
+    });
     return line.append(" dir=").append(request.folder()).toString();
   }
 

@@ -36,10 +36,9 @@ final class HomeActions {
     if (pending.isEmpty()) {
       System.out.println("no task is waiting");
     }
-    pending.forEach(
-        (id, text) ->
-            System.out.printf(
-                "%s%nto accept it: garrison site approve %s --home %s%n", text.strip(), id, home));
+    pending.forEach((id, text) ->
+        System.out.printf(
+            "%s%nto accept it: garrison site approve %s --home %s%n", text.strip(), id, home));
   }
 
   void log() throws IOException {
@@ -47,21 +46,19 @@ final class HomeActions {
     print(
         List.of("time", "run", "event", "details"),
         log.events().stream()
-            .map(
-                event ->
-                    List.of(time(event.time()), run(event.run()), event.kind(), event.text())));
+            .map(event ->
+                List.of(time(event.time()), run(event.run()), event.kind(), event.text())));
     print(
         List.of("run", "sent", "times", "bytes", "first", "last"),
         log.sends().stream()
-            .map(
-                sends ->
-                    List.of(
-                        run(sends.run()),
-                        sends.kind(),
-                        Long.toString(sends.count()),
-                        Long.toString(sends.bytes()),
-                        time(sends.first()),
-                        time(sends.last()))));
+            .map(sends ->
+                List.of(
+                    run(sends.run()),
+                    sends.kind(),
+                    Long.toString(sends.count()),
+                    Long.toString(sends.bytes()),
+                    time(sends.first()),
+                    time(sends.last()))));
     System.out.printf(
         "in all: updates=%s bytes=%s%n",
         log.updates(), log.sends().stream().mapToLong(LogSummary.Sends::bytes).sum());

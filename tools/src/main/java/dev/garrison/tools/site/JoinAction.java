@@ -84,13 +84,12 @@ final class JoinAction {
               SiteOptions.USE_GPU.isGiven(given),
               SiteOptions.LOCAL_ATTACK
                   .find(given)
-                  .map(
-                      text ->
-                          SiteOptions.read(
-                              given,
-                              SiteOptions.LOCAL_ATTACK,
-                              "name one",
-                              spec -> attack(registry, spec))));
+                  .map(text ->
+                      SiteOptions.read(
+                          given,
+                          SiteOptions.LOCAL_ATTACK,
+                          "name one",
+                          spec -> attack(registry, spec))));
       SiteClient client = new SiteClient(invitation, home, policy, proxy, System.out::print);
       if (proxy.isEmpty() && !SiteOptions.PROXY.isGiven(given)) {
         httpProxy(invitation).ifPresent(client::alsoThrough);

@@ -62,9 +62,8 @@ final class OperatorActions {
     Path out =
         SiteOptions.OUT
             .find(given)
-            .map(
-                place ->
-                    several || Files.isDirectory(place) ? place.resolve(name + ".invite") : place)
+            .map(place ->
+                several || Files.isDirectory(place) ? place.resolve(name + ".invite") : place)
             .orElseGet(() -> OptionValues.path("out", name + ".invite"));
     OutputPlace.checkFile("out", out);
     if (Files.exists(out) && Files.size(out) > 0 && !isInvitationOf(name, out)) {

@@ -76,10 +76,9 @@ final class RehearsalFolder implements Closeable {
                 failure ->
                     System.err.println(
                         "warn: " + dir + " cannot be locked, so start no second rehearsal there"))
-            .orElseThrow(
-                () ->
-                    UserException.option(
-                        "dir", dir, "another rehearsal is running there; name another folder"));
+            .orElseThrow(() ->
+                UserException.option(
+                    "dir", dir, "another rehearsal is running there; name another folder"));
   }
 
   Path run() {

@@ -78,7 +78,8 @@ record RehearsalPlan(
 
       garrison site rehearse --sites 4 --f 1 --liars 1 -- python train.py
 
-      Options:""";
+      Options:\
+      """;
   private static final String FOOTER =
       "\nOther options go to the server, such as --aggregator and --local-steps; see garrison train --help."
           + " Exit status: 0 done; 1 a script or the machine failed; 2 a mistake; 3 the model diverged; 130 interrupted. The same command resumes.";

@@ -81,11 +81,10 @@ enum SiteAction {
     SiteAction action =
         Enums.getIfPresent(SiteAction.class, Ascii.toUpperCase(word))
             .toJavaUtil()
-            .orElseThrow(
-                () ->
-                    new UserException(
-                        "unknown action \"%s\"; give rehearse, summary, merge, invite, join, approve, log, report, list or revoke"
-                            .formatted(Escape.excerpt(word))));
+            .orElseThrow(() ->
+                new UserException(
+                    "unknown action \"%s\"; give rehearse, summary, merge, invite, join, approve, log, report, list or revoke"
+                        .formatted(Escape.excerpt(word))));
     Option.refuseOthers(
         given,
         "has no meaning with " + word + "; leave it out",

@@ -32,7 +32,8 @@ final class SiteOptions {
       garrison site list --federation DIR
       garrison site revoke NAME --federation DIR
 
-      Options:""";
+      Options:\
+      """;
 
   private static final String FOOTER =
       "\nThe server is garrison train --sites DIR --listen HOST:PORT. It sees each update, and updates can reveal data."

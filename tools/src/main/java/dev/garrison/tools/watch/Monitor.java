@@ -88,12 +88,11 @@ final class Monitor {
     SavedRun run = SavedRun.read(dir);
     if (run.hasEnded()) {
       return Degradation.of(run)
-          .map(
-              found ->
-                  Answer.line(
-                      503,
-                      (found.kind() == Degradation.Kind.STOPPED ? "Unfinished: " : "Failed: ")
-                          + found.why()))
+          .map(found ->
+              Answer.line(
+                  503,
+                  (found.kind() == Degradation.Kind.STOPPED ? "Unfinished: " : "Failed: ")
+                      + found.why()))
           .orElse(Answer.line(200, "Ended."));
     }
     Instant last = Files.getLastModifiedTime(dir.resolve("metrics.csv")).toInstant();

@@ -191,9 +191,8 @@ final class RunMetrics {
 
   private void gauges(String name, String help, Map<Labels, Double> values) {
     GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(PREFIX + name).help(help);
-    values.forEach(
-        (labels, value) ->
-            gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(value).build()));
+    values.forEach((labels, value) ->
+        gauge.dataPoint(GaugeDataPointSnapshot.builder().labels(labels).value(value).build()));
     all.metricSnapshot(gauge.build());
   }
 }

@@ -47,15 +47,14 @@ class NewDataTest {
 
   private Outcome train(int status, String data, String options) {
     Outcome run =
-        Outcome.of(
-            () ->
-                Main.run(
-                    new StopSignal(),
-                    words(
-                        "--dataset "
-                            + data
-                            + ",test-file:@test.csv --model jvm-logistic --aggregator average --class-weights balanced --nb-workers 1 --lr 0.1 --summary-delta -1 --summary-period -1 "
-                            + options)));
+        Outcome.of(() ->
+            Main.run(
+                new StopSignal(),
+                words(
+                    "--dataset "
+                        + data
+                        + ",test-file:@test.csv --model jvm-logistic --aggregator average --class-weights balanced --nb-workers 1 --lr 0.1 --summary-delta -1 --summary-period -1 "
+                        + options)));
     assertEquals(status, run.status(), run.err());
     return run;
   }

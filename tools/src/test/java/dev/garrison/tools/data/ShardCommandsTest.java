@@ -25,12 +25,11 @@ class ShardCommandsTest {
   private Path manifest;
 
   private Outcome write(String arguments) {
-    return Outcome.of(
-        () ->
-            Data.run(
-                "csv,label:y,file:" + folder.resolve("d") + arguments,
-                "--write-manifest",
-                manifest.toString()));
+    return Outcome.of(() ->
+        Data.run(
+            "csv,label:y,file:" + folder.resolve("d") + arguments,
+            "--write-manifest",
+            manifest.toString()));
   }
 
   @BeforeEach

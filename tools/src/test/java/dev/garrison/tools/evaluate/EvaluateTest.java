@@ -103,14 +103,13 @@ class EvaluateTest {
   /** The run's own evaluations, as this program says them but for the last number. */
   private static List<String> ownEvaluations(Path dir) throws IOException {
     return EvaluationFile.read(dir.resolve("eval")).stream()
-        .map(
-            line ->
-                String.format(
-                    Locale.ROOT,
-                    "step %d: loss %.4f, Prec@1 %.2f %%",
-                    line.step(),
-                    line.metrics().get(EvaluationLine.LOSS),
-                    100 * line.metrics().get(EvaluationLine.ACCURACY)))
+        .map(line ->
+            String.format(
+                Locale.ROOT,
+                "step %d: loss %.4f, Prec@1 %.2f %%",
+                line.step(),
+                line.metrics().get(EvaluationLine.LOSS),
+                100 * line.metrics().get(EvaluationLine.ACCURACY)))
         .toList();
   }
 
@@ -121,13 +120,12 @@ class EvaluateTest {
     Path dir = folder.resolve("later");
     try (Printed printed = new Printed()) {
       CompletableFuture<Void> training =
-          CompletableFuture.runAsync(
-              () -> {
-                while (!printed.err().contains("waiting for a run in " + dir)) {
-                  Thread.onSpinWait();
-                }
-                Training.run(run("cnn-norm", dir).build());
-              });
+          CompletableFuture.runAsync(() -> {
+            while (!printed.err().contains("waiting for a run in " + dir)) {
+              Thread.onSpinWait();
+            }
+            Training.run(run("cnn-norm", dir).build());
+          });
       assertEquals(0, Evaluate.run(new StopSignal(), "--model-dir", dir.toString()));
       training.get();
       assertEquals(

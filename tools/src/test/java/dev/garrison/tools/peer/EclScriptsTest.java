@@ -56,10 +56,9 @@ class EclScriptsTest {
     Files.writeString(
         folder.resolve("hosts"),
         IntStream.range(0, 2)
-            .mapToObj(
-                k ->
-                    "{\"name\":\"node%s\",\"addr\":\"localhost\",\"port\":\"%s\"}"
-                        .formatted(k, ports[k]))
+            .mapToObj(k ->
+                "{\"name\":\"node%s\",\"addr\":\"localhost\",\"port\":\"%s\"}"
+                    .formatted(k, ports[k]))
             .collect(joining(",", "{\"hosts\":[", "]}")));
   }
 

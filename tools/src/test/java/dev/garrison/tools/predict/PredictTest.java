@@ -210,13 +210,12 @@ class PredictTest {
         Outcome.of(() -> Predict.run("" + run, "--input", "" + test, "--keep", "price", "1"));
     assertEquals(
         IntStream.range(0, input.size())
-            .mapToObj(
-                i ->
-                    input.get(i).get(2)
-                        + ","
-                        + input.get(i).get(1)
-                        + ","
-                        + String.join(",", plain.get(i)))
+            .mapToObj(i ->
+                input.get(i).get(2)
+                    + ","
+                    + input.get(i).get(1)
+                    + ","
+                    + String.join(",", plain.get(i)))
             .toList(),
         kept.out().lines().toList());
     Path odd =
@@ -306,10 +305,8 @@ class PredictTest {
     List<List<String>> truth = cells(test);
     double loss =
         IntStream.range(1, truth.size())
-            .mapToDouble(
-                i ->
-                    Double.parseDouble(rows.get(i).get(0))
-                        - Double.parseDouble(truth.get(i).get(2)))
+            .mapToDouble(i ->
+                Double.parseDouble(rows.get(i).get(0)) - Double.parseDouble(truth.get(i).get(2)))
             .map(error -> Math.pow(error / units.scaling().deviation(), 2))
             .average()
             .orElseThrow();

@@ -133,19 +133,18 @@ class VoteClassesTest {
   void modelsWithoutACommonClassGetAWarning() {
     List<Ballot> ballots =
         Stream.of(List.of("no", "yes"), List.of("N", "Y"))
-            .map(
-                own ->
-                    new Ballot(
-                        own.get(0),
-                        new ModelClaims(
-                            "y",
-                            own,
-                            true,
-                            List.of(),
-                            List.of(),
-                            ModelClaims.Origin.UNKNOWN,
-                            List.of()),
-                        Path.of("votes")))
+            .map(own ->
+                new Ballot(
+                    own.get(0),
+                    new ModelClaims(
+                        "y",
+                        own,
+                        true,
+                        List.of(),
+                        List.of(),
+                        ModelClaims.Origin.UNKNOWN,
+                        List.of()),
+                    Path.of("votes")))
             .toList();
     try (Printed printed = new Printed()) {
       infer("no/yes", "no/yes", "N/Y", "N/Y").warnOfMismatches(ballots);

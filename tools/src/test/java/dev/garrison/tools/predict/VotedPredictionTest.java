@@ -216,14 +216,13 @@ class VotedPredictionTest {
   void aSharedStartGetsOnlyAWarningEvenIfALiarHandsItOver() {
     List<Ballot> ballots =
         Stream.of("a", "b", "public")
-            .map(
-                name ->
-                    new Ballot(
-                        name,
-                        claims(
-                            new ModelClaims.Origin(
-                                name, "", name.equals("public") ? "" : "public", "", false)),
-                        folder))
+            .map(name ->
+                new Ballot(
+                    name,
+                    claims(
+                        new ModelClaims.Origin(
+                            name, "", name.equals("public") ? "" : "public", "", false)),
+                    folder))
             .toList();
     try (Printed printed = new Printed()) {
       SharedTraining.check(ballots, false);

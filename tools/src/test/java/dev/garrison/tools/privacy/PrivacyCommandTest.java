@@ -18,13 +18,12 @@ class PrivacyCommandTest {
   @TempDir Path home;
 
   private Outcome run(String line) {
-    return Outcome.of(
-        () ->
-            PrivacyCommand.run(
-                Splitter.on(' ')
-                    .splitToStream(line)
-                    .map(word -> word.replace("HOME", home.toString()))
-                    .toArray(String[]::new)));
+    return Outcome.of(() ->
+        PrivacyCommand.run(
+            Splitter.on(' ')
+                .splitToStream(line)
+                .map(word -> word.replace("HOME", home.toString()))
+                .toArray(String[]::new)));
   }
 
   @Test

@@ -27,15 +27,14 @@ class ReplayTest {
 
   private String train(String more) {
     Outcome outcome =
-        Outcome.of(
-            () ->
-                dev.garrison.runner.Main.run(
-                    new StopSignal(),
-                    ("--experiment blobs,features:8 --lr 0.001 --aggregator krum --nb-workers 5 --nb-decl-byz-workers 1 --nb-real-byz-workers 1 --attack reverse --checkpoint-dir "
-                            + folder
-                            + " "
-                            + more)
-                        .split(" ")));
+        Outcome.of(() ->
+            dev.garrison.runner.Main.run(
+                new StopSignal(),
+                ("--experiment blobs,features:8 --lr 0.001 --aggregator krum --nb-workers 5 --nb-decl-byz-workers 1 --nb-real-byz-workers 1 --attack reverse --checkpoint-dir "
+                        + folder
+                        + " "
+                        + more)
+                    .split(" ")));
     assertEquals(0, outcome.status(), outcome.err());
     return outcome.out();
   }

@@ -69,11 +69,10 @@ class StudyResumeTest {
   }
 
   private static Outcome run(Path results, StopSignal stop, AfterEpoch after, String words) {
-    return Outcome.of(
-        () -> {
-          System.setOut(calling(after, System.out));
-          return SignSgd.run(stop, words(results, words));
-        });
+    return Outcome.of(() -> {
+      System.setOut(calling(after, System.out));
+      return SignSgd.run(stop, words(results, words));
+    });
   }
 
   private static Outcome complete(Path results) {

@@ -161,11 +161,10 @@ class BadSuppliersTest {
     if (json instanceof JsonObject object) {
       object
           .asMap()
-          .replaceAll(
-              (key, value) ->
-                  key.equals("schema") && !key.matches(keys)
-                      ? value
-                      : spoil(value, keys, chosen || key.matches(keys)));
+          .replaceAll((key, value) ->
+              key.equals("schema") && !key.matches(keys)
+                  ? value
+                  : spoil(value, keys, chosen || key.matches(keys)));
       if (chosen && keys.equals("categories")) {
         IntStream.range(0, 3000).forEach(k -> object.addProperty("x" + k, 9));
       }
@@ -320,15 +319,13 @@ class BadSuppliersTest {
       }
       List<Future<Integer>> honest =
           IntStream.range(0, HONEST)
-              .mapToObj(
-                  k ->
-                      threads.submit(
-                          () ->
-                              Site.run(
-                                  stop,
-                                  words(
-                                      "join %s%s.invite --home %1$s%2$s --data csv,file:@%2$s.csv --proxy none"
-                                          .formatted(own, k)))))
+              .mapToObj(k ->
+                  threads.submit(() ->
+                      Site.run(
+                          stop,
+                          words(
+                              "join %s%s.invite --home %1$s%2$s --data csv,file:@%2$s.csv --proxy none"
+                                  .formatted(own, k)))))
               .toList();
       boolean propose = !fields.matches("Joined.spent|Answered.(sent|step)");
 

@@ -196,12 +196,11 @@ class MemberCommandsTest extends SiteCommands {
         "note,ill\n" + "feels well today,no\nhas a high fever,yes\nno pain,no\n".repeat(9));
     schema("csv,file:@a.csv,label:ill,text:note");
     Future<Integer> member =
-        threads.submit(
-            () -> {
-              int refused = site(joining("a", TABLE));
-              assertEquals(0, site(joining("a", TABLE + ",text:note")), printed::err);
-              return refused;
-            });
+        threads.submit(() -> {
+          int refused = site(joining("a", TABLE));
+          assertEquals(0, site(joining("a", TABLE + ",text:note")), printed::err);
+          return refused;
+        });
     train(
         "--model jvm-logistic --aggregator average --until-step 2"
             + served().replace("--min-sites 3", "--min-sites 1"));

@@ -65,12 +65,11 @@ class MissedModelTest extends SiteCommands {
     serve("a", "first", "--until-step 2");
     Path deep = Files.move(dir.resolve("a-home"), tooDeepForAnExport());
     Future<Integer> failing =
-        threads.submit(
-            () -> {
-              int status = site(joining("a", TABLE).replace("@a-home", deep.toString()));
-              Files.move(deep, dir.resolve("a-home"));
-              return status;
-            });
+        threads.submit(() -> {
+          int status = site(joining("a", TABLE).replace("@a-home", deep.toString()));
+          Files.move(deep, dir.resolve("a-home"));
+          return status;
+        });
     assertEquals(0, server("second", "--max-step 5"), printed::err);
     assertEquals(1, failing.get());
     assertSaid("the model cannot be saved: File name too long; correct that");

@@ -50,13 +50,10 @@ class PrivateSitesTest extends ThreePlaces {
       throws Exception {
     List<Future<Integer>> sites =
         NAMES.stream()
-            .map(
-                name ->
-                    join(
-                        name,
-                        SPLIT
-                            + " --privacy-budget delta:1e-5,epsilon:"
-                            + (name.equals("a") ? 2.5 : 3)))
+            .map(name ->
+                join(
+                    name,
+                    SPLIT + " --privacy-budget delta:1e-5,epsilon:" + (name.equals("a") ? 2.5 : 3)))
             .toList();
     train(
         RUN

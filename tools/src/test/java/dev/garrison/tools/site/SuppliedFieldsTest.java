@@ -33,11 +33,10 @@ class SuppliedFieldsTest {
 
   private static Stream<String> of(Descriptor message) {
     return message.getFields().stream()
-        .flatMap(
-            field ->
-                field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && !field.isMapField()
-                    ? of(field.getMessageType())
-                    : Stream.of(FalseSite.name(field)));
+        .flatMap(field ->
+            field.getJavaType() == FieldDescriptor.JavaType.MESSAGE && !field.isMapField()
+                ? of(field.getMessageType())
+                : Stream.of(FalseSite.name(field)));
   }
 
   static Stream<String> ofManifests() throws ClassNotFoundException {
@@ -61,12 +60,11 @@ class SuppliedFieldsTest {
     Pattern.compile("(?m)(?:^\\| |; )(\\w+): ((?:`[\\w-]+` ?)+)")
         .matcher(Files.readString(Path.of("../docs/security.md")))
         .results()
-        .forEach(
-            group ->
-                Splitter.onPattern("[` ]")
-                    .omitEmptyStrings()
-                    .split(group.group(2))
-                    .forEach(field -> listed.add(group.group(1) + "." + field)));
+        .forEach(group ->
+            Splitter.onPattern("[` ]")
+                .omitEmptyStrings()
+                .split(group.group(2))
+                .forEach(field -> listed.add(group.group(1) + "." + field)));
     Set<String> supplied =
         Streams.concat(
                 ofMessages(),

@@ -27,14 +27,13 @@ final class Tunnel implements AutoCloseable {
 
   Tunnel(int target) throws IOException {
     var unused =
-        threads.submit(
-            () -> {
-              while (true) {
-                Socket client = server.accept();
-                sockets.add(client);
-                var unusedToo = threads.submit(() -> connect(client, target));
-              }
-            });
+        threads.submit(() -> {
+          while (true) {
+            Socket client = server.accept();
+            sockets.add(client);
+            var unusedToo = threads.submit(() -> connect(client, target));
+          }
+        });
   }
 
   int port() {

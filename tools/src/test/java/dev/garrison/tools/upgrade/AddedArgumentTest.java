@@ -40,28 +40,28 @@ class AddedArgumentTest {
       ImmutableMap.of(
           "Fill",
           """
-      dev.garrison.attacks.ColludingAttack {
-        public void forge(dev.garrison.attacks.AdversaryView view, float[][] rows) {
-          java.util.Arrays.fill(rows[0], 0, size, 1f);
-        }
-      """,
+          dev.garrison.attacks.ColludingAttack {
+            public void forge(dev.garrison.attacks.AdversaryView view, float[][] rows) {
+              java.util.Arrays.fill(rows[0], 0, size, 1f);
+            }
+          """,
           "Same",
           """
-      PreAggregator {
-        public Proposals apply(Proposals rows) {
-          if (size != 2) throw new IllegalStateException("size " + size);
-          return rows;
-        }
-      """,
+          PreAggregator {
+            public Proposals apply(Proposals rows) {
+              if (size != 2) throw new IllegalStateException("size " + size);
+              return rows;
+            }
+          """,
           "Few",
           """
-      Partition {
-        public int[][] assign(Dataset data, int workers, Seed seed) {
-          int[][] shares = new int[workers][];
-          java.util.Arrays.setAll(shares, w -> new int[] {w * size, w * size + 1});
-          return shares;
-        }
-      """);
+          Partition {
+            public int[][] assign(Dataset data, int workers, Seed seed) {
+              int[][] shares = new int[workers][];
+              java.util.Arrays.setAll(shares, w -> new int[] {w * size, w * size + 1});
+              return shares;
+            }
+          """);
 
   @TempDir private Path folder;
 

@@ -88,17 +88,16 @@ record StoredFolder(Path original, Path dir, List<String> line) {
             .orElseThrow();
     run.setAccessible(true);
     Outcome outcome =
-        Outcome.of(
-            () -> {
-              try {
-                return (int)
-                    (run.getParameterCount() == 1
-                        ? run.invoke(null, words)
-                        : run.invoke(null, new StopSignal(), words));
-              } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(e);
-              }
-            });
+        Outcome.of(() -> {
+          try {
+            return (int)
+                (run.getParameterCount() == 1
+                    ? run.invoke(null, words)
+                    : run.invoke(null, new StopSignal(), words));
+          } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException(e);
+          }
+        });
     assertEquals(status, outcome.status(), outcome.out() + outcome.err());
     return outcome;
   }

@@ -46,7 +46,8 @@ class MonitorTest {
       {"format": 1, "state": "%s", "since": "2030-01-31T11:00:00Z",
        "heartbeat": "2030-01-31T12:02:00Z", "progress": "2030-01-31T12:00:00Z",
        "step": 7, "needed": 3, "present": ["a", "b"], "absent": ["c"], "owing": ["b"],
-       "notes": {"c": "left: <i>"}, "reason": "the disk is full"}""";
+       "notes": {"c": "left: <i>"}, "reason": "the disk is full"}\
+      """;
 
   @TempDir private Path dir;
 
@@ -227,11 +228,11 @@ class MonitorTest {
         Files.writeString(
             data.resolve("schema.json"),
             """
-        {"format": 1, "inputs": "table",
-         "columns": [{"name": "x", "kind": "number", "mean": 0, "deviation": 1},
-                     {"name": "z", "kind": "number", "mean": 0, "deviation": 1}],
-         "label": {"name": "y", "kind": "class", "classes": ["a", "b"]}}
-        """);
+            {"format": 1, "inputs": "table",
+             "columns": [{"name": "x", "kind": "number", "mean": 0, "deviation": 1},
+                         {"name": "z", "kind": "number", "mean": 0, "deviation": 1}],
+             "label": {"name": "y", "kind": "class", "classes": ["a", "b"]}}
+            """);
     Path low = Files.writeString(data.resolve("low.csv"), "x,z,y\n" + "-1,0,a\n1,0,b\n".repeat(40));
     Path high =
         Files.writeString(data.resolve("high.csv"), "x,z,y\n" + "1,0,a\n-1,0,b\n".repeat(40));

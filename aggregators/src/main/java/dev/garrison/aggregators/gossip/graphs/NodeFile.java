@@ -78,36 +78,34 @@ public final class NodeFile implements Topology {
             .expected((lists ? "a list" : "an object") + ", as " + names.get(0) + " has");
       }
       neighbours(node)
-          .forEach(
-              (other, edge) -> {
-                if (!all.containsKey(other) || other.equals(name)) {
-                  throw new IllegalArgumentException(
-                      edge.located(
-                          "%s: expected neighbours among the other nodes, got \"%s\""
-                              .formatted(name, other)));
-                }
-                if (!neighbours(all.get(other)).containsKey(name)) {
-                  throw new IllegalArgumentException(
-                      edge.located(
-                          "%s has the neighbour %s, which does not have it"
-                              .formatted(name, other)));
-                }
-                edges.add(new int[] {names.indexOf(name), names.indexOf(other)});
-                if (lists) {
-                  return;
-                }
-                if (edge.real() != Math.rint(edge.real())) {
-                  throw edge.expected("an integer")
-                      .withRemedy("the number is the local step of the exchange, not a weight");
-                }
-                int slot = edge.integer();
-                if (slot < 0 || slot >= slots) {
-                  throw new IllegalArgumentException(
-                      edge.located(
-                          "%s: edge to %s: expected a slot below round, %d, got %d"
-                              .formatted(name, other, slots, slot)));
-                }
-              });
+          .forEach((other, edge) -> {
+            if (!all.containsKey(other) || other.equals(name)) {
+              throw new IllegalArgumentException(
+                  edge.located(
+                      "%s: expected neighbours among the other nodes, got \"%s\""
+                          .formatted(name, other)));
+            }
+            if (!neighbours(all.get(other)).containsKey(name)) {
+              throw new IllegalArgumentException(
+                  edge.located(
+                      "%s has the neighbour %s, which does not have it".formatted(name, other)));
+            }
+            edges.add(new int[] {names.indexOf(name), names.indexOf(other)});
+            if (lists) {
+              return;
+            }
+            if (edge.real() != Math.rint(edge.real())) {
+              throw edge.expected("an integer")
+                  .withRemedy("the number is the local step of the exchange, not a weight");
+            }
+            int slot = edge.integer();
+            if (slot < 0 || slot >= slots) {
+              throw new IllegalArgumentException(
+                  edge.located(
+                      "%s: edge to %s: expected a slot below round, %d, got %d"
+                          .formatted(name, other, slots, slot)));
+            }
+          });
     }
     PeerGraph graph = PeerGraph.of(nodes, edges);
     if (lists) {

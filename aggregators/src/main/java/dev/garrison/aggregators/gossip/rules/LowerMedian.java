@@ -18,9 +18,8 @@ import dev.garrison.core.Plugin;
 @NeedsDenseRows
 public final class LowerMedian implements MixingRule {
   private final ColumnSorter sorter =
-      new ColumnSorter(
-          (sorted, f, out, at) ->
-              sorted.mean((sorted.count() - 1) / 2, (sorted.count() + 1) / 2, out, at));
+      new ColumnSorter((sorted, f, out, at) ->
+          sorted.mean((sorted.count() - 1) / 2, (sorted.count() + 1) / 2, out, at));
 
   @Override
   public void mix(Neighbourhood seen, float[] out) {

@@ -91,12 +91,11 @@ public final class Robust implements MixingRule, Stateful {
   @Override
   public Map<String, float[]> state() {
     Map<String, float[]> all = new HashMap<>();
-    rules.forEach(
-        (key, one) -> {
-          if (one instanceof Stateful memory) {
-            all.putAll(StateNames.prefix(Joiner.on('-').join(key), memory.state()));
-          }
-        });
+    rules.forEach((key, one) -> {
+      if (one instanceof Stateful memory) {
+        all.putAll(StateNames.prefix(Joiner.on('-').join(key), memory.state()));
+      }
+    });
     return all;
   }
 

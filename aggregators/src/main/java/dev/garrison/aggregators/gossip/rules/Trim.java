@@ -27,11 +27,10 @@ public final class Trim implements MixingRule {
 
   private final boolean pooled;
   private final ColumnSorter sorter =
-      new ColumnSorter(
-          (sorted, f, out, at) -> {
-            int cut = Math.min(f, (sorted.count() - 1) / 2);
-            sorted.mean(cut, sorted.count() - cut, out, at);
-          });
+      new ColumnSorter((sorted, f, out, at) -> {
+        int cut = Math.min(f, (sorted.count() - 1) / 2);
+        sorted.mean(cut, sorted.count() - cut, out, at);
+      });
 
   /**
    * @param pooled whether the node's own value may be left out too

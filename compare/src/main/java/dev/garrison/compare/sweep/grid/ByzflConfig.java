@@ -56,9 +56,8 @@ final class ByzflConfig {
             .toList());
     cells =
         Expansion.product(cells, populations()).stream()
-            .map(
-                cell ->
-                    cell.get("aggregator").equals("monna") ? cell.with("trusted-workers", 0) : cell)
+            .map(cell ->
+                cell.get("aggregator").equals("monna") ? cell.with("trusted-workers", 0) : cell)
             .toList();
     List<Setting> candidates = candidates();
     if (candidates.size() == 1
@@ -212,11 +211,10 @@ final class ByzflConfig {
   private void noteTheRest() {
     List<String> rest =
         json.entrySet().stream()
-            .flatMap(
-                entry ->
-                    entry.getValue() instanceof JsonObject section
-                        ? section.keySet().stream().map(key -> entry.getKey() + "." + key)
-                        : Stream.of(entry.getKey()))
+            .flatMap(entry ->
+                entry.getValue() instanceof JsonObject section
+                    ? section.keySet().stream().map(key -> entry.getKey() + "." + key)
+                    : Stream.of(entry.getKey()))
             .toList();
     if (!rest.isEmpty()) {
       notes.add("Ignored: " + String.join(", ", rest) + ".");

@@ -102,23 +102,20 @@ dirichlet_niid dirichlet,alpha:<distribution_parameter=1>
                       .map(near -> "did you mean \"" + near + "\"?")
                       .orElse("known: " + String.join(", ", OURS.keySet()))));
     }
-    DIFFERENCES.forEach(
-        (names, note) -> {
-          if (name.matches(names)) {
-            notes.add(note);
-          }
-        });
+    DIFFERENCES.forEach((names, note) -> {
+      if (name.matches(names)) {
+        notes.add(note);
+      }
+    });
     Map<String, String> parameters = new LinkedHashMap<>();
     given.values().forEach((key, value) -> parameters.put(Setting.shortName(key), value));
     parameters.remove("x");
     String spec =
         PARAMETER
             .matcher(OURS.get(name))
-            .replaceAll(
-                place ->
-                    Matcher.quoteReplacement(
-                        Objects.requireNonNullElse(
-                            parameters.remove(place.group(1)), place.group(2))));
+            .replaceAll(place ->
+                Matcher.quoteReplacement(
+                    Objects.requireNonNullElse(parameters.remove(place.group(1)), place.group(2))));
     parameters
         .keySet()
         .forEach(key -> notes.add("The parameter \"%s\" of %s is ignored.".formatted(key, name)));

@@ -31,10 +31,8 @@ final class Expansion {
             "\"%s\": an empty list leaves no run; give a value, or leave it out".formatted(path));
       }
       return choices.asList().stream()
-          .flatMap(
-              choice ->
-                  of(path, choice instanceof JsonArray chain ? joined(path, chain) : choice)
-                      .stream())
+          .flatMap(choice ->
+              of(path, choice instanceof JsonArray chain ? joined(path, chain) : choice).stream())
           .toList();
     }
     if (json instanceof JsonObject object) {

@@ -98,15 +98,14 @@ public record Setting(Map<String, String> values) {
    */
   public boolean matches(Setting pattern) {
     return pattern.values.entrySet().stream()
-        .allMatch(
-            wanted -> {
-              String value = get(wanted.getKey());
-              Double number = Doubles.tryParse(value);
-              return (value + ",").startsWith(wanted.getValue() + ",")
-                  || (number != null
-                      && number.equals(Doubles.tryParse(wanted.getValue()))
-                      && !mixesSharesAndCounts(wanted.getKey(), List.of(value, wanted.getValue())));
-            });
+        .allMatch(wanted -> {
+          String value = get(wanted.getKey());
+          Double number = Doubles.tryParse(value);
+          return (value + ",").startsWith(wanted.getValue() + ",")
+              || (number != null
+                  && number.equals(Doubles.tryParse(wanted.getValue()))
+                  && !mixesSharesAndCounts(wanted.getKey(), List.of(value, wanted.getValue())));
+        });
   }
 
   /** Whether some of a key's values are numbers of workers, and others shares of them. */
@@ -230,12 +229,11 @@ public record Setting(Map<String, String> values) {
   public String toString() {
     return values.entrySet().stream()
         .filter(entry -> !entry.getValue().isEmpty())
-        .map(
-            entry ->
-                (entry.getValue().matches("[-.\\d].*|true|false|none")
-                        ? shortName(entry.getKey()) + " "
-                        : "")
-                    + entry.getValue())
+        .map(entry ->
+            (entry.getValue().matches("[-.\\d].*|true|false|none")
+                    ? shortName(entry.getKey()) + " "
+                    : "")
+                + entry.getValue())
         .collect(Collectors.joining(", "));
   }
 

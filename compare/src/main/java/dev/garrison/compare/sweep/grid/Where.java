@@ -35,11 +35,10 @@ public final class Where {
       List<String> values = left.stream().map(cell -> cell.get(key)).distinct().toList();
       left =
           left.stream()
-              .filter(
-                  cell ->
-                      values.contains(parts[1])
-                          ? cell.get(key).equals(parts[1])
-                          : cell.matches(Setting.EMPTY.with(key, parts[1])))
+              .filter(cell ->
+                  values.contains(parts[1])
+                      ? cell.get(key).equals(parts[1])
+                      : cell.matches(Setting.EMPTY.with(key, parts[1])))
               .toList();
       if (left.isEmpty()) {
         throw OPTION.refusal(condition, "no cell has that; there are: " + String.join(" ", values));

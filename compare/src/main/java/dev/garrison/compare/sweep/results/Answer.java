@@ -87,11 +87,10 @@ record Answer(
     return all.getCount() == 0
         ? ""
         : DoubleStream.of(all.getMin(), all.getMax())
-            .mapToObj(
-                value ->
-                    score.share()
-                        ? String.format(Locale.ROOT, "%.1f%%", 100 * value)
-                        : TextTable.number(value))
+            .mapToObj(value ->
+                score.share()
+                    ? String.format(Locale.ROOT, "%.1f%%", 100 * value)
+                    : TextTable.number(value))
             .distinct()
             .collect(Collectors.joining(" to ", " A constant answer scores ", "."));
   }

@@ -56,11 +56,10 @@ record FinishedRun(
   double at(long step, String metric) {
     if (result.diverged() && step >= result.step()) {
       return Criterion.find(metric.replaceFirst("^" + EvaluationLine.VALIDATION, ""))
-          .filter(
-              score ->
-                  score.equals(Criterion.LOSS)
-                      || !has(EvaluationLine.LOSS)
-                      || score.isOfRegression() == isRegression())
+          .filter(score ->
+              score.equals(Criterion.LOSS)
+                  || !has(EvaluationLine.LOSS)
+                  || score.isOfRegression() == isRegression())
           .map(Criterion::worst)
           .orElse(Double.NaN);
     }
@@ -137,14 +136,12 @@ record FinishedRun(
       return Double.NaN;
     }
     List<Integer> ids = given.asList().stream().map(JsonElement::getAsInt).toList();
-    return ofSteps(
-            row ->
-                row.skipped()
-                        || ids.stream()
-                            .allMatch(
-                                id -> row.excluded().contains(id) || row.missing().contains(id))
-                    ? 0
-                    : 1)
+    return ofSteps(row ->
+            row.skipped()
+                    || ids.stream()
+                        .allMatch(id -> row.excluded().contains(id) || row.missing().contains(id))
+                ? 0
+                : 1)
         .average()
         .orElse(Double.NaN);
   }

@@ -83,9 +83,8 @@ record NoteMetric(String name, Workers workers, boolean lastOnly, int sign) {
   boolean isAbsentFrom(Cell cell) {
     return cell.runs().size() == cell.entries().size()
         && cell.runs().values().stream()
-            .allMatch(
-                run ->
-                    !run.result().diverged() && !run.skippedMostSteps() && Double.isNaN(of(run)));
+            .allMatch(run ->
+                !run.result().diverged() && !run.skippedMostSteps() && Double.isNaN(of(run)));
   }
 
   private NoteSummary read(FinishedRun run, long lastStep) {

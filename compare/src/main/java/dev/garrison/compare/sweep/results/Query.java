@@ -102,9 +102,8 @@ public final class Query {
         Answer.of(
             scored,
             axes.stream()
-                .filter(
-                    key ->
-                        cells.stream().map(cell -> cell.setting().get(key)).distinct().count() > 1)
+                .filter(key ->
+                    cells.stream().map(cell -> cell.setting().get(key)).distinct().count() > 1)
                 .toList(),
             score,
             EstimateStyle.of(options),

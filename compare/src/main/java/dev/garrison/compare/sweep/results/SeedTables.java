@@ -38,15 +38,14 @@ public final class SeedTables {
     double[] raw = differences.values().stream().mapToDouble(Statistics::paired).toArray();
     double[] adjusted = Statistics.holm(raw);
     List<List<String>> rows = new ArrayList<>();
-    differences.forEach(
-        (name, some) -> {
-          List<String> row = new ArrayList<>(name);
-          row.add("" + some.length);
-          row.addAll(style.cells(some));
-          DoubleStream.of(raw[rows.size()], adjusted[rows.size()], Statistics.signFlip(some))
-              .forEach(p -> row.add(TextTable.number(p)));
-          rows.add(row);
-        });
+    differences.forEach((name, some) -> {
+      List<String> row = new ArrayList<>(name);
+      row.add("" + some.length);
+      row.addAll(style.cells(some));
+      DoubleStream.of(raw[rows.size()], adjusted[rows.size()], Statistics.signFlip(some))
+          .forEach(p -> row.add(TextTable.number(p)));
+      rows.add(row);
+    });
     List<String> columns = new ArrayList<>(names);
     columns.add("seeds");
     columns.addAll(style.columns(heading));

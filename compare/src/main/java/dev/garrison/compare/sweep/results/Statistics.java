@@ -61,11 +61,10 @@ final class Statistics {
     double bias =
         NORMAL.inverseCumulativeProbability(
             Arrays.stream(means)
-                    .map(
-                        one ->
-                            Math.abs(one - mean) <= ROUNDING * Math.abs(mean)
-                                ? 0.5
-                                : one < mean ? 1 : 0)
+                    .map(one ->
+                        Math.abs(one - mean) <= ROUNDING * Math.abs(mean)
+                            ? 0.5
+                            : one < mean ? 1 : 0)
                     .sum()
                 / means.length);
     double acceleration =
@@ -121,18 +120,14 @@ final class Statistics {
     }
     return (double)
             IntStream.range(0, 1 << n)
-                .filter(
-                    signs ->
-                        Math.abs(
-                                    IntStream.range(0, n)
-                                        .mapToDouble(
-                                            i ->
-                                                (signs >> i) % 2 == 0
-                                                    ? differences[i]
-                                                    : -differences[i])
-                                        .sum())
-                                / n
-                            >= seen - ROUNDING)
+                .filter(signs ->
+                    Math.abs(
+                                IntStream.range(0, n)
+                                    .mapToDouble(i ->
+                                        (signs >> i) % 2 == 0 ? differences[i] : -differences[i])
+                                    .sum())
+                            / n
+                        >= seen - ROUNDING)
                 .count()
         / (1 << n);
   }

@@ -76,10 +76,9 @@ final class Tables {
                 : "");
     columns
         .entrySet()
-        .removeIf(
-            column ->
-                !always.contains(column.getKey())
-                    && answer.lines().stream().map(column.getValue()).allMatch(String::isEmpty));
+        .removeIf(column ->
+            !always.contains(column.getKey())
+                && answer.lines().stream().map(column.getValue()).allMatch(String::isEmpty));
     return new TextTable(
         List.copyOf(columns.keySet()),
         answer.lines().stream()
@@ -153,17 +152,16 @@ final class Tables {
     Map<List<String>, double[]> differences = new LinkedHashMap<>();
     answer
         .by(answer.others(axis))
-        .forEach(
-            (name, group) -> {
-              Map<Long, Double> a = values(group, axis, first);
-              Map<Long, Double> b = values(group, axis, second);
-              differences.put(
-                  List.copyOf(name.values().values()),
-                  a.keySet().stream()
-                      .filter(b::containsKey)
-                      .mapToDouble(seed -> a.get(seed) - b.get(seed))
-                      .toArray());
-            });
+        .forEach((name, group) -> {
+          Map<Long, Double> a = values(group, axis, first);
+          Map<Long, Double> b = values(group, axis, second);
+          differences.put(
+              List.copyOf(name.values().values()),
+              a.keySet().stream()
+                  .filter(b::containsKey)
+                  .mapToDouble(seed -> a.get(seed) - b.get(seed))
+                  .toArray());
+        });
     differences.values().removeIf(some -> some.length == 0);
     if (differences.isEmpty()) {
       throw UserException.option(

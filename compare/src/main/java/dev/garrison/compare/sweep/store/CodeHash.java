@@ -82,12 +82,11 @@ final class CodeHash {
   /** Names with slashes. */
   SortedSet<String> reached(ClassLoader loader, String root) {
     return ImmutableSortedSet.copyOf(
-        Traverser.<String>forGraph(
-                name ->
-                    files
-                        .computeIfAbsent(name, first -> read(loader, name))
-                        .map(ClassFile::uses)
-                        .orElse(Set.of()))
+        Traverser.<String>forGraph(name ->
+                files
+                    .computeIfAbsent(name, first -> read(loader, name))
+                    .map(ClassFile::uses)
+                    .orElse(Set.of()))
             .breadthFirst(root.replace('.', '/')));
   }
 

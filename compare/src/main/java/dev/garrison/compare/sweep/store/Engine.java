@@ -164,10 +164,8 @@ public record Engine(String kind, List<String> hosts, String submit) {
         .map(home::resolve)
         .filter(Files::exists)
         .findFirst()
-        .orElseThrow(
-            () ->
-                ON.refusal(
-                    "spark", "garrison-spark.jar is not built; run mvn -B package -DskipTests"))
+        .orElseThrow(() ->
+            ON.refusal("spark", "garrison-spark.jar is not built; run mvn -B package -DskipTests"))
         .toString();
   }
 }

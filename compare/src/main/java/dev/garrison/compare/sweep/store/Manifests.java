@@ -236,10 +236,9 @@ public final class Manifests implements AutoCloseable {
             key ->
                 ifDataAtHand(() -> Recommendation.of(registry, config, () -> experiment(config))));
     found.stream()
-        .flatMap(
-            one ->
-                Stream.concat(
-                    one.lines().stream(), one.warnings().stream().map(line -> "warn: " + line)))
+        .flatMap(one ->
+            Stream.concat(
+                one.lines().stream(), one.warnings().stream().map(line -> "warn: " + line)))
         .forEach(this::printOnce);
     return found.map(one -> options.with(one.chosen())).orElse(options);
   }

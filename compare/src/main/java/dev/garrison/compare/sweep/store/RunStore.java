@@ -52,13 +52,12 @@ public record RunStore(Path folder) {
   /** Asks for runs; returns the file that lists them for a {@link SweepWorker}. */
   public Path order(Map<String, Manifest> runs) throws IOException {
     Path list = folder.resolve("list-" + Manifest.hash(runs.keySet()));
-    alone(
-        () -> {
-          for (Map.Entry<String, Manifest> run : runs.entrySet()) {
-            run(run.getKey()).order(run.getValue());
-          }
-          Durable.write(list, String.join("\n", runs.keySet()));
-        });
+    alone(() -> {
+      for (Map.Entry<String, Manifest> run : runs.entrySet()) {
+        run(run.getKey()).order(run.getValue());
+      }
+      Durable.write(list, String.join("\n", runs.keySet()));
+    });
     return list;
   }
 

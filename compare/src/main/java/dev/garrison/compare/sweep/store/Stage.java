@@ -123,11 +123,10 @@ public final class Stage {
     return earlier.stream()
         .map(one -> run.changes(one.manifest()))
         .min(Comparator.comparingInt(List::size))
-        .map(
-            changes ->
-                "repeated, because of changes in "
-                    + String.join(
-                        ", ", changes.contains("the engine") ? List.of("the engine") : changes))
+        .map(changes ->
+            "repeated, because of changes in "
+                + String.join(
+                    ", ", changes.contains("the engine") ? List.of("the engine") : changes))
         .orElse("new");
   }
 }

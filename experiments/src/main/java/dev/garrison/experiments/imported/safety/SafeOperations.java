@@ -162,9 +162,8 @@ public final class SafeOperations {
   /** Types that this node has for an operation on any type. */
   private static Stream<DataType> chosenTypes(NodeDef node) {
     return node.getAttrMap().values().stream()
-        .flatMap(
-            value ->
-                Stream.concat(Stream.of(value.getType()), value.getList().getTypeList().stream()));
+        .flatMap(value ->
+            Stream.concat(Stream.of(value.getType()), value.getList().getTypeList().stream()));
   }
 
   /** Lists of tensors are variants, which loops and calls pass on. */

@@ -137,11 +137,10 @@ final class ChosenOptions {
     Optional<String> settled =
         earlier
             .flatMap(run -> run.options().text(Flags.MODEL.name()))
-            .or(
-                () ->
-                    recipe
-                        .filter(best -> best.isNet() || !shape.isClassification())
-                        .map(Recipe::model));
+            .or(() ->
+                recipe
+                    .filter(best -> best.isNet() || !shape.isClassification())
+                    .map(Recipe::model));
     if (settled.isPresent()) {
       return settled.get();
     } else if (shape.targets() > 1) {

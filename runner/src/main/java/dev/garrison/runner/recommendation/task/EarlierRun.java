@@ -44,16 +44,11 @@ record EarlierRun(OptionValues options, boolean resumed, SavedRun saved) {
             dir -> !HostFlags.OVERWRITE.isGiven(given) && Files.exists(dir.resolve("checkpoint")))
         .flatMap(SavedRun::findIntact)
         .map(run -> of(run, true))
-        .or(
-            () ->
-                HostFlags.INIT_FROM
-                    .get(given)
-                    .flatMap(SavedRun::findIntact)
-                    .map(run -> of(run, false)))
-        .filter(
-            run ->
-                run.data().name().equals(data.name())
-                    && Objects.equals(run.data().args().get("label"), data.args().get("label")));
+        .or(() ->
+            HostFlags.INIT_FROM.get(given).flatMap(SavedRun::findIntact).map(run -> of(run, false)))
+        .filter(run ->
+            run.data().name().equals(data.name())
+                && Objects.equals(run.data().args().get("label"), data.args().get("label")));
   }
 
   private static EarlierRun of(SavedRun run, boolean resumed) {

@@ -128,10 +128,9 @@ final class ModelSearch {
             .map(some -> ChosenColumns.asCategories(plain.data().experiment(), some))
             .flatMap(spec -> DataSummary.tryRead(registry, spec))
             // The answers are compared row by row
-            .filter(
-                data ->
-                    data.examples() == plain.data().examples()
-                        && Contests.width(data) <= Contests.MAX_WIDTH)
+            .filter(data ->
+                data.examples() == plain.data().examples()
+                    && Contests.width(data) <= Contests.MAX_WIDTH)
             .map(contests::of)
             .filter(contest -> contest.winner().rows() == before.rows());
     Optional<Contest> coded =
@@ -145,15 +144,14 @@ final class ModelSearch {
           tried.get().winner().score(),
           ReaderArgument.of("category", String.join("+", codes)));
     }
-    coded.ifPresent(
-        contest ->
-            note(
-                "categories for the numbers in %s, which take the %s from %.3f to %.3f; the scores then hold only for numbers that occur in training, and %s undoes this choice",
-                Escape.excerpt(String.join(", ", codes)),
-                before.metric(),
-                before.score(),
-                contest.winner().score(),
-                ReaderArgument.of("number", String.join("+", codes))));
+    coded.ifPresent(contest ->
+        note(
+            "categories for the numbers in %s, which take the %s from %.3f to %.3f; the scores then hold only for numbers that occur in training, and %s undoes this choice",
+            Escape.excerpt(String.join(", ", codes)),
+            before.metric(),
+            before.score(),
+            contest.winner().score(),
+            ReaderArgument.of("number", String.join("+", codes))));
     return coded;
   }
 
@@ -206,11 +204,10 @@ final class ModelSearch {
     Trial regression = vote.trimmed(contest.winner());
     Scaling units = ((Label.Value) counts.schema().label()).scaling();
     double rounded =
-        regression.accuracy(
-            scaled ->
-                Collections.min(
-                    values.get(),
-                    Comparator.comparingDouble(value -> Math.abs(value - units.invert(scaled)))));
+        regression.accuracy(scaled ->
+            Collections.min(
+                values.get(),
+                Comparator.comparingDouble(value -> Math.abs(value - units.invert(scaled)))));
     boolean asGood =
         1 - classifier.score()
             >= (1 - CLASSES_LEAD) * (1 - Math.max(rounded, classifier.baseline()));

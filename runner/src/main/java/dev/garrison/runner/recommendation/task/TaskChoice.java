@@ -147,8 +147,7 @@ public record TaskChoice(
         .flatMap(spec -> DataSummary.tryRead(registry, spec))
         .filter(data -> SourceInput.haveSameLabels(data.allRows(), blind.allRows()))
         .filter(data -> fitsGivenModel(registry, data, given))
-        .map(
-            data ->
-                withModel(registry, data, given, new Contests(registry, given), new ArrayList<>()));
+        .map(data ->
+            withModel(registry, data, given, new Contests(registry, given), new ArrayList<>()));
   }
 }

@@ -53,10 +53,8 @@ record Trial(Recipe recipe, boolean classes, Answers answers, Optional<RowSource
   double accuracy(DoubleUnaryOperator rounding) {
     return (double)
             answers.all().stream()
-                .filter(
-                    one ->
-                        rounding.applyAsDouble(one.actual())
-                            == rounding.applyAsDouble(one.predicted()))
+                .filter(one ->
+                    rounding.applyAsDouble(one.actual()) == rounding.applyAsDouble(one.predicted()))
                 .count()
         / rows();
   }

@@ -188,12 +188,11 @@ public final class EnsembleTrainer extends LocalTrainer {
                 models.get(id).descend(rate, update);
               }
             });
-    done.forEach(
-        (id, own) -> {
-          if (!own.sends() || own.malformed() || !Double.isFinite(own.loss())) {
-            models.get(id).fail();
-          }
-        });
+    done.forEach((id, own) -> {
+      if (!own.sends() || own.malformed() || !Double.isFinite(own.loss())) {
+        models.get(id).fail();
+      }
+    });
     return done;
   }
 

@@ -119,12 +119,11 @@ public final class LocalTraining implements Stateful, AutoCloseable {
    */
   public ImmutableSortedMap<Integer, Done> steps(
       Paces paces, long from, long until, float[][] models, Step step) {
-    return each(
-        node -> {
-          long first = paces.steps(node.id(), from);
-          int count = (int) (paces.steps(node.id(), until) - first);
-          return count == 0 ? null : steps(node, first, count, models[node.id()], step);
-        });
+    return each(node -> {
+      long first = paces.steps(node.id(), from);
+      int count = (int) (paces.steps(node.id(), until) - first);
+      return count == 0 ? null : steps(node, first, count, models[node.id()], step);
+    });
   }
 
   /**
@@ -133,11 +132,10 @@ public final class LocalTraining implements Stateful, AutoCloseable {
    */
   public ImmutableSortedMap<Integer, Done> losses(long step, float[][] models) {
     Payload none = new Payload.Floats(new float[0]);
-    return each(
-        node ->
-            models[node.id()] == null
-                ? null
-                : new Done(1, compute(node, step, models[node.id()], none).loss(), false, false));
+    return each(node ->
+        models[node.id()] == null
+            ? null
+            : new Done(1, compute(node, step, models[node.id()], none).loss(), false, false));
   }
 
   /** Makes one local step of every node, on its batch of that number. */

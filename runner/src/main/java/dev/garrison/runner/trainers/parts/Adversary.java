@@ -78,16 +78,15 @@ public final class Adversary implements Stateful {
     Supplier<ImmutableList<WorkerResult>> forging =
         () -> forge(request.participants(), honest, computed, averages, buffers);
     return model
-        .map(
-            known ->
-                known.during(
-                    honest.step(),
-                    request.parameters(),
-                    request.work().steps(),
-                    request.work().rate(),
-                    request.work().momentum(),
-                    colluders.at(honest.step()),
-                    forging))
+        .map(known ->
+            known.during(
+                honest.step(),
+                request.parameters(),
+                request.work().steps(),
+                request.work().rate(),
+                request.work().momentum(),
+                colluders.at(honest.step()),
+                forging))
         .orElseGet(forging);
   }
 

@@ -21,10 +21,9 @@ public final class DatagramLoss {
     }
     return RunRules.properties(registry, config)
         .losingRowsToNan()
-        .map(
-            name ->
-                "--udp: a lost datagram leaves NaN in a proposal, which can make all of it useless to %s; %s"
-                    .formatted(name, REMEDY));
+        .map(name ->
+            "--udp: a lost datagram leaves NaN in a proposal, which can make all of it useless to %s; %s"
+                .formatted(name, REMEDY));
   }
 
   /** The cause of skipped steps and its remedy, if lost datagrams can account for them. */

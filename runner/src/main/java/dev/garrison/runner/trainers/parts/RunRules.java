@@ -132,10 +132,9 @@ public final class RunRules {
   public static List<String> warnings(RunConfig config, Object rule, Cohort cohort) {
     if (DefenceProperties.has(rule.getClass(), Traits.Trait.EXPECTS_EVERY_WORKER)) {
       return whyFewer(config, cohort.n()).stream()
-          .map(
-              why ->
-                  "--aggregator %s takes a worker's last proposal for that of the previous step, but %s: it may suspect those that were absent"
-                      .formatted(config.aggregator().name(), why))
+          .map(why ->
+              "--aggregator %s takes a worker's last proposal for that of the previous step, but %s: it may suspect those that were absent"
+                  .formatted(config.aggregator().name(), why))
           .toList();
     }
     if (rule instanceof LongSearch search && search.longestSeconds() > LONG) {

@@ -112,11 +112,10 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
     }
     return sites
         .serverData()
-        .orElseThrow(
-            () ->
-                Flags.AGGREGATOR.refusal(
-                    parts.config().aggregator().name()
-                        + " needs examples at the server; give --test-data"))
+        .orElseThrow(() ->
+            Flags.AGGREGATOR.refusal(
+                parts.config().aggregator().name()
+                    + " needs examples at the server; give --test-data"))
         .train();
   }
 

@@ -67,10 +67,9 @@ public final class ServerView implements ServerParameters, TrustedGradient {
     if (step < 0) {
       throw tooEarly(TrustedGradient.class);
     }
-    return trusted.orElseThrow(
-        () ->
-            new UserException("the server has no trusted examples")
-                .withRemedy("make TrustedGradient a parameter of the rule's own constructor"));
+    return trusted.orElseThrow(() ->
+        new UserException("the server has no trusted examples")
+            .withRemedy("make TrustedGradient a parameter of the rule's own constructor"));
   }
 
   private static UserException tooEarly(Class<?> type) {

@@ -65,27 +65,25 @@ public final class ShardConditions {
     warnings.addAll(Lists.transform(data.misfits(), "shards: "::concat));
     if (!RunRules.properties(parts.registry(), parts.config()).keepsOutliers()) {
       data.skew(shards)
-          .ifPresent(
-              skew ->
-                  warnings.add(
-                      "shards: "
-                          + skew
-                          + ", so the rule may discard honest workers and let liars through; correct or remove a faulty file, and only if all are right, deal their rows out at random"));
+          .ifPresent(skew ->
+              warnings.add(
+                  "shards: "
+                      + skew
+                      + ", so the rule may discard honest workers and let liars through; correct or remove a faulty file, and only if all are right, deal their rows out at random"));
     }
     IntSummaryStatistics sizes =
         shards.values().stream()
             .mapToInt(own -> ShardedDataset.examples(data, own))
             .summaryStatistics();
     long cap = new RowCounts(data, assignments.get(), parts.config().population().declared()).cap();
-    shards.forEach(
-        (worker, own) -> {
-          int rows = ShardedDataset.examples(data, own);
-          if (rows > cap) {
-            warnings.add(
-                "shards: worker %d (%s) claims %d rows, and counts for %d in epochs and weights; check its files, and if that count is right, divide them evenly or add cap-counts:false"
-                    .formatted(worker, data.names(own), rows, cap));
-          }
-        });
+    shards.forEach((worker, own) -> {
+      int rows = ShardedDataset.examples(data, own);
+      if (rows > cap) {
+        warnings.add(
+            "shards: worker %d (%s) claims %d rows, and counts for %d in epochs and weights; check its files, and if that count is right, divide them evenly or add cap-counts:false"
+                .formatted(worker, data.names(own), rows, cap));
+      }
+    });
     if (sizes.getMax() / UNEQUAL >= sizes.getMin()
         && Flags.WEIGHTS.unusual(parts.config().options()).isEmpty()) {
       warnings.add(

@@ -350,10 +350,9 @@ public final class WorkerPlan implements StepsPerEpoch {
               .formatted(config.attack().orElseThrow().name()));
     }
     Colluders colluders = Colluders.of(config, parts.copies());
-    return forging.map(
-        attack ->
-            new Adversary((ColludingAttack) attack, colluders, cohort, defence.get(), codec)
-                .notingTo(parts.notes().ofPlugins().withPrefix("attack/")));
+    return forging.map(attack ->
+        new Adversary((ColludingAttack) attack, colluders, cohort, defence.get(), codec)
+            .notingTo(parts.notes().ofPlugins().withPrefix("attack/")));
   }
 
   /** Lets colluding attacks compute with the run's model, which this builds if necessary. */

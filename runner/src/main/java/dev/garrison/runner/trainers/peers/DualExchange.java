@@ -111,15 +111,12 @@ final class DualExchange implements Exchange {
   public void meet(
       long time, int one, int other, float[][] models, float[][] sent, Optional<Liars> liars) {
     float[][] lies = new float[network.nodes()][];
-    liars.ifPresent(
-        some ->
-            IntStream.of(one, other)
-                .filter(node -> network.hasModel(node) && !network.hasModel(one + other - node))
-                .forEach(
-                    victim ->
-                        lies[victim] =
-                            some.say(
-                                time, victim, one + other - victim, models, (message, out) -> {})));
+    liars.ifPresent(some ->
+        IntStream.of(one, other)
+            .filter(node -> network.hasModel(node) && !network.hasModel(one + other - node))
+            .forEach(victim ->
+                lies[victim] =
+                    some.say(time, victim, one + other - victim, models, (message, out) -> {})));
     meet(Math.min(one, other), Math.max(one, other), sent, (victim, speaker) -> lies[victim]);
     IntStream.of(one, other).filter(network::hasModel).forEach(this::pull);
   }

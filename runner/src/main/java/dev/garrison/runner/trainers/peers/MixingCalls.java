@@ -53,10 +53,8 @@ final class MixingCalls {
 
   private static boolean overridesMixAll(MixingRule rule) {
     return Arrays.stream(rule.getClass().getMethods())
-        .anyMatch(
-            method ->
-                method.getName().equals("mixAll")
-                    && method.getDeclaringClass() != MixingRule.class);
+        .anyMatch(method ->
+            method.getName().equals("mixAll") && method.getDeclaringClass() != MixingRule.class);
   }
 
   private static Neighbourhood withRows(Neighbourhood seen, long round, float[][] rows) {

@@ -57,19 +57,15 @@ record Network(
     }
     graph.refuseParts(honest, "the honest part of the graph");
     honest.stream()
-        .filter(
-            node ->
-                graph.degree(node) > 0
-                    && rule(algorithm)
-                        .filter(rule -> !rule.stands(graph.degree(node), 0))
-                        .isPresent())
+        .filter(node ->
+            graph.degree(node) > 0
+                && rule(algorithm).filter(rule -> !rule.stands(graph.degree(node), 0)).isPresent())
         .findFirst()
-        .ifPresent(
-            node -> {
-              throw new IllegalArgumentException(
-                  "%s needs more neighbours than the %d of node %d; take a graph with more edges"
-                      .formatted(options.algorithm(), graph.degree(node), node));
-            });
+        .ifPresent(node -> {
+          throw new IllegalArgumentException(
+              "%s needs more neighbours than the %d of node %d; take a graph with more edges"
+                  .formatted(options.algorithm(), graph.degree(node), node));
+        });
     if (options.knownBound() && options.bound().isPresent()) {
       throw new IllegalArgumentException("b, known-b: give one of the two, not both");
     }
@@ -196,14 +192,12 @@ record Network(
   /** Names an honest node that has more Byzantine neighbours than its b; empty if none has. */
   Optional<String> outnumbered() {
     return honest()
-        .filter(
-            node ->
-                graph.neighbours().get(node).stream().filter(id -> !isHonest(id)).count()
-                    > bounds[node])
-        .mapToObj(
-            node ->
-                "node %d has more Byzantine neighbours than b:%d: the rule is not told the truth"
-                    .formatted(node, bounds[node]))
+        .filter(node ->
+            graph.neighbours().get(node).stream().filter(id -> !isHonest(id)).count()
+                > bounds[node])
+        .mapToObj(node ->
+            "node %d has more Byzantine neighbours than b:%d: the rule is not told the truth"
+                .formatted(node, bounds[node]))
         .findFirst();
   }
 }

@@ -173,11 +173,8 @@ final class PeerComponents implements AutoCloseable {
           .mapToObj(node -> new Cohort(network.graph().degree(node) + 1, network.bounds()[node]))
           .distinct()
           .filter(cohort -> robust.stands(cohort.n() - 1, cohort.f()))
-          .forEach(
-              cohort ->
-                  RuleContext.of(registry, cohort, seed)
-                      .withTrustedWorkers(0)
-                      .rule(robust.inner()));
+          .forEach(cohort ->
+              RuleContext.of(registry, cohort, seed).withTrustedWorkers(0).rule(robust.inner()));
     }
   }
 

@@ -123,14 +123,13 @@ public final class PeerToPeerTrainer extends LocalTrainer implements Degradable 
     Map<String, float[]> saved = checkpoint.arraysUnder("nodes");
     network
         .computing()
-        .forEach(
-            node -> {
-              float[] model = saved.get("model" + node);
-              if (model == null || model.length != run.replica().dimension()) {
-                throw new IllegalArgumentException("the model of node " + node + " is missing");
-              }
-              models[node] = model;
-            });
+        .forEach(node -> {
+          float[] model = saved.get("model" + node);
+          if (model == null || model.length != run.replica().dimension()) {
+            throw new IllegalArgumentException("the model of node " + node + " is missing");
+          }
+          models[node] = model;
+        });
     super.restore(checkpoint, withChanges);
     restored = true;
     renewMean();
@@ -282,12 +281,11 @@ public final class PeerToPeerTrainer extends LocalTrainer implements Degradable 
   public Optional<Set<Integer>> heardWorkers() {
     return run.config()
         .peers()
-        .map(
-            own ->
-                ImmutableSet.<Integer>builder()
-                    .add(own.node())
-                    .addAll(network.graph().neighbours().get(own.node()).asList())
-                    .build());
+        .map(own ->
+            ImmutableSet.<Integer>builder()
+                .add(own.node())
+                .addAll(network.graph().neighbours().get(own.node()).asList())
+                .build());
   }
 
   @Override

@@ -96,9 +96,8 @@ final class ReplicaComponents implements AutoCloseable {
     defences =
         IntStream.range(0, honest).mapToObj(server -> defence(parts, heard, server)).toList();
     IntStream.range(0, honest)
-        .forEach(
-            server ->
-                defences.get(server).parts().forEach((name, part) -> register(server, name, part)));
+        .forEach(server ->
+            defences.get(server).parts().forEach((name, part) -> register(server, name, part)));
     plan = new WorkerPlan(parts, Participation.of(config));
     workersAdversary = plan.adversary(heard, () -> knownDefence(parts, heard), new Float32());
     Cohort servers = new Cohort(options.quorum(), options.declared());
@@ -112,15 +111,14 @@ final class ReplicaComponents implements AutoCloseable {
         options
             .attack()
             .map(spec -> colluding(parts.attack("trainer", spec)))
-            .map(
-                attack ->
-                    new Adversary(
-                            attack,
-                            Colluders.always(liars),
-                            servers,
-                            new KnownDefence(median),
-                            new Float32())
-                        .notingTo(serverNotes));
+            .map(attack ->
+                new Adversary(
+                        attack,
+                        Colluders.always(liars),
+                        servers,
+                        new KnownDefence(median),
+                        new Float32())
+                    .notingTo(serverNotes));
     gradients =
         new Quorum(workers, heard.n(), population.byzantine(), seed.derive("first gradients"));
     models = new Quorum(options.servers(), options.quorum(), liars, seed.derive("first models"));

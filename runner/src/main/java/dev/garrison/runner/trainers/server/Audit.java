@@ -221,11 +221,10 @@ final class Audit implements Stateful {
   private int shift(SplittableRandom random) {
     long[] together =
         IntStream.range(1, workers)
-            .mapToLong(
-                by ->
-                    IntStream.range(0, workers)
-                        .filter(id -> pool.place(id).equals(pool.place((id + by) % workers)))
-                        .count())
+            .mapToLong(by ->
+                IntStream.range(0, workers)
+                    .filter(id -> pool.place(id).equals(pool.place((id + by) % workers)))
+                    .count())
             .toArray();
     long fewest = Arrays.stream(together).min().orElse(0);
     int[] best = IntStream.range(1, workers).filter(by -> together[by - 1] == fewest).toArray();
@@ -354,14 +353,13 @@ final class Audit implements Stateful {
       return answers.entrySet().stream()
           .filter(entry -> !entry.getValue().says(right))
           .sorted(Map.Entry.comparingByKey())
-          .map(
-              entry ->
-                  Disagreement.of(
-                      entry.getKey(),
-                      batch,
-                      Disagreement.Verdict.PROVEN,
-                      entry.getValue().proposal().toFloats(),
-                      right.proposal().toFloats()))
+          .map(entry ->
+              Disagreement.of(
+                  entry.getKey(),
+                  batch,
+                  Disagreement.Verdict.PROVEN,
+                  entry.getValue().proposal().toFloats(),
+                  right.proposal().toFloats()))
           .toList();
     }
   }

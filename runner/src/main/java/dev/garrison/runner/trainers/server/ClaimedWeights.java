@@ -51,13 +51,12 @@ final class ClaimedWeights {
   /** Reports the weights before the rule's step, whenever they have changed. */
   static void follow(SeatedPool pool, long cap, Cohort cohort, Consumer<Weights> changed) {
     AtomicReference<long[]> last = new AtomicReference<>();
-    pool.whenAnswered(
-        answered -> {
-          long[] weights = of(pool.claims(), cap, cohort, answered);
-          if (!Arrays.equals(weights, last.getAndSet(weights))) {
-            changed.accept(Weights.of(weights));
-          }
-        });
+    pool.whenAnswered(answered -> {
+      long[] weights = of(pool.claims(), cap, cohort, answered);
+      if (!Arrays.equals(weights, last.getAndSet(weights))) {
+        changed.accept(Weights.of(weights));
+      }
+    });
   }
 
   /**

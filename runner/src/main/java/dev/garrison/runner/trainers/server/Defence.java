@@ -165,23 +165,21 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
   @Override
   public Map<String, float[]> state() {
     Map<String, float[]> all = new HashMap<>();
-    parts.forEach(
-        (name, part) -> {
-          if (part instanceof Stateful stateful) {
-            all.putAll(StateNames.prefix(name, stateful.state()));
-          }
-        });
+    parts.forEach((name, part) -> {
+      if (part instanceof Stateful stateful) {
+        all.putAll(StateNames.prefix(name, stateful.state()));
+      }
+    });
     return all;
   }
 
   @Override
   public void restore(Map<String, float[]> state) {
-    parts.forEach(
-        (name, part) -> {
-          if (part instanceof Stateful stateful) {
-            stateful.restore(StateNames.unprefix(name, state));
-          }
-        });
+    parts.forEach((name, part) -> {
+      if (part instanceof Stateful stateful) {
+        stateful.restore(StateNames.unprefix(name, state));
+      }
+    });
   }
 
   /**
@@ -216,12 +214,11 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
     }
     defence
         .losingWeights()
-        .ifPresent(
-            name -> {
-              throw Flags.WEIGHTS.refusal(
-                  "--pre-aggregators %s mixes rows, whatever they weigh; leave one of the two out"
-                      .formatted(name));
-            });
+        .ifPresent(name -> {
+          throw Flags.WEIGHTS.refusal(
+              "--pre-aggregators %s mixes rows, whatever they weigh; leave one of the two out"
+                  .formatted(name));
+        });
   }
 
   /** What a searching attack may try its rows on. */

@@ -41,11 +41,10 @@ final class Roundings {
     Map<Long, List<Integer>> groups = new LinkedHashMap<>();
     IntStream.range(0, workers)
         .filter(id -> !leftOut.contains(id))
-        .forEach(
-            id ->
-                pool.probeHash(id)
-                    .ifPresent(
-                        hash -> groups.computeIfAbsent(hash, unused -> new ArrayList<>()).add(id)));
+        .forEach(id ->
+            pool.probeHash(id)
+                .ifPresent(
+                    hash -> groups.computeIfAbsent(hash, unused -> new ArrayList<>()).add(id)));
     if (groups.size() < 2) {
       return ImmutableSet.of();
     }

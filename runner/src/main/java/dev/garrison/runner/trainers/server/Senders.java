@@ -55,11 +55,10 @@ record Senders(int workers, int rows) {
     return rows == 1
         ? senders
         : IntStream.range(0, workers)
-            .mapToObj(
-                worker ->
-                    IntStream.range(0, rows)
-                        .mapToObj(row -> senders.get(row * workers + worker))
-                        .reduce(new WorkerCounts(0, 0, 0, 0), WorkerCounts::plus))
+            .mapToObj(worker ->
+                IntStream.range(0, rows)
+                    .mapToObj(row -> senders.get(row * workers + worker))
+                    .reduce(new WorkerCounts(0, 0, 0, 0), WorkerCounts::plus))
             .collect(ImmutableList.toImmutableList());
   }
 }

@@ -183,25 +183,23 @@ final class ServerComponents implements AutoCloseable {
 
   /** Keeps the rules in step with who holds the seats, and what they claim. */
   private void follow(SeatedPool seats, TrainerParts parts, Cohort cohort) {
-    seats.whenVacated(
-        seat -> {
-          inUse.forget(seat);
-          resets.forget(seat);
-          vacated.add(seat);
-          state.ifPresent(averages -> averages.forget(seat));
-        });
+    seats.whenVacated(seat -> {
+      inUse.forget(seat);
+      resets.forget(seat);
+      vacated.add(seat);
+      state.ifPresent(averages -> averages.forget(seat));
+    });
     rounds
         .weightCap()
-        .ifPresent(
-            cap ->
-                ClaimedWeights.follow(
-                    seats,
-                    cap,
-                    cohort,
-                    weights -> {
-                      weightsInUse = weights;
-                      inUse.replace(successor(parts, cohort, weights));
-                    }));
+        .ifPresent(cap ->
+            ClaimedWeights.follow(
+                seats,
+                cap,
+                cohort,
+                weights -> {
+                  weightsInUse = weights;
+                  inUse.replace(successor(parts, cohort, weights));
+                }));
   }
 
   private boolean spares(int workers) {

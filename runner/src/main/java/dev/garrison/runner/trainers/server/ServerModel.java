@@ -88,11 +88,8 @@ final class ServerModel implements AutoCloseable {
   void apply(long step, float[] aggregate, Optional<SignRow> voted, List<WorkerResult> answers) {
     float rate = rate(step) * optimizer.rateFactor(answers.size());
     change =
-        voted.flatMap(
-            vote ->
-                optimizer
-                    .signStep(rate)
-                    .map(sign -> new Change.Vote(vote, sign.keep(), sign.move())));
+        voted.flatMap(vote ->
+            optimizer.signStep(rate).map(sign -> new Change.Vote(vote, sign.keep(), sign.move())));
     applying = true;
     // Released first: if nothing else holds them, the update works in place.
     parameters.close();

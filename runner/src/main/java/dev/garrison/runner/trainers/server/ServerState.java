@@ -69,9 +69,8 @@ final class ServerState {
     }
     restore(
         OPTIMIZER, withChanges, () -> parts.graph.restore(parameters, checkpoint.under(OPTIMIZER)));
-    stateful.forEach(
-        (name, part) ->
-            restore(name, withChanges, () -> part.restore(checkpoint.arraysUnder(name))));
+    stateful.forEach((name, part) ->
+        restore(name, withChanges, () -> part.restore(checkpoint.arraysUnder(name))));
   }
 
   private static void restore(String name, boolean withChanges, Runnable restore) {

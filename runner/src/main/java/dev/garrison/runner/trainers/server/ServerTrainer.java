@@ -161,12 +161,11 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
           parts.resets.noteStep(report.step(), step.answers());
           Attendance who = report.attendance();
           ledger()
-              .ifPresent(
-                  ledger ->
-                      ledger.note(
-                          Set.copyOf(who.excluded()),
-                          Sets.union(Set.copyOf(who.late()), Set.copyOf(who.missing())),
-                          Set.copyOf(who.malformed())));
+              .ifPresent(ledger ->
+                  ledger.note(
+                      Set.copyOf(who.excluded()),
+                      Sets.union(Set.copyOf(who.late()), Set.copyOf(who.missing())),
+                      Set.copyOf(who.malformed())));
           if (!report.skipped()) {
             clamping.check(step.proposals());
           }
@@ -280,10 +279,8 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
     Set<Integer> honest =
         current.honest().stream()
             .map(WorkerResult::worker)
-            .filter(
-                id ->
-                    !parts.settings.attacked().contains(id)
-                        && parts.experiment.attackOn(id).isEmpty())
+            .filter(id ->
+                !parts.settings.attacked().contains(id) && parts.experiment.attackOn(id).isEmpty())
             .collect(Collectors.toSet());
     if (current.answers().isEmpty()) {
       return Optional.empty();

@@ -180,14 +180,13 @@ final class StaleWorkers implements WorkerPool {
   @Override
   public void restore(Map<String, float[]> state) {
     Map<String, float[]> theirs = new HashMap<>();
-    state.forEach(
-        (name, values) -> {
-          if (name.startsWith(SENT)) {
-            keep(Long.parseLong(name.substring(SENT.length())), Parameters.copyOf(values));
-          } else if (!name.equals(CLOCK)) {
-            theirs.put(name, values);
-          }
-        });
+    state.forEach((name, values) -> {
+      if (name.startsWith(SENT)) {
+        keep(Long.parseLong(name.substring(SENT.length())), Parameters.copyOf(values));
+      } else if (!name.equals(CLOCK)) {
+        theirs.put(name, values);
+      }
+    });
     workers.restore(theirs);
     // Without it, the clock is counted out from step 0
     Optional.ofNullable(state.get(CLOCK)).ifPresent(windows::restore);

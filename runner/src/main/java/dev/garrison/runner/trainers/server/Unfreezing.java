@@ -86,19 +86,18 @@ final class Unfreezing {
       unfreeze(step);
       return parts.state;
     }
-    changes.forEach(
-        (seat, names) -> {
-          String site = parts.pool.place(seat);
-          if (named.add(site + obstacle.get())) {
-            warn(
-                "%s changed frozen tensors (%s%s), which stay as they are, since %s"
-                    .formatted(
-                        site,
-                        String.join(", ", Iterables.limit(names, MOST_NAMED)),
-                        names.size() > MOST_NAMED ? " and more" : "",
-                        obstacle.get()));
-          }
-        });
+    changes.forEach((seat, names) -> {
+      String site = parts.pool.place(seat);
+      if (named.add(site + obstacle.get())) {
+        warn(
+            "%s changed frozen tensors (%s%s), which stay as they are, since %s"
+                .formatted(
+                    site,
+                    String.join(", ", Iterables.limit(names, MOST_NAMED)),
+                    names.size() > MOST_NAMED ? " and more" : "",
+                    obstacle.get()));
+      }
+    });
     return Optional.empty();
   }
 

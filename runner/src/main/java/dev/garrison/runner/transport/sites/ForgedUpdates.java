@@ -23,10 +23,9 @@ public final class ForgedUpdates {
     PluginSpec attack =
         config
             .attack()
-            .orElseThrow(
-                () ->
-                    HostFlags.FORGE_UPDATES.refusal(
-                        "nobody attacks; give --attack and --nb-real-byz-workers"));
+            .orElseThrow(() ->
+                HostFlags.FORGE_UPDATES.refusal(
+                    "nobody attacks; give --attack and --nb-real-byz-workers"));
     if (RowAttacks.check(registry, attack, REMEDY)) {
       throw Flags.ATTACK.refusal(
           attack.name() + " runs inside a site; give it to that site as its local attack");

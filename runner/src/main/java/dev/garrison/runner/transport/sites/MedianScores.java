@@ -56,11 +56,10 @@ final class MedianScores {
     for (SiteScores claim : claims) {
       claim
           .metrics()
-          .forEach(
-              (name, value) ->
-                  byName
-                      .computeIfAbsent(ScoreLines.MEDIAN_SITE + name, first -> new ArrayList<>())
-                      .add(value));
+          .forEach((name, value) ->
+              byName
+                  .computeIfAbsent(ScoreLines.MEDIAN_SITE + name, first -> new ArrayList<>())
+                  .add(value));
     }
     byName.values().removeIf(values -> values.size() <= f || 2 * values.size() <= claims.size());
     // The middle of two huge values may overflow

@@ -148,12 +148,11 @@ public final class SiteTransport implements Transport {
         .ifPresent(spec -> SiteMethods.checked(run.registry(), Objective.KIND, spec));
     for (RunOption<PluginSpec> rate : List.of(Flags.LEARNING_RATE, Flags.LOCAL_LEARNING_RATE)) {
       if (rate.find(config.options())
-          .filter(
-              spec ->
-                  run.registry()
-                      .describe(LearningRate.KIND, spec.name())
-                      .provided()
-                      .contains(StepsPerEpoch.class))
+          .filter(spec ->
+              run.registry()
+                  .describe(LearningRate.KIND, spec.name())
+                  .provided()
+                  .contains(StepsPerEpoch.class))
           .isPresent()) {
         throw rate.refusal(
             "counts epochs, and the server does not know the sites' sizes; take a schedule in steps");
@@ -189,10 +188,8 @@ public final class SiteTransport implements Transport {
                   config.behaviour().longestWait(),
                   config
                       .arrivals()
-                      .map(
-                          some ->
-                              new ArrivalWindow(
-                                  some.buffer(), some.beforeTheRule(config)::weight))));
+                      .map(some ->
+                          new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight))));
       overruled = SiteSizes.overruled(run.registry(), config);
       pool.remarksTo(this::noteRemark);
       pool.offerSettings(settings);
@@ -371,18 +368,17 @@ public final class SiteTransport implements Transport {
   @Override
   public void recordIn(Path dir) {
     enter(RunStatus.State.TRAINING, "");
-    pool.reportTo(
-        text -> {
-          if (!text.equals(written)) {
-            written = text;
-            noteUnits();
-            try {
-              Durable.write(dir.resolve(SitesFile.NAME), text);
-            } catch (IOException e) {
-              LOG.warn("the run's page shows the sites as they were: {}", Reason.withFile(e));
-            }
-          }
-        });
+    pool.reportTo(text -> {
+      if (!text.equals(written)) {
+        written = text;
+        noteUnits();
+        try {
+          Durable.write(dir.resolve(SitesFile.NAME), text);
+        } catch (IOException e) {
+          LOG.warn("the run's page shows the sites as they were: {}", Reason.withFile(e));
+        }
+      }
+    });
   }
 
   @Override

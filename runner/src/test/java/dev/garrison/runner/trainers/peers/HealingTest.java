@@ -35,14 +35,13 @@ class HealingTest {
     Duration time = Duration.ofSeconds(seconds);
     VirtualRing ring = new VirtualRing(size, algorithm);
     return ring.train(
-        atNodeOne(
-            node -> {
-              switch (fault) {
-                case "kill" -> node.kill(time);
-                case "pause" -> node.end.pause = time;
-                default -> List.of(0, 2).forEach(other -> ring.lines.cut(1, other, time));
-              }
-            }));
+        atNodeOne(node -> {
+          switch (fault) {
+            case "kill" -> node.kill(time);
+            case "pause" -> node.end.pause = time;
+            default -> List.of(0, 2).forEach(other -> ring.lines.cut(1, other, time));
+          }
+        }));
   }
 
   private static void assertHealed(VirtualRing calm, VirtualRing ring, String what) {
@@ -106,11 +105,10 @@ class HealingTest {
   @Test
   void twoHalvesOfDifferentSpeedsMeetAgain() {
     VirtualRing ring = new VirtualRing(4, "gossip");
-    ring.train(
-        node -> {
-          ring.lines.cut(node.id, 3 - node.id, Duration.ofSeconds(50));
-          node.roundTime = node.roundTime.multipliedBy(node.id < 2 ? 1 : 3);
-        });
+    ring.train(node -> {
+      ring.lines.cut(node.id, 3 - node.id, Duration.ofSeconds(50));
+      node.roundTime = node.roundTime.multipliedBy(node.id < 2 ? 1 : 3);
+    });
     assertHealed(new VirtualRing(4, "gossip").train(node -> {}), ring, "halves");
   }
 

@@ -41,10 +41,8 @@ final class VirtualLines extends Ticker {
   void run(IntConsumer program) {
     List<CompletableFuture<Void>> all =
         ends.stream()
-            .map(
-                end ->
-                    CompletableFuture.runAsync(
-                        () -> end.run(program), job -> new Thread(job).start()))
+            .map(end ->
+                CompletableFuture.runAsync(() -> end.run(program), job -> new Thread(job).start()))
             .toList();
     handOver();
     all.forEach(CompletableFuture::join);

@@ -31,11 +31,8 @@ class ClaimedWeightsTest {
       int[] answered = IntStream.range(0, random.nextInt(5, cohort.n() + 1)).toArray();
       long[] claims =
           IntStream.range(0, 9)
-              .mapToLong(
-                  seat ->
-                      seat >= answered.length && random.nextBoolean()
-                          ? 0
-                          : 1L << random.nextInt(40))
+              .mapToLong(seat ->
+                  seat >= answered.length && random.nextBoolean() ? 0 : 1L << random.nextInt(40))
               .toArray();
       float[][] rows =
           IntStream.of(answered)

@@ -21,11 +21,10 @@ class UnpackedRowsTest {
   void unpacksEachRowOnceIntoArraysThatGoRound() {
     AtomicInteger made = new AtomicInteger();
     RowBuffers<float[]> vectors =
-        new RowBuffers<>(
-            () -> {
-              made.incrementAndGet();
-              return new float[3];
-            });
+        new RowBuffers<>(() -> {
+          made.incrementAndGet();
+          return new float[3];
+        });
     SignRow first = row(-2, 0, 3);
     SignRow equal = row(-2, 0, 3);
     for (int step = 0; step < 3; step++) {
