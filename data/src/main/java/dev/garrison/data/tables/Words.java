@@ -14,6 +14,9 @@ final class Words {
   private static final Pattern WHOLE =
       Pattern.compile("[-+]?(?:0|[1-9]\\d*+)(?:[.,]0*+)?|[-+]?\\d\\.\\d++[eE][-+]?\\d++");
 
+  /** A stored double as Java spells it. Schemas from JDK 17 have other digits for some. */
+  private static final Pattern LARGE_DOUBLE = Pattern.compile("-?\\d\\.\\d{1,18}E\\d{2,3}");
+
   /** Larger whole numbers are not all doubles. */
   private static final double EXACT = 1e15;
 
@@ -56,8 +59,12 @@ final class Words {
     String text = tidy(word);
     Readings number = Numbers.read(text);
     // Adding 0 turns -0 into 0
-    return Math.abs(number.any()) < EXACT
-        ? (number.any() + 0.0) + number.unit()
-        : text.toLowerCase(Locale.ROOT);
+    if (Math.abs(number.any()) < EXACT) {
+      return (number.any() + 0.0) + number.unit();
+    }
+    if (LARGE_DOUBLE.matcher(text).matches()) {
+      text = Double.toString(Double.parseDouble(text));
+    }
+    return text.toLowerCase(Locale.ROOT);
   }
 }
