@@ -238,7 +238,7 @@ class LaunchTest {
     tree.script("tools/bin/sw_vers", "echo 15.1");
     if (inReleaseFile) {
       Files.writeString(
-          home.resolve("tools/release"), "JAVA_VERSION=\"21\"\nOS_ARCH=\"" + architecture + "\"\n");
+          home.resolve("tools/release"), "JAVA_VERSION=\"25\"\nOS_ARCH=\"" + architecture + "\"\n");
     } else {
       tree.script("tools/bin/java", "echo '    os.arch = " + architecture + "'");
     }

@@ -49,7 +49,7 @@ class OwnLauncherTest {
   @Tag("process")
   void startsTheNodesOfACluster() throws Exception {
     // A distribution whose JVM says its version, and whose nodes are shell scripts
-    Path java = script("jdk/bin/java", "echo 'openjdk version \"21.0.1\" 2023' >&2");
+    Path java = script("jdk/bin/java", "echo 'openjdk version \"25.0.1\" 2025' >&2");
     script("home/bin/launch", "echo \"| $*\" >&2; echo '@garrison up 1'; cat >/dev/null");
     List<String> words =
         new ArrayList<>(

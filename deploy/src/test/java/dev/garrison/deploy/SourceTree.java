@@ -31,7 +31,7 @@ record SourceTree(Path home) {
       Files.createFile(home.resolve(module).resolve("pom.xml"));
     }
     tree.script("tools/bin/java", "echo \"java $*\"; cat");
-    Files.writeString(home.resolve("tools/release"), "JAVA_VERSION=\"21.0.1\"\n");
+    Files.writeString(home.resolve("tools/release"), "JAVA_VERSION=\"25.0.1\"\n");
     tree.script(
         "tools/bin/mvn",
         """

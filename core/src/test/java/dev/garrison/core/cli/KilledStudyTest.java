@@ -18,7 +18,7 @@ class KilledStudyTest {
     Path bin = Files.createDirectory(home.resolve("bin"));
     Path launch = Files.copy(Path.of("../bin/launch"), bin.resolve("launch"));
     Files.createSymbolicLink(bin.resolve("jvm"), Path.of("../bin/jvm").toAbsolutePath());
-    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"17\"\n");
+    Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25\"\n");
     Files.writeString(
         bin.resolve("java"),
         """

@@ -67,7 +67,7 @@ abstract class ScriptedHosts {
   @BeforeEach
   void write() throws IOException {
     ssh = script("ssh", "#!/bin/sh\nwhile [ $# -gt 2 ]; do shift; done\nexec sh -c \"$2\"\n");
-    java = script("jdk/bin/java", "#!/bin/sh\necho 'openjdk version \"21.0.1\" 2023' >&2\n");
+    java = script("jdk/bin/java", "#!/bin/sh\necho 'openjdk version \"25.0.1\" 2025' >&2\n");
     script("bin/launch", NODE);
     Files.write(folder.resolve("a.jar"), new byte[1000]);
     base = folder.resolve("installed");
