@@ -124,9 +124,8 @@ def application() -> Iterator[Any]:
 
 def estimator(hidden: int, iterations: int | None) -> Any:
     """Returns Spark's with so many iterations, or else Garrison's."""
-    from pyspark.ml.classification import MultilayerPerceptronClassifier
-
     from garrison.spark import GarrisonClassifier
+    from pyspark.ml.classification import MultilayerPerceptronClassifier
 
     if iterations is None:
         return GarrisonClassifier(model=f"mlp,hidden:{hidden}")

@@ -14,9 +14,11 @@ import peft
 import torch
 import transformers
 from garrison import GarrisonError, Site
-from torch.nn.functional import cross_entropy
+from peft.utils import (
+    TRANSFORMERS_MODELS_TO_LORA_TARGET_MODULES_MAPPING as USUAL_TARGETS,
+)
 from torch import nn
-from peft.utils import TRANSFORMERS_MODELS_TO_LORA_TARGET_MODULES_MAPPING as USUAL_TARGETS
+from torch.nn.functional import cross_entropy
 from transformers.pytorch_utils import Conv1D
 
 Example = tuple[str, int]

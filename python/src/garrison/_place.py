@@ -2,11 +2,10 @@
 
 import os
 from pathlib import Path
-from typing import TypeAlias
 
 from garrison._errors import GarrisonError
 
-PathName: TypeAlias = str | os.PathLike[str]
+type PathName = str | os.PathLike[str]
 
 number_was_read = False
 

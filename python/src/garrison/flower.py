@@ -11,6 +11,9 @@ Secure aggregation and central differential privacy assume a mean, and are refus
 `allow_central_noise` accepts the latter, for noise that you have calibrated for the rule.
 """
 
+# So that inspect.signature works without the imports that only type checkers make
+from __future__ import annotations
+
 import os
 from collections import Counter
 from collections.abc import Iterable, Mapping
@@ -62,15 +65,15 @@ def save(
 
 
 def join(
-    client: "NumPyClient | Client | ClientApp",
+    client: NumPyClient | Client | ClientApp,
     invitation: str | os.PathLike[str] | None = None,
     home: str | os.PathLike[str] | None = None,
     *,
     model: Any = None,
     node_config: Mapping[str, bool | int | float | str] | None = None,
     run_config: Mapping[str, bool | int | float | str] | None = None,
-    **options: "Unpack[SiteOptions]",
-) -> "Site":
+    **options: Unpack[SiteOptions],
+) -> Site:
     """Takes part in a run with an unchanged Flower client.
 
     Its `config` has the settings, `num-server-rounds`, and the round's number as `server-round`,

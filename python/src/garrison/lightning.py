@@ -1,5 +1,8 @@
 """Makes a Lightning `Trainer` a site, whether it is from `lightning` or `pytorch_lightning`."""
 
+# So that inspect.signature works without the imports that only type checkers make
+from __future__ import annotations
+
 import os
 from typing import TYPE_CHECKING, Any, Unpack
 
@@ -19,13 +22,13 @@ __all__ = ["fit"]
 
 
 def fit(
-    trainer: "Trainer",
-    invitation: "str | os.PathLike[str] | LightningModule | None" = None,
+    trainer: Trainer,
+    invitation: str | os.PathLike[str] | LightningModule | None = None,
     home: Any = None,
     model: Any = None,
     train_dataloaders: Any = None,
     val_dataloaders: Any = None,
-    datamodule: "LightningDataModule | None" = None,
+    datamodule: LightningDataModule | None = None,
     *,
     local_steps: int | None = None,
     **options: Unpack[SiteOptions],

@@ -1,5 +1,8 @@
 """Moves a PyTorch module's tensors to and from a server and a Site."""
 
+# So that inspect.signature works without the imports that only type checkers make
+from __future__ import annotations
+
 import hashlib
 import math
 import os
@@ -140,7 +143,7 @@ def freeze_lora_a(model: torch.nn.Module, seed: int = 0) -> None:
 
 
 def train_privately(
-    site: "Site",
+    site: Site,
     model: torch.nn.Module,
     dataset: Any,
     loss: Callable[[Any, Any], torch.Tensor],

@@ -3,7 +3,7 @@
 import logging
 import time
 from collections.abc import Mapping
-from typing import Any, NamedTuple, TypeAlias
+from typing import Any, NamedTuple
 
 import numpy as np
 from flwr.app import Array, ArrayRecord, ConfigRecord, Context, Message, Metadata, RecordDict
@@ -17,7 +17,7 @@ from garrison._errors import GarrisonError
 from garrison._sites.model.description import arrays_of, is_module
 
 LOG = logging.getLogger("garrison")
-Arrays: TypeAlias = dict[str, NDArray[Any]]
+type Arrays = dict[str, NDArray[Any]]
 # In seconds. Only the server limits a round's time
 _TIME_TO_LIVE = 1e9
 

@@ -2,14 +2,14 @@
 
 import os
 from collections.abc import Mapping
-from typing import Any, TypeAlias, TypedDict
+from typing import Any, TypedDict
 
 from numpy.typing import DTypeLike
 
 import garrison
 from garrison._errors import GarrisonError
 
-PathName: TypeAlias = str | os.PathLike[str]
+type PathName = str | os.PathLike[str]
 
 
 class SiteOptions(TypedDict, total=False):
@@ -32,7 +32,7 @@ class SiteOptions(TypedDict, total=False):
 
 def open_site(
     invitation: PathName, home: PathName, model: Any, options: SiteOptions, **defaults: Any
-) -> "garrison.Site":
+) -> garrison.Site:
     if unknown := options.keys() - SiteOptions.__optional_keys__:
         known = ", ".join(sorted(SiteOptions.__optional_keys__))
         raise GarrisonError(f"{min(unknown)}: of Site's arguments, an adapter takes only {known}")

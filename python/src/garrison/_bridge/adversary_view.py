@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from dataclasses import dataclass
 from functools import cached_property
-from typing import Any, TypeAlias
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -16,7 +16,7 @@ from garrison._bridge.step_view import Answer, StepView, slices
 from garrison._bridge.tensor_rows import TensorRows
 from garrison._errors import GarrisonError
 
-_Floats: TypeAlias = NDArray[np.float32]
+type _Floats = NDArray[np.float32]
 
 
 @dataclass

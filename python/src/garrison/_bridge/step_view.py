@@ -2,7 +2,7 @@
 
 import math
 from collections.abc import Callable
-from typing import Any, TypeAlias
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -15,7 +15,7 @@ from garrison._errors import GarrisonError
 Answer = Callable[[str, Connection], bool]
 """Serves a request that the JVM makes before it replies. Returns False for an unknown one."""
 Shapes = dict[str, tuple[int, ...]]
-_Floats: TypeAlias = NDArray[np.float32]
+type _Floats = NDArray[np.float32]
 
 
 class StepView:

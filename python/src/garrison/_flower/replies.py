@@ -3,7 +3,7 @@
 import io
 import logging
 from collections.abc import Hashable, Iterable, Mapping
-from typing import Any, TypeAlias
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -14,7 +14,7 @@ from garrison._precision import as_loaded
 from garrison._statistics import Statistics
 
 Model = dict[str, NDArray[Any]]
-_Row: TypeAlias = NDArray[np.float32]
+type _Row = NDArray[np.float32]
 
 LOG = logging.getLogger("flwr")
 

@@ -31,7 +31,7 @@ class Asked(NamedTuple):
     factor: float
     poison: int
 
-    def part(self, places: slice) -> "Asked":
+    def part(self, places: slice) -> Asked:
         arrays = self.indices[places], self.triggers[places], self.targets[places]
         return Asked(*arrays, self.factor, self.poison)
 
@@ -116,7 +116,7 @@ class AttackedExamples:
         except Exception as error:
             raise refusal from error
         ours, theirs = list(leaves(batch)), list(leaves(again))
-        if len(ours) != len(theirs) or not all(map(_are_same, ours, theirs)):
+        if len(ours) != len(theirs) or not all(map(_are_same, ours, theirs, strict=True)):
             raise refusal
 
 

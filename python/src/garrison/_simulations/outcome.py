@@ -51,7 +51,7 @@ class Outcome:
     """With `--source`, the sources' `ranking`, and the `scores` beside pooled training."""
 
     @staticmethod
-    def read(folder: str | os.PathLike[str]) -> "Outcome":
+    def read(folder: str | os.PathLike[str]) -> Outcome:
         """Reads the folder of a run that has ended. This needs no Java.
 
         Raises:

@@ -1,7 +1,7 @@
 """A task's stages, checked and in order."""
 
 from collections.abc import Mapping, Sequence
-from typing import Any, TypeAlias, TypeVar
+from typing import Any
 
 import numpy as np
 
@@ -9,8 +9,7 @@ from garrison._sites.network import wire
 from garrison._sites.network.vectors import Chunks, StoredVector
 from garrison._sites.stages import STAGES, Arguments, Coding, Phase, Stage
 
-Spec: TypeAlias = tuple[str, Mapping[str, str]]
-S = TypeVar("S", bound=Stage)
+type Spec = tuple[str, Mapping[str, str]]
 
 
 def specs_of(task: Any) -> list[Spec]:
@@ -31,7 +30,7 @@ class Pipeline:
         self.is_private = stages[0].is_private
         self.codec = self[Coding].codec
 
-    def __getitem__(self, kind: type[S]) -> S:
+    def __getitem__[S: Stage](self, kind: type[S]) -> S:
         (stage,) = (stage for stage in self._stages if isinstance(stage, kind))
         return stage
 

@@ -53,8 +53,8 @@ class Relay:
         return score
 
     def rounds(
-        self, rounds: Generator[Round, None, None], final: Callable[[], Tensors]
-    ) -> Generator[Round, None, None]:
+        self, rounds: Generator[Round], final: Callable[[], Tensors]
+    ) -> Generator[Round]:
         self._others_listen = True
         try:
             with closing(rounds):
@@ -104,7 +104,7 @@ class Follower:
         self.standing = Standing("", {}, False)
         self.tensors: Tensors = {}
 
-    def rounds(self) -> Generator[Round, None, None]:
+    def rounds(self) -> Generator[Round]:
         while True:
             kind, detail, self.standing = self._ranks.share()
             tensors = self._ranks.share_tensors({})

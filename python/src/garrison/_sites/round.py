@@ -29,7 +29,7 @@ class Round:
         settings: The server's `--site-settings`: numbers, truth values and texts by name.
     """
 
-    def __init__(self, asked: Any, tensors: Tensors, answer: "Answer") -> None:
+    def __init__(self, asked: Any, tensors: Tensors, answer: Answer) -> None:
         self.run = answer.task.run
         self.step: int = asked.step
         self.tensors = tensors

@@ -2,13 +2,13 @@
 
 import re
 from collections.abc import Callable, Mapping
-from typing import Any, TypeAlias
+from typing import Any
 
 from garrison._errors import GarrisonError
 from garrison._sites.model.layout import Tensors
 
-Scores: TypeAlias = dict[str, float]
-Evaluate: TypeAlias = Callable[
+type Scores = dict[str, float]
+type Evaluate = Callable[
     [Tensors], float | Mapping[str, float] | tuple[float, float | Mapping[str, float] | None]
 ]
 

@@ -3,11 +3,10 @@
 import json
 import re
 from collections.abc import Mapping
-from typing import TypeAlias
 
 from garrison._sites.network import wire
 
-Settings: TypeAlias = dict[str, bool | int | float | str]
+type Settings = dict[str, bool | int | float | str]
 
 # The limits of SiteSettings.java
 _KEY = re.compile(r"[A-Za-z_][A-Za-z0-9_.-]{0,63}")

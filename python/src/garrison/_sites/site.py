@@ -236,7 +236,7 @@ class Site:
             self._follower = None
         return has_others
 
-    def _rounds(self, loop: Loop) -> Generator[Round, None, None]:
+    def _rounds(self, loop: Loop) -> Generator[Round]:
         self._begin()
         if self._follower:
             yield from self._follower.rounds()
@@ -246,7 +246,7 @@ class Site:
             rounds = self._copies.watching(rounds)
         yield from self._relay.rounds(rounds, self._results.tensors) if self._relay else rounds
 
-    def _runs(self, loop: Loop) -> Generator[Round, None, None]:
+    def _runs(self, loop: Loop) -> Generator[Round]:
         dialler = Dialler(self._identity, self._offer.max_wait, self._stay)
         with self._home.in_use(), loop.using(self._home):
             check_home(loop, self._home)

@@ -13,7 +13,7 @@ from garrison._sites.network.codecs import CODECS, Vector
 from garrison._sites.network.vectors import Chunks, StoredVector, positioned
 from garrison._sites.network.wire import printable
 
-STAGES: dict[str, type["Stage"]] = {}
+STAGES: dict[str, type[Stage]] = {}
 LOOK_AHEAD = "look-ahead"
 _DECIMAL = re.compile(r"[-+]?(\d+(\.\d*)?|\.\d+)([eE][-+]?\d+)?", re.ASCII)
 

@@ -87,7 +87,7 @@ class _Functions:
 
     def trace(self) -> dict[str, Any]:
         layout, objective = self._layout, self._objective
-        batch = {
+        batch: dict[str, tuple[list[Any], Any]] = {
             "parameters": ([size(layout.parameters)], tf.float32),
             self.key: (self._inputs.shape, tf.float32),
             "targets": (objective.shape, objective.dtype),

@@ -91,7 +91,7 @@ class _Estimator(
     def setSeed(self, value: int) -> Self:
         return self.setParams(seed=value)
 
-    def _fit(self, dataset: "DataFrame") -> GarrisonModel:
+    def _fit(self, dataset: DataFrame) -> GarrisonModel:
         _jvm.refuse_connect(dataset)
         session = dataset.sparkSession
         java = _jvm.java_class(session, self._JAVA)(self.uid)

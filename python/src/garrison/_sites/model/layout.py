@@ -3,7 +3,7 @@
 import logging
 import math
 from collections.abc import Iterable, Iterator, Mapping
-from typing import Any, TypeAlias
+from typing import Any
 
 import numpy as np
 from numpy.typing import NDArray
@@ -31,7 +31,7 @@ from garrison._sites.network.codecs import Vector
 __all__ = ["FEATURES", "Description", "Layout", "Tensors", "describe"]
 
 LOG = logging.getLogger("garrison")
-Tensors: TypeAlias = dict[str, NDArray[np.float32]]
+type Tensors = dict[str, NDArray[np.float32]]
 
 FEATURES: tuple[str, ...] = ("held-tensors", "labels", "order")
 """The features of the protocol that this module implements."""

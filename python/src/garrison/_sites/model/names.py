@@ -3,11 +3,10 @@
 import math
 import re
 from collections.abc import Collection, Iterable, Mapping
-from typing import TypeAlias
 
 from garrison._errors import GarrisonError
 
-Shapes: TypeAlias = Mapping[str, tuple[int, ...]]
+type Shapes = Mapping[str, tuple[int, ...]]
 
 # DataParallel and Opacus wrap a whole model, and torch.compile any part of it
 _WRAPPERS = re.compile(r"^((module|_module|_orig_mod)\.)+|(?<=\.)_orig_mod\.")

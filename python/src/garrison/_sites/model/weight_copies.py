@@ -44,7 +44,7 @@ class WeightCopies:
         self.callbacks: list[Any] = []
         """Further objects that may set the weights."""
 
-    def watching(self, rounds: Generator[Round, None, None]) -> Generator[Round, None, None]:
+    def watching(self, rounds: Generator[Round]) -> Generator[Round]:
         with closing(rounds):
             for round in rounds:
                 self._first = self._first or {

@@ -1,13 +1,13 @@
 """How the values of a frame are encoded, as in dev.garrison.cluster.codec."""
 
-from typing import Protocol, TypeAlias
+from typing import Protocol
 
 import numpy as np
 from numpy.typing import NDArray
 
 from garrison._precision import from_bfloat16, to_bfloat16
 
-Vector: TypeAlias = NDArray[np.float32]
+type Vector = NDArray[np.float32]
 
 
 class Codec(Protocol):

@@ -3,13 +3,12 @@
 import ipaddress
 import os
 import re
-from typing import TypeAlias
 from urllib.parse import quote
 
 from garrison._errors import GarrisonError
 from garrison._place import rehearsal_folder
 
-Route: TypeAlias = dict[str, str | int]
+type Route = dict[str, str | int]
 
 _EXPECTED = "expected http://HOST:PORT or http://USER:PASSWORD@HOST:PORT"
 _PROXY = re.compile(

@@ -7,7 +7,6 @@ import os
 import tempfile
 import weakref
 from collections.abc import Callable, Iterable, Iterator
-from typing import TypeAlias
 
 import numpy as np
 
@@ -17,7 +16,7 @@ LOG = logging.getLogger("garrison")
 CHUNK = FLOAT32.per_frame
 _LARGE = 2**23
 
-Chunks: TypeAlias = Callable[[], Iterator[Vector]]
+type Chunks = Callable[[], Iterator[Vector]]
 """Each call yields a vector's values anew, in order. The caller must not change them."""
 
 
@@ -36,7 +35,7 @@ class StoredVector:
         else:
             weakref.finalize(self, os.close, self._file)
 
-    def fill(self, chunks: Iterable[Vector]) -> "StoredVector":
+    def fill(self, chunks: Iterable[Vector]) -> StoredVector:
         """Overwrites the values. No copy may be in use."""
         for start, chunk in positioned(chunks):
             if self._file is None:

@@ -68,7 +68,7 @@ class Account:
         """The share of the budget that a part of `spent` is."""
         return part / self._allowance(self.order) if self.gradients else 0
 
-    def charged(self, rate: float, noise: float, count: int) -> "Account | None":
+    def charged(self, rate: float, noise: float, count: int) -> Account | None:
         """The account after one more answer, or None if its gradients do not all fit."""
         if count < 1:
             raise ValueError(f"count: expected at least 1, got {count}")
@@ -79,7 +79,7 @@ class Account:
             return None
         return replace(self, order=order, spent=spent, gradients=gradients, rate=rate, noise=noise)
 
-    def with_budget_of(self, other: "Account") -> "Account":
+    def with_budget_of(self, other: Account) -> Account:
         if self.gradients and other.group != self.group:
             remedy = f"with unit:{self.unit or ROW}"
             raise GarrisonError(

@@ -94,9 +94,10 @@ class SavedState:
         elif isinstance(value, GENERATORS):
             self.generators.append(value)
         elif isinstance(value, getattr(torch.jit, "ScriptModule", ())):
-            own = [*value.named_parameters(recurse=False), *value.named_buffers(recurse=False)]
+            script: Any = value
+            own = [*script.named_parameters(recurse=False), *script.named_buffers(recurse=False)]
             self._scripted += [(value, key, tensor) for key, tensor in own]
-            return [*own, *value.named_children()]
+            return [*own, *script.named_children()]
         elif isinstance(value, torch.nn.Module | SimpleNamespace) or _is_own(
             type(value).__module__
         ):
@@ -151,7 +152,7 @@ class _SavedContainer:
 
     def restore(self) -> list[str]:
         live, items, current = self.live, self.items, self._current()
-        if len(current) == len(items) and all(map(is_, current, items)):
+        if len(current) == len(items) and all(map(is_, current, items, strict=True)):
             return []
         if not isinstance(live, dict):
             live.clear()

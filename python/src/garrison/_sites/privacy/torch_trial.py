@@ -9,7 +9,6 @@ import os
 import random
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
-from typing import TypeVar
 
 import torch
 
@@ -21,7 +20,6 @@ from garrison._sites.privacy.torch_state import SavedState
 from garrison._sites.privacy.torch_tensors import fingerprint
 
 LOG = logging.getLogger("garrison")
-_Result = TypeVar("_Result")
 _BATCH, _MOST_ROWS = 8, 256
 # Rounding stays below this share of a gradient's norm, even in bfloat16
 _ROUNDING = 0.03
@@ -44,7 +42,7 @@ class Trial:
             self._gradients.check_classes(self.rows, self._on_failure)
             return self._confirmed(self._check_learning, state)
 
-    def _confirmed(self, check: Callable[[SavedState], _Result], state: SavedState) -> _Result:
+    def _confirmed[T](self, check: Callable[[SavedState], T], state: SavedState) -> T:
         try:
             return check(state)
         except Exception as error:

@@ -30,7 +30,7 @@ class Limits:
     answer_time: float = 0.0
 
     @staticmethod
-    def read(home: Path) -> "Limits":
+    def read(home: Path) -> Limits:
         if FILE in foreign_files(home):
             return Limits()
         stored = read_json(home / FILE, _formats.HOME_RECORDS)
@@ -43,7 +43,7 @@ class Limits:
     def write(self, home: Path) -> None:
         write_json(home / FILE, {"format": _formats.HOME_RECORDS, **self.in_force()})
 
-    def changed(self, changes: dict[str, Any]) -> "Limits":
+    def changed(self, changes: dict[str, Any]) -> Limits:
         known, checked = asdict(self), {}
         for key, value in changes.items():
             if (name := key.replace("-", "_")) not in known:
