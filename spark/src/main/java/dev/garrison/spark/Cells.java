@@ -123,15 +123,13 @@ final class Cells {
 
   /** Formats a scalar as text. Returns an empty string for null or NaN. */
   static String text(Object value) {
-    if (value instanceof Double number) {
-      return number.isNaN() ? "" : NumberOutput.toString(number.doubleValue(), true);
-    } else if (value instanceof Float number) {
-      return number.isNaN() ? "" : NumberOutput.toString(number.floatValue(), true);
-    } else if (value instanceof Date date) {
-      return date.toLocalDate().toString();
-    } else if (value instanceof Timestamp time) {
-      return time.toInstant().toString();
-    }
-    return value == null ? "" : value.toString().replace('\0', ' ');
+    return switch (value) {
+      case null -> "";
+      case Double number -> number.isNaN() ? "" : NumberOutput.toString(number.doubleValue(), true);
+      case Float number -> number.isNaN() ? "" : NumberOutput.toString(number.floatValue(), true);
+      case Date date -> date.toLocalDate().toString();
+      case Timestamp time -> time.toInstant().toString();
+      default -> value.toString().replace('\0', ' ');
+    };
   }
 }

@@ -62,7 +62,8 @@ public final class GarrisonModel extends Model<GarrisonModel> implements MLWrita
         } catch (IOException e) {
           throw new UncheckedIOException(e);
         }
-        DefaultParamsReader.Metadata saved = DefaultParamsReader.loadMetadata(path, sc(), "");
+        DefaultParamsReader.Metadata saved =
+            DefaultParamsReader.loadMetadata(path, sparkSession(), "");
         GarrisonModel model = new GarrisonModel(saved.uid(), run);
         saved.getAndSetParams(model, Option.empty());
         return model;

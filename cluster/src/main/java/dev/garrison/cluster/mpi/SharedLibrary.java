@@ -18,7 +18,7 @@ import java.util.Map;
 
 /**
  * A C library whose symbols later libraries can see, as Open MPI's plugins need. The JDK's own
- * lookup would keep them local. It stays loaded. One thread.
+ * lookup would keep them local. It stays loaded. Not thread-safe.
  */
 @SuppressWarnings("restricted")
 final class SharedLibrary {

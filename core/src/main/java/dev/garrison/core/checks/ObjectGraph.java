@@ -94,27 +94,19 @@ record ObjectGraph(Class<?> pluginType) {
 
   /** Returns what a value holds, or no collection if the walk cannot read it. */
   private Optional<Collection<?>> contents(Object value) {
-    if (value instanceof Object[] array) {
-      return Optional.of(Arrays.asList(array));
-    } else if (value instanceof Collection<?> items) {
-      return Optional.of(items);
-    } else if (value instanceof Map<?, ?> map) {
-      return Optional.of(List.of(map.keySet(), map.values()));
-    } else if (value instanceof Map.Entry<?, ?> entry) {
-      return Optional.of(Arrays.asList(entry.getKey(), entry.getValue()));
-    } else if (value instanceof Multimap<?, ?> map) {
-      return Optional.of(map.values());
-    } else if (value instanceof Table<?, ?, ?> table) {
-      return Optional.of(table.values());
-    } else if (value instanceof Optional<?> optional) {
-      return Optional.of(optional.stream().toList());
-    } else if (value instanceof AtomicReference<?> reference) {
-      return Optional.of(Collections.singleton(reference.get()));
-    } else if (value instanceof FloatBuffer buffer && buffer.hasArray()) {
-      return Optional.of(List.of(buffer.array()));
-    }
-    return isEntered(value)
-        ? Optional.of(PluginFields.ofInstance(value).values())
-        : Optional.empty();
+    return switch (value) {
+      case Object[] array -> Optional.of(Arrays.asList(array));
+      case Collection<?> items -> Optional.of(items);
+      case Map<?, ?> map -> Optional.of(List.of(map.keySet(), map.values()));
+      case Map.Entry<?, ?> entry -> Optional.of(Arrays.asList(entry.getKey(), entry.getValue()));
+      case Multimap<?, ?> map -> Optional.of(map.values());
+      case Table<?, ?, ?> table -> Optional.of(table.values());
+      case Optional<?> optional -> Optional.of(optional.stream().toList());
+      case AtomicReference<?> reference -> Optional.of(Collections.singleton(reference.get()));
+      case FloatBuffer buffer when buffer.hasArray() -> Optional.of(List.of(buffer.array()));
+      case Object other when isEntered(other) ->
+          Optional.of(PluginFields.ofInstance(other).values());
+      default -> Optional.empty();
+    };
   }
 }

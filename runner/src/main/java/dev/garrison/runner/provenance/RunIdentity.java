@@ -67,18 +67,17 @@ record RunIdentity(PluginRegistry registry, RunConfig config, Optional<String> i
   }
 
   private JsonElement json(RunOption<?> option, Object value) {
-    if (value instanceof PluginSpec spec) {
-      return new PluginTree(registry).toJson(option.name(), spec);
-    } else if (value instanceof Collection<?> several) {
-      JsonArray array = new JsonArray();
-      several.forEach(one -> array.add(json(option, one)));
-      return array;
-    } else if (value instanceof Number number) {
-      return new JsonPrimitive(number);
-    }
-    return value instanceof Boolean truth
-        ? new JsonPrimitive(truth)
-        : new JsonPrimitive(value.toString());
+    return switch (value) {
+      case PluginSpec spec -> new PluginTree(registry).toJson(option.name(), spec);
+      case Collection<?> several -> {
+        JsonArray array = new JsonArray();
+        several.forEach(item -> array.add(json(option, item)));
+        yield array;
+      }
+      case Number number -> new JsonPrimitive(number);
+      case Boolean truth -> new JsonPrimitive(truth);
+      default -> new JsonPrimitive(value.toString());
+    };
   }
 
   /** Copies are recorded with their holders, which a run without an attack names nowhere else. */
