@@ -1,6 +1,7 @@
 """What the tests on Spark share."""
 
 import os
+import sys
 from contextlib import suppress
 from pathlib import Path
 
@@ -9,6 +10,7 @@ from pyspark import SparkContext
 from pyspark.sql import SparkSession
 
 os.environ["SPARK_LOCAL_IP"] = "127.0.0.1"
+os.environ["PYSPARK_PYTHON"] = sys.executable
 os.environ.setdefault("GARRISON_HOME", str(HOME))
 
 QUICK_JVM = {
