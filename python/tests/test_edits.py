@@ -10,6 +10,7 @@ from test_simulation import SETS, TEST, flat, net
 from torch.nn.functional import cross_entropy
 
 from garrison import redteam, simulate
+from garrison._bridge.fingerprints import settings_hash
 from garrison._simulations.reach import Reach
 
 long = pytest.mark.long
@@ -100,6 +101,14 @@ def test_an_edit_changes_the_hash(old, new, monkeypatch):
 @pytest.mark.parametrize("old, new", [("= 10", "= 20"), ("15.0", "15.5"), ("\nclass", "\n\nclass")])
 def test_other_code_and_moved_lines_keep_the_hash(old, new, monkeypatch):
     assert hash_after(old, new, monkeypatch) == hash_after(old, old, monkeypatch)
+
+
+def test_a_moved_line_keeps_the_settings_of_an_annotated_class():
+    scope, hashes = {"__name__": __name__}, set()
+    for above in "", "\n":
+        exec(f"{above}class Rule:\n    tau: float = 1.0", scope)
+        hashes.add(settings_hash(scope["Rule"]()))
+    assert len(hashes) == 1
 
 
 def test_an_object_that_cannot_be_read_is_named_and_a_deep_one_is_followed():

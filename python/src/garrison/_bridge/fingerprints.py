@@ -26,6 +26,15 @@ def settings_hash(part: Any) -> bytes:
     return _Walk(part, follows_globals=False).hash(part)
 
 
+def members(holder: Any) -> list[tuple[str, Any]]:
+    """Its attributes and methods. Lazy annotations would lead to a class's line number."""
+    return [
+        (name, item)
+        for name, item in list(getattr(holder, "__dict__", {}).items())
+        if not name.startswith("__") or (callable(item) and not name.startswith("__annotate"))
+    ]
+
+
 def variables(part: Any) -> tuple[dict[str, bytes], list[Any]]:
     """A hash for each variable that it can reach, and the states of the random generators."""
     walk = _Walk(part, follows_globals=True)
@@ -100,9 +109,7 @@ class _Walk:
             yield from (value.__kwdefaults__ or {}).items()
             yield from ((name, scope[name]) for name in sorted(_names(code) & scope.keys()))
         if self._has_users_attributes(value):
-            for name, item in list(getattr(value, "__dict__", {}).items()):
-                if callable(item) or not name.startswith("__"):
-                    yield name, item
+            yield from members(value)
             for name in getattr(type(value), "__slots__", ()):
                 yield name, getattr(value, name, None)
 

@@ -20,6 +20,7 @@ from typing import Any
 import numpy as np
 import torch
 
+from garrison._bridge.fingerprints import members
 from garrison._simulations.data_hash import bytes_of
 
 _SCALARS = type(None), str, bytes, int, float, complex, np.generic, range, itertools.count
@@ -169,8 +170,8 @@ def _globals(code: types.CodeType, scope: dict[str, Any]) -> Iterator[Any]:
     for k, instruction in enumerate(instructions):
         name = instruction.argval
         if instruction.opname == "IMPORT_NAME":
-            level, members = (earlier.argval for earlier in instructions[k - 2 : k])
-            yield from _imported(name, level, members, scope.get("__package__"))
+            level, names = (earlier.argval for earlier in instructions[k - 2 : k])
+            yield from _imported(name, level, names, scope.get("__package__"))
         elif instruction.opname in ("LOAD_GLOBAL", "LOAD_NAME") and name in scope:
             yield name, scope[name]
         elif instruction.opname == "LOAD_GLOBAL" and name == "globals":
@@ -180,7 +181,7 @@ def _globals(code: types.CodeType, scope: dict[str, Any]) -> Iterator[Any]:
             yield from _globals(constant, scope)
 
 
-def _imported(name: str, level: Any, members: Any, package: str | None) -> Iterator[Any]:
+def _imported(name: str, level: Any, names: Any, package: str | None) -> Iterator[Any]:
     """Loads the user's module now, or its code would count only from the second call on."""
     dots = "." * level if isinstance(level, int) else ""
     # An import that fails here is in a branch that never runs, or the run will report it
@@ -188,7 +189,7 @@ def _imported(name: str, level: Any, members: Any, package: str | None) -> Itera
         name = importlib.util.resolve_name(dots + name, package)
         top = importlib.util.find_spec(name.partition(".")[0])
         if top and not _is_standard(name) and not _is_installed(top.origin):
-            __import__(name, fromlist=members or ())
+            __import__(name, fromlist=names or ())
             yield sys.modules[name]
 
 
@@ -197,7 +198,7 @@ def _of_class(kind: type) -> Iterator[Any]:
         yield kind.__qualname__, _library(kind.__module__)
         return
     yield kind.__bases__
-    yield from (item for item in vars(kind).items() if callable(item[1]) or item[0][:2] != "__")
+    yield from members(kind)
 
 
 def _of_object(value: Any) -> Iterator[Any]:
