@@ -330,7 +330,11 @@ def test_a_releases_simulation_with_an_object_resumes(tmp_path):
     releases = HOME / "python/tests/releases"
     shutil.copytree(releases / "14c95fac/simulation", tmp_path / "run")
     command = [sys.executable, "-c", (releases / "make_simulation.py").read_text(), "run", "5"]
+    # Python 3.11 made it. Without a further step, its result might pass for another model's
+    finished = subprocess.run([*command[:-1], "2"], capture_output=True, text=True, check=False)
+    assert finished.returncode != 0 and "model cannot be compared" in finished.stderr
     done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert "see that your model and functions are the same" in done.stderr
     assert done.returncode == 0 and "lacks this object's state" not in done.stderr, done.stderr
     count, weights = done.stdout.splitlines()[-1].split(" ", 1)
     assert count == "5"

@@ -1,5 +1,6 @@
 """A user's rule, pre-aggregator or attack, and where its state is kept."""
 
+import hashlib
 import inspect
 import sys
 from collections.abc import Callable
@@ -23,6 +24,8 @@ Use = Callable[[Any], NDArray[np.float32]]
 """Calls the user's function or object, or a copy of it."""
 _NOT_STORED = bytes(2)
 """The memory that PythonMemory.java sends if the checkpoint has none."""
+_THIS_PYTHON = hashlib.sha256(str(sys.implementation.cache_tag).encode()).digest()[:4]
+"""Starts a memory's hash of settings, since it covers bytecode, which each Python has anew."""
 
 
 class Part:
@@ -82,7 +85,7 @@ class Part:
 
     @cached_property
     def _settings(self) -> bytes:
-        return settings_hash(self.given)
+        return _THIS_PYTHON + settings_hash(self.given)[len(_THIS_PYTHON) :]
 
     def in_run(self, use: Use, memory: bytes, step: int | None) -> Result:
         """Calls a copy with that memory. A call without a step is never made twice."""
@@ -102,7 +105,7 @@ class Part:
         unchanged = b""
         if memory == _NOT_STORED:
             memory, unchanged = b"", memory
-        if memory and not memory.startswith(self._settings):
+        if memory.startswith(_THIS_PYTHON) and not memory.startswith(self._settings):
             raise GarrisonError(
                 f"{self.name}: the stored state is of an object with other settings or methods;"
                 " give that object, or train again in a new folder"

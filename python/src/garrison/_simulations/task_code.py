@@ -57,9 +57,8 @@ class TaskCode:
     def hashes(self, trusted_hash: str | None) -> tuple[str, dict[str, str]]:
         """Returns the hash that a folder must have, and one for each part, as in CodeIdentity.java.
 
-        The first is that of earlier releases, whose checkpoints hold it. It misses many edits. A
-        red team leaves its rules, attacks and client out of it, since their edits only outdate
-        runs.
+        The first is the one that checkpoints hold. It misses many edits. A red team leaves its
+        rules, attacks and client out of it, since their edits only outdate runs.
         """
         parts = [self.copy.model, self._task.loss, self._task.trigger]
         if self._client:
@@ -72,7 +71,8 @@ class TaskCode:
             hashes["the trusted examples"] = trusted_hash
         # The prefix keeps the bytecode of different Pythons from being compared
         python = sys.implementation.cache_tag
-        return code_hash(parts), {name: f"{python}/{text}" for name, text in hashes.items()}
+        hashes = {name: f"{python}/{text}" for name, text in hashes.items()}
+        return f"{python}/{code_hash(parts)}", hashes
 
     def _settings(self) -> list[str]:
         """Hashes of whole objects. Checkpoints know rules and poisons by `code_hash` alone."""

@@ -78,11 +78,28 @@ public record DataFingerprint(
     return differences(other, here, there).stream().findFirst();
   }
 
+  /**
+   * Whether the models' hashes cannot be compared. That of a simulation covers bytecode, and starts
+   * with its Python's name and a slash. Up to 0.8.0, it had no such name.
+   */
+  @Internal
+  public boolean isOfOtherPython(DataFingerprint other) {
+    return model != null && other.model != null && !python(model).equals(python(other.model));
+  }
+
+  private static String python(String hash) {
+    return hash.substring(0, hash.indexOf('/') + 1);
+  }
+
   /** Each kind of {@link #difference}. */
   @Internal
   public List<String> differences(DataFingerprint other, String here, String there) {
     Set<String> all = new LinkedHashSet<>();
-    if (!Objects.equals(model, other.model)) {
+    if (isOfOtherPython(other)) {
+      all.add(
+          "the model cannot be compared: Python or Garrison is another one %s than %s"
+              .formatted(here, there));
+    } else if (!Objects.equals(model, other.model)) {
       all.add("the model's file is another one " + here + " than " + there);
     }
     all.addAll(train.differences(other.train, "training", here, there));

@@ -5,6 +5,7 @@ import com.google.gson.JsonParser;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
@@ -45,8 +46,13 @@ record Resumption(PluginRegistry registry, RunConfig config, Trainer trainer) {
   }
 
   /** Refuses the checkpoint of a run with another identity, unless changes are allowed. */
-  void restore(Checkpoint checkpoint, JsonObject identity, Schema schema, boolean quietly) {
+  void restore(
+      Checkpoint checkpoint, JsonObject identity, Schema schema, RunSpan span, boolean quietly) {
     JsonObject before = JsonParser.parseString(checkpoint.run()).getAsJsonObject();
+    // A finished run's result must not pass for that of a model which may be another one
+    if (!span.isDone()) {
+      acceptOtherPython(before, identity);
+    }
     List<String> changes =
         new Changes(
                 new ResolvedArguments(registry),
@@ -73,6 +79,19 @@ record Resumption(PluginRegistry registry, RunConfig config, Trainer trainer) {
     if (!Changes.knowsData(before)) {
       LOG.warn(
           "the checkpoint does not say which data it was made with: see that they are the same");
+    }
+  }
+
+  /** Gives a stored simulation today's hash of the model, if the two cannot be compared. */
+  private static void acceptOtherPython(JsonObject before, JsonObject now) {
+    if (!Changes.knowsData(before)) {
+      return;
+    }
+    DataFingerprint current = DataFingerprint.of(now.get("data"));
+    if (current.isOfOtherPython(DataFingerprint.of(before.get("data")))) {
+      before.getAsJsonObject("data").addProperty("model", current.model());
+      LOG.warn(
+          "the checkpoint is of another Python or an earlier Garrison: see that your model and functions are the same");
     }
   }
 
