@@ -107,6 +107,9 @@
     <!-- Surefire's and failsafe's own properties, so that a command line can change them -->
     <forkCount>2</forkCount>
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+    <!-- Failsafe itself ignores -DskipTests -->
+    <skipTests>false</skipTests>
+    <skipITs>${skipTests}</skipITs>
     <!-- For -pl MODULE -am, whose other modules lack the class that is asked for -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
     <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
