@@ -1,6 +1,6 @@
 # bin/deploy --export archive --to garrison.tar.gz && docker build -t garrison .
 # The release tarball (docs/install.md) does as well, under that name.
-# Any base with bash, glibc 2.34 and JDK 25, or newer ones, will do. kubectl cp also needs tar.
+# Any base with bash, glibc 2.34, libstdc++ and JDK 25, or newer ones, will do. kubectl cp also needs tar.
 ARG BASE=eclipse-temurin:25-jdk
 FROM ${BASE}
 ADD garrison.tar.gz /opt/garrison
