@@ -24,9 +24,9 @@ final class SerialCorrelation {
 
   private static final int RUN = 1000;
   private static final int MOST_CLASSES = 5;
-  private static final int MOST_COLUMNS = 30;
+  static final int MOST_COLUMNS = 30;
   private static final int MOST_ENTITY_COLUMNS = 5;
-  private static final int ROWS_PER_ENTITY = 10;
+  static final int ROWS_PER_ENTITY = 10;
 
   /** The share of the label's variation that a neighbour gives away. */
   private static final double LEAST_SHARE = 0.2;
@@ -40,7 +40,7 @@ final class SerialCorrelation {
   private static final int CYCLES = 6;
 
   /** The variogram between neighbours, as a share of the variance. */
-  private static final double ALIKE = 0.7;
+  static final double ALIKE = 0.7;
 
   /** The same as a share of the variogram {@link #FAR} rows apart; 0.1 for a random walk. */
   private static final double WANDERING = 0.4;

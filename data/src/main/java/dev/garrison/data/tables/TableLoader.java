@@ -328,7 +328,7 @@ final class TableLoader {
   /** Takes the test rows out; both parts keep the file's order. */
   private Parts split(TableSplit split, Cleaning cleaned) {
     Fields fields = cleaned.fields();
-    Rows rows = split.keyed(cleaned);
+    Rows rows = split.keyed(cleaned, review(fields));
     if (request.testFile().isPresent()) {
       review(fields).ofColumns(rows);
       return new Parts(rows, rows.only(new int[0]));

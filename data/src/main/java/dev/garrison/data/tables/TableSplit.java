@@ -5,6 +5,7 @@ import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
+import dev.garrison.data.leaks.StackedSeries;
 import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.splits.HeldOut;
@@ -70,11 +71,11 @@ final class TableSplit {
   }
 
   /** The rows with what this split and later ones, such as that for validation, go by. */
-  Rows keyed(Cleaning cleaned) {
+  Rows keyed(Cleaning cleaned, TableReview review) {
     Rows rows = cleaned.rows();
     seen = cleaned.kept();
     if (options.is(Treatment.Method.LATEST)) {
-      return rows.splitBy(ImmutableLongArray.of(), order(rows));
+      return rows.splitBy(ImmutableLongArray.of(), order(rows, review));
     } else if (!options.is(Treatment.Method.INPUTS)) {
       return rows;
     }
@@ -88,7 +89,7 @@ final class TableSplit {
     return rows.splitBy(keys.within(rows.keys()), ImmutableDoubleArray.of());
   }
 
-  private ImmutableDoubleArray order(Rows rows) {
+  private ImmutableDoubleArray order(Rows rows, TableReview review) {
     List<TimeColumn> all = times(rows);
     Optional<TimeColumn> chosen =
         options.splitBy().isPresent() ? Optional.of(all.get(0)) : TimeColumn.usual(all);
@@ -99,9 +100,7 @@ final class TableSplit {
             "split:latest could follow the columns %s; name one, as with %s"
                 .formatted(Notes.some(dates), ReaderArgument.of("split-by", dates.get(0))));
       }
-      notes.info(
-          "the test rows are the file's last ones; if a column has the time, name it with split-by");
-      return ImmutableDoubleArray.copyOf(IntStream.range(0, rows.size()).asDoubleStream());
+      return fileOrder(rows, review);
     }
     Optional<String> problem = times.get(all.indexOf(chosen.get())).problem(rows);
     if (problem.isPresent()) {
@@ -118,6 +117,21 @@ final class TableSplit {
     }
     return ImmutableDoubleArray.copyOf(
         values.stream().map(time -> Double.isNaN(time) ? Double.NEGATIVE_INFINITY : time));
+  }
+
+  private ImmutableDoubleArray fileOrder(Rows rows, TableReview review) {
+    String advice = "; if a column has the time, name it with split-by";
+    if (options.comparesRows()) {
+      StackedSeries series = StackedSeries.in(review.raw(rows), rows.sources());
+      if (!series.names().isEmpty()) {
+        notes.info(
+            "the file is sorted by %s, so the test rows are the last ones of each value%s"
+                .formatted(String.join(" and ", series.names()), advice));
+        return series.progress();
+      }
+    }
+    notes.info("the test rows are the file's last ones" + advice);
+    return ImmutableDoubleArray.copyOf(IntStream.range(0, rows.size()).asDoubleStream());
   }
 
   /** Takes the {@link #keyed} rows. A site's memory may overrule the split. */
