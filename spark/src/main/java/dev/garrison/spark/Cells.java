@@ -43,7 +43,11 @@ final class Cells {
     } else if (type.equals(DataTypes.NullType)) {
       return "UNKNOWN";
     }
-    return type.typeName().matches("date|timestamp.*") ? "DATE" : "TEXT";
+    return holdsDates(type) ? "DATE" : "TEXT";
+  }
+
+  static boolean holdsDates(DataType type) {
+    return type.typeName().matches("date|timestamp.*");
   }
 
   /** Decodes the first cell, which is a string. */
@@ -119,6 +123,11 @@ final class Cells {
 
   byte[] toBytes() {
     return Arrays.copyOf(bytes.array(), bytes.position());
+  }
+
+  /** Returns whether a decoded cell is null, empty or NaN. */
+  static boolean isMissing(Object cell) {
+    return cell == null || cell.equals("") || cell.equals(Double.NaN);
   }
 
   /** Formats a scalar as text. Returns an empty string for null or NaN. */

@@ -15,6 +15,8 @@ import org.apache.spark.sql.types.StructField;
  *
  * @param strings the positions of those that hold strings
  * @param vectors the positions of those that hold sparse vectors
+ * @param unused the positions of those that are no inputs, but give the source or may decide the
+ *     split
  * @param label its position
  * @param hasSource whether the first column names each row's source
  * @param named whether the user has named the inputs
@@ -23,6 +25,7 @@ record Columns(
     List<String> names,
     List<Integer> strings,
     List<Integer> vectors,
+    List<Integer> unused,
     int label,
     boolean hasSource,
     boolean named,
@@ -37,9 +40,14 @@ record Columns(
   private static final String PLAIN =
       "boolean|byte|short|integer|long|float|double|decimal.*|date|timestamp.*|void";
 
-  /** Refuses those that are no plain cells. */
+  /** Refuses those that are no plain cells. Those for the split alone are no inputs. */
   static Columns of(
-      StructField[] fields, String label, boolean hasSource, boolean named, RowFormat format) {
+      StructField[] fields,
+      String label,
+      boolean hasSource,
+      List<StructField> forSplit,
+      boolean named,
+      RowFormat format) {
     List<String> names = Stream.of(fields).map(StructField::name).toList();
     List<Integer> strings = new ArrayList<>();
     List<Integer> vectors = new ArrayList<>();
@@ -63,16 +71,21 @@ record Columns(
                     new Refusal(
                         "spark.garrison.label: the table has no column \"%s\"; name one of %s"
                             .formatted(label, String.join(", ", names))));
-    return new Columns(names, strings, vectors, position, hasSource, named, format);
+    List<Integer> unused = new ArrayList<>(hasSource ? List.of(0) : List.of());
+    forSplit.forEach(field -> unused.add(names.indexOf(field.name())));
+    return new Columns(names, strings, vectors, unused, position, hasSource, named, format);
+  }
+
+  static boolean isPlain(StructField field) {
+    return field.dataType().typeName().matches(STRING + "|" + PLAIN);
   }
 
   /** Refuses a column that has no plain cells, and names the setting that can leave it out. */
   static void checkPlain(StructField field, String setting) {
-    String type = field.dataType().typeName();
-    if (!type.matches(STRING + "|" + PLAIN)) {
+    if (!isPlain(field)) {
       throw new Refusal(
           "column %s is of type %s; flatten it, cast it or leave it out in %s"
-              .formatted(field.name(), type, setting));
+              .formatted(field.name(), field.dataType().typeName(), setting));
     }
   }
 

@@ -5,9 +5,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
@@ -58,9 +60,11 @@ final class Fit {
         checkWorkers(options);
         checkNodes(estimator.getNumWorkers());
       }
+      Map<String, String> resumed =
+          programs.library().resumedArguments(options.toString(), estimator.isClassifier());
       // A file of the user's, and a run of 0.5.0, have a column for each element of a vector
       boolean allowSparse =
-          !allowResumeFromText(programs, options)
+          !allowResumeFromText(programs, options, resumed)
               && estimator.getTestFile().isEmpty()
               && !options.path("experiment-args").toString().contains("validation-file:");
       double validation =
@@ -71,17 +75,25 @@ final class Fit {
               inputs(label, programs),
               Stream.concat(Stream.of(label), source.stream()).map(StructField::name).toList(),
               allowSparse);
+      TableSettings settings = settings(label);
+      boolean searchesSplit = Sharding.searchesSplit(settings, resumed);
+      List<StructField> forSplit =
+          searchesSplit ? keysAndTimes(programs, features, label, source) : List.of();
+      List<Feature> carried = new ArrayList<>(features);
+      forSplit.forEach(field -> carried.add(new Feature(field.name(), List.of(), 0)));
       Sharding sharding =
           new Sharding(
-              settings(label),
+              settings,
               programs,
               validation,
               resumable,
+              () -> searchesSplit,
               bySource,
               line -> say(programs, line));
       try (SparkTable data =
           sharding.prepare(
-              select(features, label, source), columns(programs, features, label, source))) {
+              select(carried, label, source),
+              columns(programs, carried, forSplit, label, source))) {
         boolean numeric = label.dataType() instanceof NumericType;
         JsonNode schema = Json.parse(data.schema());
         // Refuses labels that are no classes before the run, rather than after it
@@ -111,9 +123,8 @@ final class Fit {
    * Lets a run of 0.5.0 go on, although its shards were text, and so had other hashes. Returns
    * whether the run is such a one.
    */
-  private boolean allowResumeFromText(Installation programs, ObjectNode options) {
-    Map<String, String> stored =
-        programs.library().resumedArguments(options.toString(), estimator.isClassifier());
+  private boolean allowResumeFromText(
+      Installation programs, ObjectNode options, Map<String, String> stored) {
     if (stored.getOrDefault("file", "").matches(".*/shards-\\d+/manifest\\.json")
         && !stored.containsKey(Training.NOTES_FILE)) {
       options.put("resume-with-changes", true);
@@ -146,6 +157,27 @@ final class Fit {
       throw new Refusal("the table has only the label and its source; add a column of inputs");
     }
     return fields;
+  }
+
+  /** Returns the table's further columns that may decide its split. Their names must be unique. */
+  private List<StructField> keysAndTimes(
+      Installation programs,
+      List<Feature> features,
+      StructField label,
+      Optional<StructField> source) {
+    List<String> names = new ArrayList<>(List.of(table.columns()));
+    Set<String> used = new HashSet<>(Set.of(label.name()));
+    source.ifPresent(field -> used.add(field.name()));
+    for (Feature feature : features) {
+      names.addAll(feature.elements());
+      used.add(feature.column());
+    }
+    return Stream.of(table.schema().fields())
+        .filter(field -> Columns.isPlain(field) && !used.contains(field.name()))
+        .filter(field ->
+            Cells.holdsDates(field.dataType()) || programs.library().mayGroupRows(field.name()))
+        .filter(field -> names.stream().filter(field.name()::equalsIgnoreCase).count() == 1)
+        .toList();
   }
 
   private static Path folder(ObjectNode options) {
@@ -249,6 +281,7 @@ final class Fit {
   private Columns columns(
       Installation programs,
       List<Feature> features,
+      List<StructField> forSplit,
       StructField label,
       Optional<StructField> source) {
     List<StructField> fields = new ArrayList<>();
@@ -261,6 +294,7 @@ final class Fit {
         fields.toArray(StructField[]::new),
         label.name(),
         source.isPresent(),
+        forSplit,
         namesInputs(),
         new BinaryRows(programs, fields, features, estimator.isClassifier()));
   }

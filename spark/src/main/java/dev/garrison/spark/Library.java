@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -50,6 +51,18 @@ interface Library {
 
   /** Learns a schema from a sample. Keys stay out of it, unless the user has named the columns. */
   String schema(String data, boolean named);
+
+  /** Returns whether a column is named like a person's key. */
+  boolean namesPersons(String column);
+
+  /** Returns whether a column's name allows for a person's key or a time. */
+  boolean mayGroupRows(String column);
+
+  /** Returns the arguments {@code split} and {@code split-by} that the reader chooses, if any. */
+  Map<String, String> chosenSplit(String data);
+
+  /** Returns the function that reads a number or a date as a time, or else gives NaN. */
+  ToDoubleFunction<String> timeReader();
 
   /** Reads a shard, and returns its manifest. */
   String manifest(String data);

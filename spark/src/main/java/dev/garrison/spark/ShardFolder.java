@@ -83,17 +83,20 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
             .peek(row -> seen.add(columns.cells(row)))
             .iterator(),
         row -> "sample");
-    String source = columns.hasSource() ? ",source:" + columns.argument(0) : "";
-    Made<String> schema =
-        make(library -> library.schema(table(columns, seen, task, true) + source, columns.named()));
+    String table = table(columns, seen, task, true) + source(columns);
+    Made<String> schema = make(library -> library.schema(table, columns.named()));
     Stream<String> dropped =
         columns.strings().stream()
-            .filter(seen::identifies)
-            .map(k ->
-                "warn: column %s looks like an identifier or free text, and is left out"
-                    .formatted(columns.names().get(k)));
+            .filter(k -> seen.identifies(k) && !columns.unused().contains(k))
+            .map(k -> leftOut(columns.names().get(k)));
     return new Made<>(
         schema.value(), Stream.concat(dropped, schema.notes().stream()).toList(), schema.error());
+  }
+
+  private String leftOut(String column) {
+    String level = programs.library().namesPersons(column) ? "info" : "warn";
+    return "%s: column %s looks like an identifier or free text, and is left out"
+        .formatted(level, column);
   }
 
   /** A line for each file here that disagrees with the others: its name, a blank, and how. */
@@ -111,9 +114,25 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
     }
     String name = "worker-" + worker;
     write(columns, rows, row -> name);
+    String shard = underSchema(columns, name, schema);
+    return make(library -> library.manifest(shard));
+  }
+
+  /** Returns the arguments of the split that suits a sample. */
+  Made<Map<String, String>> split(Columns columns, Iterator<byte[]> sample, String schema)
+      throws IOException {
+    write(columns, sample, row -> "sample");
+    String table = underSchema(columns, "sample", schema) + source(columns);
+    return make(library -> library.chosenSplit(table));
+  }
+
+  private String underSchema(Columns columns, String name, String schema) throws IOException {
     Path given = Files.writeString(path.resolve("given.json"), schema);
-    return make(library ->
-        library.manifest(table(columns, file(columns, name)) + ",schema:(" + given + ")"));
+    return table(columns, file(columns, name)) + ",schema:(" + given + ")";
+  }
+
+  private static String source(Columns columns) {
+    return columns.hasSource() ? ",source:" + columns.argument(0) : "";
   }
 
   /** Joins the workers' parts in their order, and returns the manifest's file. */
@@ -134,11 +153,12 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
                 + ",label:"
                 + columns.argument(columns.label()));
     Stream.concat(
-            Stream.of(0).filter(k -> columns.hasSource()),
+            columns.unused().stream(),
             columns.strings().stream().filter(k -> dropsIdentifiers || !seen.identifies(k)))
+        .distinct()
         .collect(
             Collectors.groupingBy(
-                k -> (k == 0 && columns.hasSource()) || seen.identifies(k) ? "drop" : "category",
+                k -> columns.unused().contains(k) || seen.identifies(k) ? "drop" : "category",
                 Collectors.mapping(columns::argument, Collectors.joining("+"))))
         .forEach((kind, list) -> arguments.append(',').append(kind).append(':').append(list));
     if (!columns.vectors().isEmpty()) {

@@ -53,11 +53,6 @@ final class ShardRow {
     return (double) (hash(row) >>> Integer.SIZE) / 0x1p32;
   }
 
-  /** Whether it is in the share of rows that come last. */
-  static boolean isHeldOut(byte[] row, double share) {
-    return position(row) >= 1 - share;
-  }
-
   /** Makes a partition for each worker. */
   static final class ByWorker extends Partitioner {
     private static final long serialVersionUID = 1L;

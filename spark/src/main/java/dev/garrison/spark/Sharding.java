@@ -5,8 +5,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.api.java.StorageLevels;
 import org.apache.spark.api.java.function.Function;
@@ -19,6 +22,8 @@ import org.apache.spark.sql.Row;
  *
  * @param validation the share of rows to hold out for that, or 0
  * @param resumable whether a later application may resume the run
+ * @param searchesSplit whether rows that belong together are held out together; it is asked once
+ *     the table has passed the checks that need none of Garrison's programs
  * @param bySource empty unless each source is to stay with one worker
  * @param say gets lines that begin with {@code info:} or {@code warn:}
  */
@@ -27,6 +32,7 @@ record Sharding(
     Installation programs,
     double validation,
     boolean resumable,
+    BooleanSupplier searchesSplit,
     Optional<SourceRanking.Request> bySource,
     Consumer<String> say) {
   private static final int SAMPLE_ROWS = 10_000;
@@ -39,6 +45,15 @@ record Sharding(
   private static final double HELD_ROWS = 10_000;
   private static final double TEST_SHARE = 0.2;
   private static final int FEWEST_PER_WORKER = 20;
+
+  /** The test file of a run whose rows were held out singly, as all were before 0.9.0. */
+  private static final String SINGLE_ROWS = "test";
+
+  /** Returns whether to search for a split, given the data of the run that is resumed, if any. */
+  static boolean searchesSplit(TableSettings settings, Map<String, String> resumed) {
+    return settings.testFile().isEmpty()
+        && !resumed.getOrDefault("test-file", "").matches(".*/" + SINGLE_ROWS + "\\.\\w+");
+  }
 
   SparkTable prepare(Dataset<Row> table, Columns columns) throws IOException {
     List<String> warnings = new ArrayList<>();
@@ -85,10 +100,9 @@ record Sharding(
     double most = HELD_ROWS / (double) count;
     double test = settings.testFile().isPresent() ? 0 : Math.min(TEST_SHARE, most);
     double held = test + Math.min(validation * (1 - test), most);
-    JavaRDD<byte[]> training = all.filter(row -> !ShardRow.isHeldOut(row, held));
+    Holdout byRow = Holdout.byRow(test, held);
     int sampleRows = sampleRows(columns, all, count);
-    Optional<SourceRanking> sources =
-        bySource.map(request -> new SourceRanking(columns, training, 1 - held, request));
+    Optional<SourceRanking> sources = sources(columns, all.filter(byRow::isTraining), 1 - held);
     String schema =
         schema(
                 columns,
@@ -98,6 +112,19 @@ record Sharding(
                 settings.task(),
                 programs)
             .orRefuse(say);
+    boolean searches = searchesSplit.getAsBoolean();
+    Optional<Rank> rank =
+        searches
+            ? new SplitSearch(columns, schema, programs, say).rank(all, count)
+            : Optional.empty();
+    Holdout holdout = byRow;
+    if (rank.isPresent()) {
+      int testRows = (int) Math.ceil(test * (double) count);
+      int validationRows = (int) Math.ceil((held - test) * (double) count);
+      holdout = Holdout.byRank(all, rank.get(), testRows, validationRows);
+      sources = sources(columns, all.filter(holdout::isTraining), 1);
+    }
+    JavaRDD<byte[]> training = all.filter(holdout::isTraining);
     Optional<SourceRanking.Packing> packing =
         sources.isPresent() ? Optional.of(sources.get().pack(programs, schema)) : Optional.empty();
     JavaRDD<byte[]> shards =
@@ -111,27 +138,29 @@ record Sharding(
                 say.accept(line);
               }
             });
+    String testName = searches ? "held-out" : SINGLE_ROWS;
     if (held > 0) {
-      List<byte[]> rows = all.filter(row -> ShardRow.isHeldOut(row, held)).collect();
-      here.write(
-          columns,
-          rows.stream().filter(row -> ShardRow.isHeldOut(row, test)).iterator(),
-          row -> "test");
-      here.write(
-          columns,
-          rows.stream().filter(row -> !ShardRow.isHeldOut(row, test)).iterator(),
-          row -> "validation");
+      List<byte[]> rows = all.filter(holdout::isSent).collect();
+      Map<Boolean, List<byte[]>> parts =
+          rows.stream().collect(Collectors.partitioningBy(holdout::isTest));
+      here.write(columns, parts.get(true).iterator(), row -> testName);
+      here.write(columns, parts.get(false).iterator(), row -> "validation");
       say.accept(
           "info: %d of the table's %d rows are held out, and go to the driver for tests"
               .formatted(rows.size(), count));
     }
     String dataset =
         "shards,file:(%s),test-file:(%s)"
-            .formatted(manifest, settings.testFile().orElse(here.file(columns, "test").toString()));
+            .formatted(
+                manifest, settings.testFile().orElse(here.file(columns, testName).toString()));
     if (validation > 0) {
       dataset += ",validation-file:(" + here.file(columns, "validation") + ")";
     }
     return new SparkTable(columns, stored, shards, packing, here, schema, dataset, warnings);
+  }
+
+  private Optional<SourceRanking> sources(Columns columns, JavaRDD<byte[]> training, double share) {
+    return bySource.map(request -> new SourceRanking(columns, training, share, request));
   }
 
   private static int sampleRows(Columns columns, JavaRDD<byte[]> all, long count) {

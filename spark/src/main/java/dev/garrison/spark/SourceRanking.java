@@ -49,7 +49,7 @@ final class SourceRanking {
   private final Broadcast<Map<String, Long>> sizes;
   private final int sourceRows;
 
-  /** Counts the sources of the training rows, which are this share of the table. */
+  /** Counts the sources of the training rows, whose positions lie below this share. */
   SourceRanking(Columns columns, JavaRDD<byte[]> training, double trainingShare, Request request) {
     this.columns = columns;
     this.training = training;
@@ -66,17 +66,13 @@ final class SourceRanking {
                     / MIN_PANEL_SOURCES));
     Map<String, Long> counts = new HashMap<>();
     training
-        .filter(row -> !isMissing(columns.cells(row).get(columns.label())))
+        .filter(row -> !Cells.isMissing(columns.cells(row).get(columns.label())))
         .mapToPair(row -> new Tuple2<>(sourceOf(row), 1L))
         .reduceByKey(Long::sum, 1)
         .take(MAX_SOURCES + 1)
         .forEach(count -> counts.put(count._1(), count._2()));
     check(counts);
     sizes = spark.broadcast(counts);
-  }
-
-  private static boolean isMissing(Object label) {
-    return label == null || label.equals("") || label.equals(Double.NaN);
   }
 
   private static String sourceOf(byte[] row) {

@@ -2,6 +2,7 @@ package dev.garrison.spark;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
@@ -65,7 +66,7 @@ public final class Train {
       if (table.isEmpty()) {
         return train(spark, nodes, words, Optional.empty());
       }
-      try (SparkTable data = prepare(spark, table.get())) {
+      try (SparkTable data = prepare(spark, table.get(), words)) {
         List<String> all =
             Stream.concat(words.stream(), Stream.of("--dataset", data.dataset())).toList();
         int status = train(spark, nodes, all, Optional.of(data));
@@ -86,8 +87,8 @@ public final class Train {
     return Integer.parseInt(nodes);
   }
 
-  private static SparkTable prepare(JavaSparkContext spark, TableSettings settings)
-      throws IOException {
+  private static SparkTable prepare(
+      JavaSparkContext spark, TableSettings settings, List<String> words) throws IOException {
     try {
       Dataset<Row> table = Query.run(spark.sc(), settings.statements());
       Columns columns =
@@ -95,10 +96,17 @@ public final class Train {
               table.schema().fields(),
               settings.label(),
               false,
+              List.of(),
               false,
               new CsvRows(List.of(table.columns())));
       return new Sharding(
-              settings, Installation.SUBMITTED, 0, true, Optional.empty(), System.err::println)
+              settings,
+              Installation.SUBMITTED,
+              0,
+              true,
+              () -> Sharding.searchesSplit(settings, resumedArguments(words)),
+              Optional.empty(),
+              System.err::println)
           .prepare(table, columns);
     } catch (Exception e) {
       // Scala throws these without declaring them
@@ -109,6 +117,11 @@ public final class Train {
       }
       throw e;
     }
+  }
+
+  private static Map<String, String> resumedArguments(List<String> words) {
+    Library library = Installation.SUBMITTED.library();
+    return library.resumedArguments(library.checkOptions(words), true);
   }
 
   private static int train(

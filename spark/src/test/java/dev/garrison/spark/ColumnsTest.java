@@ -10,7 +10,8 @@ class ColumnsTest {
   @Test
   void aPositionIsNeverSpeltLikeAnotherColumnsName() {
     List<String> names = List.of("3", " 03", "x", "next year");
-    Columns columns = new Columns(names, List.of(), List.of(), 3, false, false, new CsvRows(names));
+    Columns columns =
+        new Columns(names, List.of(), List.of(), List.of(), 3, false, false, new CsvRows(names));
     assertEquals(
         List.of("3", "1", "x", "003"), IntStream.range(0, 4).mapToObj(columns::argument).toList());
   }

@@ -103,6 +103,12 @@ public final class BinaryCells {
         });
   }
 
+  /** Reads a number with a decimal point, or an ISO date as days since 1970; else gives NaN. */
+  public static double time(String cell) {
+    Readings number = Numbers.read(cell);
+    return (number.isValid() ? number : Dates.read(cell)).any();
+  }
+
   /** Returns a string as a table's reader sees it, which is without padding. */
   public static String normalize(String cell) {
     return Words.tidy(cell);

@@ -308,6 +308,13 @@ final class Inference {
     } else if (options.groupedBy().isPresent()) {
       String key = names.get(names.resolve("split-by", options.splitBy().get()));
       notes.findings().leaveOut(key, "the key by which the rows are split");
+    } else if (sharded) {
+      // Spark splits its table by a key that is no input
+      search.tellOfShards(
+          keys.stream()
+              .filter(
+                  key -> origin == ShardOrigin.FILES || declared.get(key.position()) != Kind.DROP)
+              .toList());
     } else if (request.testFile().isEmpty()) {
       search.tell(keys, options);
     }

@@ -12,6 +12,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /** Looks for the keys of persons or devices among a table's first rows. One thread. */
@@ -74,21 +75,35 @@ final class KeySearch {
    * model.
    */
   void tell(List<KeyColumn> found, TableOptions options) {
+    String replaced =
+        TestSplit.inPlaceOfGroups(
+            options.split().map(Treatment.Method::argument), options.splitBy());
+    tell(
+        found,
+        name -> "keep their rows together with " + ReaderArgument.of("split-by", name) + replaced);
+  }
+
+  /** The same for shards, which are not split. */
+  void tellOfShards(List<KeyColumn> found) {
+    tell(found, _ -> "test on a file that has other values of it than the training rows");
+  }
+
+  private void tell(List<KeyColumn> found, UnaryOperator<String> remedy) {
     List<KeyColumn> keys = found.stream().filter(KeyColumn::repeats).toList();
     for (KeyColumn key : keys) {
       String name = file.names().get(key.position());
       file.notes().findings().addKey(new TableFindings.Key(name, key.groups()));
     }
     if (!keys.isEmpty()) {
-      warn(keys.get(0), options);
+      warn(keys.get(0), remedy);
     }
   }
 
-  private void warn(KeyColumn key, TableOptions options) {
+  private void warn(KeyColumn key, UnaryOperator<String> remedy) {
     String name = file.names().get(key.position());
     file.notes()
         .doubt(
-            "column %s looks like the key of a person or device (%d values in %d rows), and the scores are too good if one is among both training and test rows; %skeep their rows together with %s%s"
+            "column %s looks like the key of a person or device (%d values in %d rows), and the scores are too good if one is among both training and test rows; %s%s"
                 .formatted(
                     Escape.excerpt(name),
                     key.groups(),
@@ -97,8 +112,6 @@ final class KeySearch {
                         ? "if it holds ordinary codes, say %s, and if it is a key, "
                             .formatted(ReaderArgument.of("category", name))
                         : "",
-                    ReaderArgument.of("split-by", name),
-                    TestSplit.inPlaceOfGroups(
-                        options.split().map(Treatment.Method::argument), options.splitBy())));
+                    remedy.apply(name)));
   }
 }

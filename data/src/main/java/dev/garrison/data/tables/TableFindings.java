@@ -53,6 +53,7 @@ public final class TableFindings {
   private final Map<SharedChoice, Integer> margins = new EnumMap<>(SharedChoice.class);
   private final List<Key> keys = new ArrayList<>();
   private Optional<String> sourceInput = Optional.empty();
+  private Optional<String> timeColumn = Optional.empty();
 
   TableFindings() {}
 
@@ -131,6 +132,15 @@ public final class TableFindings {
 
   void setChosenSplit(ChosenSplit split) {
     chosenSplit = split;
+  }
+
+  /** Returns the column by which the latest rows are held out, if they are. */
+  public Optional<String> timeColumn() {
+    return timeColumn;
+  }
+
+  void setTimeColumn(String column) {
+    timeColumn = Optional.of(column);
   }
 
   /** A key that the split ignores. */

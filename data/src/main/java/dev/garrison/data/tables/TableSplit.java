@@ -106,6 +106,7 @@ final class TableSplit {
     if (problem.isPresent()) {
       throw notes.refusal(problem.get());
     }
+    notes.findings().setTimeColumn(chosen.get().name());
     String column = "column " + Escape.excerpt(chosen.get().name());
     notes.info("the test rows are the latest by " + column);
     ImmutableDoubleArray values = chosen.get().values();

@@ -5,6 +5,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.files.Json;
 import dev.garrison.core.text.Escape;
+import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.sources.PackedSources;
 import dev.garrison.data.sources.SourceAudit;
 import dev.garrison.data.sources.SourceFinding;
@@ -12,15 +13,19 @@ import dev.garrison.data.sources.SourcePacking;
 import dev.garrison.data.tables.BinaryCells;
 import dev.garrison.data.tables.ShardOrigin;
 import dev.garrison.data.tables.StreamedTable;
+import dev.garrison.data.tables.TableCache;
+import dev.garrison.data.tables.TableFindings;
 import dev.garrison.data.tables.TableFormat;
 import dev.garrison.data.votes.Vote;
 import dev.garrison.deploy.remote.Distribution;
 import dev.garrison.deploy.task.EmbeddedRank;
 import dev.garrison.deploy.task.TaskMain;
+import dev.garrison.experiments.datasets.CsvTable;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.shards.Manifest;
 import dev.garrison.experiments.shards.ManifestMaker;
+import dev.garrison.experiments.shards.ManifestMaker.TableArguments;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.Scope;
 import dev.garrison.runner.recommendation.task.ShardedTask;
@@ -31,6 +36,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +44,7 @@ import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -113,6 +120,28 @@ public final class SparkLibrary {
   public String schema(String data, boolean named) {
     return ManifestMaker.schemaOfTyped(
         PluginSpec.parse(data), named ? ShardOrigin.NAMED_COLUMNS : ShardOrigin.TYPED_TABLE);
+  }
+
+  public boolean namesPersons(String column) {
+    return TableFindings.isNamedAsKey(column) && !TableFindings.isNamedAsCode(column);
+  }
+
+  public boolean mayGroupRows(String column) {
+    return TableFindings.isNamedAsKey(column) || TimeColumn.isNamedAsTime(column);
+  }
+
+  public Map<String, String> chosenSplit(String data) {
+    TableArguments given = PluginSpec.parse(data).bind(TableArguments.class);
+    CsvTable table =
+        CsvTable.read(given.choices(), given.reading(), given.further(), new TableCache());
+    TableFindings found = TableFindings.of(table.split().train()).orElseThrow();
+    Map<String, String> arguments = new HashMap<>(found.chosenSplit().arguments());
+    found.timeColumn().ifPresent(column -> arguments.put("split-by", column));
+    return arguments;
+  }
+
+  public ToDoubleFunction<String> timeReader() {
+    return BinaryCells::time;
   }
 
   public String manifest(String data) {

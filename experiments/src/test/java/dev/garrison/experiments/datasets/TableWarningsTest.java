@@ -89,6 +89,19 @@ class TableWarningsTest {
   }
 
   @Test
+  void aKeyAmongShardsGetsARemedyThatShardsAllow() throws IOException {
+    Path shards = Files.createDirectory(folder.resolve("shards"));
+    Tables.write(
+        shards,
+        "patient_id,x,y",
+        200,
+        row -> "P" + row / 5 + "," + random.nextDouble() + "," + row % 2);
+    List<String> lines =
+        logged(() -> ManifestMaker.of(PluginSpec.parse("csv,label:y,file:" + shards)));
+    Tables.assertSays("test on a file that has other values of it than the training rows", lines);
+  }
+
+  @Test
   void aStudyWithPlaceholdersInManyColumnsGetsTwoLinesWithTheLeakFirst() {
     Path file =
         Tables.write(
