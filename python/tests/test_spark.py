@@ -300,6 +300,17 @@ def test_a_mistake_is_refused_before_any_job(spark, new, given, message):
     assert spark.sparkContext.statusTracker().getJobIdsForGroup(message) == []
 
 
+@pytest.mark.parametrize("cached", [False, True])
+def test_no_output_replaces_a_file_of_the_table(spark, tmp_path, cached):
+    file = tmp_path / "gym members 100%.csv"
+    shutil.copy(HOME / "examples/tables/members.csv", file)
+    table = spark.read.csv(str(file), header=True)
+    estimator = GarrisonClassifier(labelCol="renewed", predictions=file)
+    with pytest.raises(GarrisonError, match="this command reads that file"):
+        estimator.fit(table.cache() if cached else table)
+    assert file.read_bytes() == (HOME / "examples/tables/members.csv").read_bytes()
+
+
 def test_the_column_by_which_tuning_splits_is_no_input(spark):
     rows = spark.sql("SELECT 1 AS label, rand() AS CrossValidator_fb88dbe8c9d5_rand")
     with pytest.raises(GarrisonError, match="expected at least one column"):

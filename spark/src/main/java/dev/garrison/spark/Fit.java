@@ -48,6 +48,7 @@ final class Fit {
     Installation programs = Installation.of(spark);
     try (ShardFolder scratch = ShardFolder.create(programs)) {
       ObjectNode options = options(programs);
+      programs.library().checkOutputs(options.toString(), TableFiles.onDriver(table));
       boolean resumable = options.has(FOLDER);
       if (!resumable) {
         options.put(FOLDER, scratch.path().resolve("run").toString());

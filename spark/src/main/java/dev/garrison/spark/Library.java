@@ -22,6 +22,9 @@ interface Library {
   /** Checks a command line, and returns its options under their full names. */
   String checkOptions(List<String> args);
 
+  /** Refuses options whose outputs would replace one of these files, or another input. */
+  void checkOutputs(String options, List<Path> table);
+
   /** Returns the runner's command line, given that of rank 0 and its variables. */
   List<String> serverArguments(List<String> args, Map<String, String> variables);
 

@@ -99,15 +99,24 @@ public final class Train {
               List.of(),
               false,
               new CsvRows(List.of(table.columns())));
-      return new Sharding(
-              settings,
-              Installation.SUBMITTED,
-              0,
-              true,
-              () -> Sharding.searchesSplit(settings, resumedArguments(words)),
-              Optional.empty(),
-              System.err::println)
-          .prepare(table, columns);
+      SparkTable data =
+          new Sharding(
+                  settings,
+                  Installation.SUBMITTED,
+                  0,
+                  true,
+                  () -> Sharding.searchesSplit(settings, resumedArguments(words)),
+                  Optional.empty(),
+                  System.err::println)
+              .prepare(table, columns);
+      try {
+        Library library = Installation.SUBMITTED.library();
+        library.checkOutputs(library.checkOptions(words), TableFiles.onDriver(table));
+      } catch (Refusal e) {
+        data.close();
+        throw e;
+      }
+      return data;
     } catch (Exception e) {
       // Scala throws these without declaring them
       if (e instanceof SparkThrowable) {

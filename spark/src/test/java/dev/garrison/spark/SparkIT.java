@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -196,6 +197,25 @@ class SparkIT extends EngineSuite {
     assertTrue(said.matches("(?s).*chosen: --pre-aggregators clipping\\S+ winsorize.*"), said);
     assertTrue(said.contains("of the table's 3000 rows"), said);
     assertTrue(said.matches("(?s).*result: step=50 top1-X-acc=(0\\.9|1).*"), said);
+  }
+
+  @Test
+  @Tag("long")
+  void noOutputReplacesAFileOfTheTable() throws Exception {
+    startSpark("4.3");
+    String rows =
+        IntStream.range(0, 200)
+            .mapToObj(k -> Math.sin(k) + "," + k % 2)
+            .collect(Collectors.joining("\n", "x,y\n", "\n"));
+    Path file = Files.writeString(folder.resolve("rows.csv"), rows);
+    String sql =
+        "CREATE TEMPORARY VIEW v USING csv OPTIONS (header true, path '%s')".formatted(file);
+
+    RunningProgram job = start(onTable(sql, "v", "--max-step 5 --predictions rows.csv"));
+
+    job.await("this command reads that file");
+    assertEquals(2, job.status(), job::text);
+    assertEquals(rows, Files.readString(file));
   }
 
   private String page(String name) throws IOException {

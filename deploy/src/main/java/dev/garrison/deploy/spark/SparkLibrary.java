@@ -26,6 +26,7 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.shards.Manifest;
 import dev.garrison.experiments.shards.ManifestMaker;
 import dev.garrison.experiments.shards.ManifestMaker.TableArguments;
+import dev.garrison.runner.config.OutputChecks;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.Scope;
 import dev.garrison.runner.recommendation.task.ShardedTask;
@@ -71,6 +72,10 @@ public final class SparkLibrary {
 
   public String checkOptions(List<String> args) {
     return TaskMain.checkOptions(args).toJson().toString();
+  }
+
+  public void checkOutputs(String options, List<Path> table) {
+    OutputChecks.check(OptionValues.parse(options), table);
   }
 
   public List<String> serverArguments(List<String> args, Map<String, String> variables) {

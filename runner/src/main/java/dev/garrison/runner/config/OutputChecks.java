@@ -15,7 +15,13 @@ public final class OutputChecks {
 
   /** Refuses a run that would replace, delete or append to one of its inputs. */
   public static void check(OptionValues options) {
+    check(options, List.of());
+  }
+
+  /** The same for a run whose data come from files that its options do not name. */
+  public static void check(OptionValues options, List<Path> furtherInputs) {
     CommandInputs inputs = CommandInputs.ofRun(options);
+    furtherInputs.forEach(inputs::add);
     for (String option :
         List.of(
             HostFlags.PREDICTIONS.name(),
