@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
@@ -131,8 +132,13 @@ final class SerialCorrelation {
     return Math.floorMod(Math.floorDiv(Math.round(day * 86_400), 3600), 24 * period);
   }
 
-  /** By the autocovariance at lag 1, within the groups. */
   private boolean areAlike(List<double[]> series, int[] order, double[] groups) {
+    return areAlike(series, order, groups, labels);
+  }
+
+  /** By the autocovariance at lag 1 within the groups, as a share of the variance of the whole. */
+  private boolean areAlike(
+      List<double[]> series, int[] order, double[] groups, List<double[]> whole) {
     int[] pairs =
         IntStream.range(1, order.length)
             .filter(k -> groups[order[k]] == groups[order[k - 1]])
@@ -151,16 +157,30 @@ final class SerialCorrelation {
       }
     }
     double covariance = products / pairs.length;
-    return covariance > LEAST_SHARE * labels.stream().mapToDouble(Series::variance).sum()
+    return covariance > LEAST_SHARE * whole.stream().mapToDouble(Series::variance).sum()
         && covariance > STANDARD_ERRORS * remaining / Math.sqrt(pairs.length)
         && (!table.label().isCategory() || products > 2 * LEAST_PAIRS);
+  }
+
+  /** Along the file, and not just because it is sorted by a category with independent rows. */
+  boolean alongFile() {
+    if (!alongWholeFile()) {
+      return false;
+    }
+    StackedSeries stacked = StackedSeries.in(table, Optional.empty());
+    if (stacked.names().isEmpty()) {
+      return true;
+    }
+    double[] series = IntStream.of(rows).mapToDouble(stacked::startOf).toArray();
+    List<double[]> centred = labels.stream().map(label -> Series.centred(label, series)).toList();
+    return areAlike(centred, IntStream.range(0, rows.length).toArray(), series, centred);
   }
 
   /**
    * Along the file, if the inputs tell where in it a row lies. Sorting by a column makes neighbours
    * alike too, so a sorted file needs an input that wanders, or several that grow with the label.
    */
-  boolean alongFile() {
+  private boolean alongWholeFile() {
     if (!areAlike(labels, IntStream.range(0, rows.length).toArray(), together)) {
       return false;
     }

@@ -82,6 +82,11 @@ public final class StackedSeries {
     return shares.build();
   }
 
+  /** Returns the first row of a row's series. */
+  int startOf(int row) {
+    return starts.previousSetBit(row);
+  }
+
   private Grouping grouping(String name, IntToDoubleFunction values) {
     BitSet changes = new BitSet();
     for (int row = 1; row < size; row++) {

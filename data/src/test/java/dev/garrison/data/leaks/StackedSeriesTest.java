@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.google.common.primitives.Doubles;
 import dev.garrison.core.Seed;
 import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.tables.TableFindings;
 import dev.garrison.data.tables.Tables;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CsvTable;
@@ -85,6 +86,26 @@ class StackedSeriesTest {
   void eachSourceKeepsTrainingRows() {
     Path file = walks(1, "gauge", 100, row -> "g" + row / 100);
     assertRows(row -> row % 100 >= 80, Tables.read(file, "source:gauge").split().test());
+  }
+
+  @Test
+  void independentRowsThatAreSortedByACategoryAreNoSeries() {
+    Random random = new Random(1);
+    double[] sizes = random.doubles(6, 0, 10).toArray();
+    Path file =
+        Tables.write(
+            folder,
+            "country,size,x,y",
+            ROWS,
+            row -> {
+              double size = sizes[row / 100];
+              String cells =
+                  Doubles.join(",", size, random.nextGaussian(), size + random.nextGaussian());
+              return "c" + row / 100 + "," + cells;
+            });
+    TableFindings found = TableFindings.of(Tables.read(file, "").split().train()).orElseThrow();
+    assertEquals(List.of(), found.chosenSplit().reasons());
+    assertEquals(List.of(), found.doubts());
   }
 
   @Test
