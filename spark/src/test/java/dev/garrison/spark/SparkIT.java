@@ -209,7 +209,8 @@ class SparkIT extends EngineSuite {
             .collect(Collectors.joining("\n", "x,y\n", "\n"));
     Path file = Files.writeString(folder.resolve("rows.csv"), rows);
     String sql =
-        "CREATE TEMPORARY VIEW v USING csv OPTIONS (header true, path '%s')".formatted(file);
+        "CREATE TEMPORARY VIEW v (x double, y int) USING csv OPTIONS (header true, path '%s')"
+            .formatted(file);
 
     RunningProgram job = start(onTable(sql, "v", "--max-step 5 --predictions rows.csv"));
 

@@ -107,7 +107,7 @@ public final class StackedSeries {
 
   /** Returns whether the series stay long enough, and no value returns within one of them. */
   private boolean canDivide(Grouping grouping, BitSet boundaries) {
-    long count = starts.cardinality() + boundaries.cardinality();
+    long count = (long) starts.cardinality() + boundaries.cardinality();
     if (boundaries.isEmpty() || SerialCorrelation.ROWS_PER_ENTITY * count > size) {
       return false;
     }
