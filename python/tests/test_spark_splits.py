@@ -58,6 +58,15 @@ def test_a_patients_rows_stay_together_among_sources(spark, tmp_path):
 
 
 @pytest.mark.long
+def test_a_key_that_a_join_repeats_decides_the_split(spark, tmp_path):
+    visits = spark.sql(VISITS.format(1000))
+    patients = spark.sql("SELECT concat('P', id) AS patient_id, id % 7 AS ward FROM range(200)")
+    table = visits.join(patients, visits.patient_id == patients.patient_id)
+    _, labels = held_out(GarrisonRegressor, table, tmp_path, labelCol="code", featuresCols=["x"])
+    assert_whole_groups(labels, 5, 200)
+
+
+@pytest.mark.long
 def test_copies_are_held_out_together(spark, tmp_path):
     table = spark.sql(
         "SELECT sin(id % 300) AS x, cos(7 * (id % 300)) AS z, double(id % 300) AS label"

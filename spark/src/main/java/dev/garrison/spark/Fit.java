@@ -5,11 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 import org.apache.spark.SparkConf;
@@ -70,16 +68,15 @@ final class Fit {
               && !options.path("experiment-args").toString().contains("validation-file:");
       double validation =
           programs.library().validationShare(options.toString(), estimator.isClassifier());
-      List<Feature> features =
-          Feature.of(
-              table,
-              inputs(label, programs),
-              Stream.concat(Stream.of(label), source.stream()).map(StructField::name).toList(),
-              allowSparse);
+      List<String> others =
+          Stream.concat(Stream.of(label), source.stream()).map(StructField::name).toList();
+      List<Feature> features = Feature.of(table, inputs(label, programs), others, allowSparse);
       TableSettings settings = settings(label);
       boolean searchesSplit = Sharding.searchesSplit(settings, resumed);
       List<StructField> forSplit =
-          searchesSplit ? keysAndTimes(programs, features, label, source) : List.of();
+          searchesSplit
+              ? SplitColumns.beside(features, others, table, programs.library())
+              : List.of();
       List<Feature> carried = new ArrayList<>(features);
       forSplit.forEach(field -> carried.add(new Feature(field.name(), List.of(), 0)));
       Sharding sharding =
@@ -158,27 +155,6 @@ final class Fit {
       throw new Refusal("the table has only the label and its source; add a column of inputs");
     }
     return fields;
-  }
-
-  /** Returns the table's further columns that may decide its split. Their names must be unique. */
-  private List<StructField> keysAndTimes(
-      Installation programs,
-      List<Feature> features,
-      StructField label,
-      Optional<StructField> source) {
-    List<String> names = new ArrayList<>(List.of(table.columns()));
-    Set<String> used = new HashSet<>(Set.of(label.name()));
-    source.ifPresent(field -> used.add(field.name()));
-    for (Feature feature : features) {
-      names.addAll(feature.elements());
-      used.add(feature.column());
-    }
-    return Stream.of(table.schema().fields())
-        .filter(field -> Columns.isPlain(field) && !used.contains(field.name()))
-        .filter(field ->
-            Cells.holdsDates(field.dataType()) || programs.library().mayGroupRows(field.name()))
-        .filter(field -> names.stream().filter(field.name()::equalsIgnoreCase).count() == 1)
-        .toList();
   }
 
   private static Path folder(ObjectNode options) {
@@ -271,12 +247,13 @@ final class Fit {
 
   private Dataset<Row> select(
       List<Feature> features, StructField label, Optional<StructField> source) {
-    return table.select(
-        Stream.concat(
-                features.stream().map(Feature::column),
-                Stream.concat(Stream.of(label), source.stream()).map(StructField::name))
-            .map(Feature::quoted)
-            .toArray(Column[]::new));
+    return SplitColumns.withoutRepeats(table)
+        .select(
+            Stream.concat(
+                    features.stream().map(Feature::column),
+                    Stream.concat(Stream.of(label), source.stream()).map(StructField::name))
+                .map(Feature::quoted)
+                .toArray(Column[]::new));
   }
 
   private Columns columns(
