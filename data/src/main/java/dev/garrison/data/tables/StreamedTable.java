@@ -126,8 +126,9 @@ public final class StreamedTable {
               sourceColumn.flatMap(name -> SourceColumn.ifPresent(file, name)),
               row -> {});
       Placeholders.check(fields, rows, notes, annotations.treatment());
-      // Spark's own files come from the training table, and may be its latest rows or one source's
-      if (FileFormat.of(path).filter(BinaryFormat.class::isInstance).isEmpty()) {
+      // Spark's own files come from the training table, whose audit names a source in another unit
+      if (sourceColumn.isEmpty()
+          || FileFormat.of(path).filter(BinaryFormat.class::isInstance).isEmpty()) {
         fields.compareUnits(annotations);
         ColumnMisfits misfits = new ColumnMisfits();
         misfits.add(schema, annotations, fields, rows, notes);

@@ -78,33 +78,6 @@ class BinaryFormatTest {
     assertArrayEquals(new float[] {0, 0, 4, 4}, batch.inputs());
   }
 
-  /** Returns the rows of a rising series from one label to another. */
-  private static byte[] series(int from, int to) {
-    ByteBuffer file =
-        ByteBuffer.allocate(1 << 15).put("\0GROWS\0\1".getBytes(StandardCharsets.UTF_8)).putInt(34);
-    for (String cell : List.of("x", "NUMBER", "y", "NUMBER")) {
-      file.put((byte) 3).putInt(cell.length()).put(cell.getBytes(StandardCharsets.UTF_8));
-    }
-    for (int row = from; row < to; row++) {
-      file.putInt(18).put((byte) 1).putDouble(Math.sin(row)).put((byte) 2).putLong(row);
-    }
-    return Arrays.copyOf(file.array(), file.putInt(0).position());
-  }
-
-  @Test
-  void theLatestRowsOfSparksTableAreNotSaidToHaveDrifted() throws IOException {
-    String json =
-        ManifestMaker.schemaOfTyped(
-            PluginSpec.parse("csv,label:y").set("file", write(series(0, 1000)).toString()),
-            ShardOrigin.TYPED_TABLE);
-    StreamedTable reader =
-        new StreamedTable(Schema.parse(json, "schema"), SchemaAnnotations.NONE, TableFormat.AUTO);
-    try (LoggedWarnings log = new LoggedWarnings()) {
-      assertEquals(100, reader.load(write(series(900, 1000)), Optional.empty()).size());
-      assertEquals(List.of(), log.lines());
-    }
-  }
-
   @Test
   void aTextIsNotTakenForAVector() throws IOException {
     StreamedTable reader = reader();
