@@ -9,6 +9,7 @@ import dev.garrison.core.cli.Program;
 public abstract class ConsoleProgram {
   static {
     ConsoleLog.select();
+    HeapWatch.start();
   }
 
   /** A program has no instances. */
