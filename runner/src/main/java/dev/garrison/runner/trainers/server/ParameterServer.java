@@ -1,6 +1,8 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Disagreement;
 import dev.garrison.aggregators.NotEnoughProposalsException;
@@ -17,7 +19,6 @@ import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.pools.SeatedPool;
-import dev.garrison.core.Timeline;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.trainers.PhaseTimes;
 import dev.garrison.runner.trainers.StepPhase;
@@ -28,7 +29,6 @@ import dev.garrison.runner.trainers.parts.ModelState;
 import dev.garrison.runner.trainers.parts.ServerGradient;
 import dev.garrison.runner.trainers.parts.StepBuffers;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -64,12 +64,13 @@ final class ParameterServer implements AutoCloseable {
   private final StepBuffers buffers;
   private final Optional<SparseRows> sparse;
   private final SearchWatch watch;
+  private final StepClock clock = new StepClock();
   private Optional<SignRow> voted = Optional.empty();
   private TrafficCounts traffic = TrafficCounts.NONE;
   private NoteSink notes = NoteSink.NONE;
   private long step;
   private long skipped;
-  private long previousEnd;
+  private long runsBefore;
   private StepPhase phase = StepPhase.BETWEEN_STEPS;
 
   /**
@@ -160,86 +161,119 @@ final class ParameterServer implements AutoCloseable {
    * @return what {@code user} returns; false if no step was made
    */
   boolean advance(StepUser user, Function<StepResults, Optional<ModelState>> otherState) {
-    long start = System.nanoTime();
-    if (previousEnd == 0) {
-      previousEnd = start;
-    }
-    phase = StepPhase.COLLECTING;
-    StepRequest drawn = rounds.request(step, model.parameters(), model.change());
-    ownGradient.ifPresent(own -> own.computeAt(step, model.parameters(), drawn.work()));
-    StepRequest request = withoutLeftOut(drawn);
-    StepResults round = pool.step(request);
-    if ((stop.isAsked() || (pool instanceof SeatedPool seats && seats.isSpent()))
-        && round.answers().isEmpty()) {
-      round.close();
-      phase = StepPhase.BETWEEN_STEPS;
+    Optional<Round> round = collect(otherState);
+    if (round.isEmpty()) {
       return false;
     }
-    Optional<ModelState> other = otherState.apply(round);
-    if (other.isPresent()) {
-      round.close();
-      model.replaceState(other.get());
-      return advance(user, otherState);
-    }
-    Audit.Outcome checked = check(request, round);
-    long computed = System.nanoTime();
-    long runsBefore = defenceRuns();
-    UnpackedRows unpacked = new UnpackedRows(buffers.vectors());
-    ImmutableList<WorkerResult> answers =
-        sparse.map(rows -> rows.received(step, checked.answers())).orElse(checked.answers());
-    ImmutableList<WorkerResult> honest =
-        adversary.map(all -> all.honest(step, answers)).orElse(answers);
-    try (Step now = step(request, round, answers, honest, unpacked)) {
-      long attacked = System.nanoTime();
-      float rate = model.rate(step);
-      Set<Integer> excluded = new TreeSet<>();
-      List<Disagreement> disagreements = new ArrayList<>(checked.disagreements());
-      boolean applied = watch.during(step, () -> aggregate(now, excluded, disagreements));
-      long aggregated = System.nanoTime();
-      if (applied) {
-        float[] update =
-            sparse.map(rows -> rows.whole(step, now.aggregate())).orElse(now.aggregate());
-        model.apply(step, update, voted, now.answers());
-        adversary.ifPresent(all -> all.applied(update));
-      } else {
-        skipped++;
-        model.skip();
-      }
-      step++;
-      phase = StepPhase.BETWEEN_STEPS;
-      long applyEnd = System.nanoTime();
-      double norm = applied ? norm(now.aggregate()) : Double.NaN;
-      long end = System.nanoTime();
-      PhaseTimes times =
-          new PhaseTimes(
-              computed - start,
-              adversary.isPresent() ? attacked - computed : 0,
-              aggregated - attacked,
-              applyEnd - aggregated,
-              end - previousEnd);
-      previousEnd = end;
-      Timeline.note("wait for proposals", start, computed);
-      Timeline.note("attack", computed, attacked);
-      Timeline.note("aggregate", attacked, aggregated);
-      Timeline.note("apply", aggregated, applyEnd);
-      return user.accept(
-          new StepReport(
-              step,
-              honestLoss.of(honest),
-              rate,
-              norm,
-              now.answers().size(),
-              rollCall.note(drawn, now.answers(), excluded, pool.counts()),
-              !applied,
-              defenceRuns() - runsBefore,
-              times,
-              ImmutableList.copyOf(disagreements),
-              travelled()),
-          now);
+    try (Step now = attack(round.get())) {
+      Defended defended = defend(now);
+      float rate = apply(now, defended);
+      return user.accept(report(round.get(), now, defended, rate), now);
     } catch (CancellationException e) {
       // The run is ending and abandons the step: the state from before it remains.
       return false;
     }
+  }
+
+  /**
+   * The workers' answers at one step.
+   *
+   * @param drawn asks all of the step's participants
+   * @param request was sent; it leaves out those whom an audit has excluded
+   */
+  private record Round(
+      StepRequest drawn, StepRequest request, StepResults results, Audit.Outcome checked) {}
+
+  /** What the defence found. A step with too few proposals is skipped, and has no aggregate. */
+  private record Defended(boolean skipped, Set<Integer> excluded, List<Disagreement> outvoted) {}
+
+  /** Asks the workers and audits their answers; empty if the run ends before any arrives. */
+  private Optional<Round> collect(Function<StepResults, Optional<ModelState>> otherState) {
+    clock.start();
+    phase = StepPhase.COLLECTING;
+    StepRequest drawn = rounds.request(step, model.parameters(), model.change());
+    ownGradient.ifPresent(own -> own.computeAt(step, model.parameters(), drawn.work()));
+    StepRequest request = withoutLeftOut(drawn);
+    StepResults results = pool.step(request);
+    if ((stop.isAsked() || (pool instanceof SeatedPool seats && seats.isSpent()))
+        && results.answers().isEmpty()) {
+      results.close();
+      phase = StepPhase.BETWEEN_STEPS;
+      return Optional.empty();
+    }
+    Optional<ModelState> other = otherState.apply(results);
+    if (other.isPresent()) {
+      results.close();
+      model.replaceState(other.get());
+      return collect(otherState);
+    }
+    Audit.Outcome checked = check(request, results);
+    clock.collected();
+    return Optional.of(new Round(drawn, request, results, checked));
+  }
+
+  /** Forges the adversary's rows. Closes the round if the attack is interrupted or fails. */
+  private Step attack(Round round) {
+    runsBefore = defenceRuns();
+    try {
+      UnpackedRows unpacked = new UnpackedRows(buffers.vectors());
+      ImmutableList<WorkerResult> sent = round.checked().answers();
+      ImmutableList<WorkerResult> answers =
+          sparse.map(rows -> rows.received(step, sent)).orElse(sent);
+      ImmutableList<WorkerResult> honest =
+          adversary.map(all -> all.honest(step, answers)).orElse(answers);
+      List<WorkerResult> forged =
+          watch.during(step, () -> forged(round.request(), answers, honest, unpacked));
+      sparse.ifPresent(rows -> forged.forEach(answer -> rows.restrict(step, answer.row())));
+      clock.attacked();
+      return new Step(step, round.results(), honest, forged, buffers, unpacked);
+    } catch (RuntimeException | Error e) {
+      round.results().close();
+      throw e;
+    }
+  }
+
+  /** Runs the pre-aggregators and the rule. */
+  private Defended defend(Step now) {
+    Defended defended = watch.during(step, () -> aggregate(now));
+    clock.aggregated();
+    return defended;
+  }
+
+  /** Has the optimizer apply the aggregate, and returns the step's learning rate. */
+  private float apply(Step now, Defended defended) {
+    float rate = model.rate(step);
+    if (defended.skipped()) {
+      skipped++;
+      model.skip();
+    } else {
+      float[] update =
+          sparse.map(rows -> rows.whole(step, now.aggregate())).orElse(now.aggregate());
+      model.apply(step, update, voted, now.answers());
+      adversary.ifPresent(all -> all.applied(update));
+    }
+    step++;
+    phase = StepPhase.BETWEEN_STEPS;
+    clock.applied();
+    return rate;
+  }
+
+  private StepReport report(Round round, Step now, Defended defended, float rate) {
+    double norm = defended.skipped() ? Double.NaN : RowNorms.of(now.aggregate());
+    PhaseTimes times = clock.finish(adversary.isPresent());
+    return new StepReport(
+        step,
+        honestLoss.of(now.honest()),
+        rate,
+        norm,
+        now.answers().size(),
+        rollCall.note(round.drawn(), now.answers(), defended.excluded(), pool.counts()),
+        defended.skipped(),
+        defenceRuns() - runsBefore,
+        times,
+        ImmutableList.copyOf(
+            Iterables.concat(round.checked().disagreements(), defended.outvoted())),
+        travelled());
   }
 
   private StepRequest withoutLeftOut(StepRequest all) {
@@ -272,24 +306,6 @@ final class ParameterServer implements AutoCloseable {
     return adversary.map(Adversary::defenceRuns).orElse(0L);
   }
 
-  /** Forges the adversary's rows. Closes the round if the attack is interrupted or fails. */
-  private Step step(
-      StepRequest request,
-      StepResults round,
-      ImmutableList<WorkerResult> computed,
-      ImmutableList<WorkerResult> honest,
-      UnpackedRows unpacked) {
-    try {
-      List<WorkerResult> forged =
-          watch.during(step, () -> forged(request, computed, honest, unpacked));
-      sparse.ifPresent(rows -> forged.forEach(answer -> rows.restrict(step, answer.row())));
-      return new Step(step, round, honest, forged, buffers, unpacked);
-    } catch (RuntimeException | Error e) {
-      round.close();
-      throw e;
-    }
-  }
-
   private List<WorkerResult> forged(
       StepRequest request,
       ImmutableList<WorkerResult> computed,
@@ -308,26 +324,22 @@ final class ParameterServer implements AutoCloseable {
             buffers);
   }
 
-  /** Aggregates the proposals; returns false if there were too few. */
-  private boolean aggregate(Step now, Set<Integer> excluded, List<Disagreement> disagreements) {
+  private Defended aggregate(Step now) {
     try {
       if (now.answers().isEmpty()) {
         throw new NotEnoughProposalsException("no worker sent a proposal");
       }
       Proposals proposals = now.proposals().notingTo(notes);
       aggregate(proposals, now.aggregate());
-      for (int worker : proposals.excludedWorkers()) {
-        excluded.add(worker);
-      }
-      disagreements.addAll(proposals.outvoted());
-      return true;
+      Set<Integer> excluded = new TreeSet<>(Ints.asList(proposals.excludedWorkers()));
+      return new Defended(false, excluded, proposals.outvoted());
     } catch (NotEnoughProposalsException e) {
       if (skipped % SAY_AGAIN == 0) {
         // As the run's files count
         LOG.warn(
             "step {} is skipped, like any later one with this cause: {}", step + 1, e.getMessage());
       }
-      return false;
+      return new Defended(true, Set.of(), List.of());
     } catch (IndexOutOfBoundsException e) {
       if (now.answers().stream().anyMatch(answer -> answer.worker() >= now.answers().size())) {
         LOG.warn(
@@ -351,10 +363,6 @@ final class ParameterServer implements AutoCloseable {
     } else {
       RuleCalls.aggregate(now, proposals, out);
     }
-  }
-
-  private double norm(float[] vector) {
-    return RowNorms.of(vector);
   }
 
   @Override
