@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Decides whether a model is useless, since it beats no constant answer or never predicts a class,
- * and whether its scores are in doubt.
+ * Decides whether a model is useless, since it beats no constant answer, or has no clear lead and
+ * never predicts a class. Also decides whether its scores are in doubt.
  */
 final class Verdict {
   /** A lead of fewer standard errors may be chance. */
@@ -53,10 +53,12 @@ final class Verdict {
       return List.of("its loss is not finite");
     }
     List<String> reasons = new ArrayList<>();
+    long independent = scores.groups() < ENOUGH_GROUPS ? scores.examples() : scores.groups();
     // Class weights trade accuracy for the rare classes' recall, which is no failure
-    if (trails()
-        && !hasOneLabel()
-        && !beatsGuessing(scores.groups() < ENOUGH_GROUPS ? scores.examples() : scores.groups())) {
+    if (beatsGuessing(independent) || leadsInAccuracy(independent)) {
+      return List.of();
+    }
+    if (trails() && !hasOneLabel()) {
       reasons.add(comparison());
     }
     classes(one -> one.predicted() == 0)
@@ -102,6 +104,12 @@ final class Verdict {
 
   private boolean trails() {
     return metric.higherIsBetter() ? value <= baseline : value >= baseline;
+  }
+
+  /** Whether the accuracy is clearly above a constant answer's, whose variance is binomial. */
+  private boolean leadsInAccuracy(long independent) {
+    return metric == Metric.ACCURACY
+        && value - baseline > STANDARD_ERRORS * Math.sqrt(baseline * (1 - baseline) / independent);
   }
 
   private boolean hasOneLabel() {

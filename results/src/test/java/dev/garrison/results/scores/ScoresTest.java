@@ -124,13 +124,24 @@ class ScoresTest {
   }
 
   @Test
-  void aModelThatBeatsNoConstantOrNeverPredictsAClassIsUseless() {
+  void aModelThatClearlyBeatsTheConstantAnswerOnlyGetsADoubtForAClassThatItNeverPredicts() {
+    Scores good = of(numbers(3), 20, 0, 0, 0, 20, 0, 4, 0, 0);
+    assertEquals(List.of(), good.useless());
+    assertEquals(
+        List.of("the model finds no example of the class \"2\" (4 of 44 examples)"), good.doubts());
+    // Wrong guesses of a class with one example hide the lead in balanced accuracy
+    assertEquals(
+        List.of(), of(numbers(4), 70, 0, 30, 0, 0, 70, 30, 0, 1, 0, 0, 0, 1, 0, 0, 0).useless());
+  }
+
+  @Test
+  void aModelThatBeatsNoConstantOrHardlyAndNeverPredictsAClassIsUseless() {
     assertEquals(
         List.of("its accuracy of 0.9850 does not beat the 0.9870 of always answering \"no\""),
         binary(985, 2, 13, 0).useless());
     assertEquals(
         List.of("it never predicts the class \"2\" (4 of 44 examples)"),
-        of(numbers(3), 20, 0, 0, 0, 20, 0, 4, 0, 0).useless());
+        of(numbers(3), 12, 8, 0, 9, 11, 0, 4, 0, 0).useless());
     assertEquals(2, binary(987, 0, 13, 0).useless().size());
     assertEquals(1, binary(494, 493, 6, 7).useless().size(), "a coin");
     Tally mean = new ValueTally(new Scaling(10, 2), 2);

@@ -42,7 +42,7 @@ public final class RunOutcome {
   public enum Verdict {
     /** No check found the model useless, which does not show that it is good enough. */
     PASSED,
-    /** The model does not beat the constant answer, or never predicts a class. */
+    /** The model does not beat the constant answer, or hardly does and never predicts a class. */
     USELESS,
     /** The run has no scores that allow the comparison, or was stopped before its last step. */
     UNKNOWN

@@ -35,8 +35,7 @@ final class VerdictSection {
   void addTo(Html page) {
     ScoreLines.useless(outcome.verdictReasons()).ifPresent(text -> page.alarm(sentence(text)));
     if (card.test().isEmpty() && outcome.verdict() == RunOutcome.Verdict.USELESS) {
-      page.alarm(
-          "So far this model is useless: it does not beat a constant answer, or never predicts a class.");
+      page.alarm("So far this model is useless: it does not clearly beat a constant answer.");
     }
     headline().ifPresent(page::lead);
     boolean withheld = outcome.epsilon().isPresent() && outcome.scores().isEmpty();

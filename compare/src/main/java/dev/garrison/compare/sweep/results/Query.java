@@ -239,7 +239,7 @@ public final class Query {
     long useless = answer.lines().stream().mapToLong(line -> line.cell().useless()).sum();
     if (useless > 0) {
       warnings.add(
-          "%d of these %d runs ended with a useless model, which does not beat a constant answer or never predicts a class"
+          "%d of these %d runs ended with a useless model, which does not clearly beat a constant answer"
               .formatted(
                   useless,
                   answer.lines().stream().mapToInt(line -> line.cell().runs().size()).sum()));
