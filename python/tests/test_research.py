@@ -1,7 +1,6 @@
 """Simulations with rules, attacks and partitions that are written in Python."""
 
 import json
-import re
 import shutil
 import subprocess
 import sys
@@ -238,24 +237,6 @@ def test_a_simulation_is_the_red_teams_run(partition, attack):
     alone = simulate(net(), TEST, cross_entropy, **setting, attack=attack)
     [last] = [row for row in found.history if row["attack"] == attack and row["step"] == 5]
     assert alone.history[-1]["loss"] == last["loss"]
-
-
-def test_an_own_rule_gets_a_measured_rate_and_sees_only_real_steps(capfd):
-    calls = []
-
-    def counted(rows):
-        calls.append(len(rows))
-        return np.median(rows, axis=0)
-
-    options = {"test": TEST, "f": 1, "nb_workers": 4, "aggregator": counted, "max_step": 12}
-    model, again = net(), net()
-    again.load_state_dict(model.state_dict())
-    simulate(model, TEST, cross_entropy, **options)
-    measured, calls[:] = len(calls), []
-    [rate] = re.findall(r"chosen: learning_rate=([^,\s]+)", "".join(capfd.readouterr()))
-    simulate(again, TEST, cross_entropy, **options, lr=rate)
-    assert float(rate) > 0.01 and measured == len(calls)
-    assert np.array_equal(flat(model.parameters()), flat(again.parameters()))
 
 
 @long

@@ -19,6 +19,16 @@ from garrison._bridge.server_view import VIEWS, ServerViews
 from garrison._errors import GarrisonError, NotEnoughRows
 
 Seeded = Callable[[int], AbstractContextManager[None]]
+_REQUESTS = {
+    "remembers",
+    "merges",
+    "rows-for",
+    "views",
+    "begin-trial-run",
+    "end-trial-run",
+    "rule",
+    "pre-aggregate",
+}
 
 
 @dataclass(frozen=True)
@@ -35,7 +45,7 @@ class Callbacks:
         """False if the request is of another kind."""
         is_trial = request.startswith("trial-")
         request = request.removeprefix("trial-")
-        if request not in ("remembers", "merges", "rows-for", "views", "rule", "pre-aggregate"):
+        if request not in _REQUESTS:
             return False
         part = self.functions.part(jvm.read_text())
         match request:
@@ -48,6 +58,12 @@ class Callbacks:
             case "views":
                 self._check_views(part)
                 jvm.write(*(name in self._asked_views(part) for name in VIEWS))
+            case "begin-trial-run":
+                part.begin_trial_run()
+                jvm.write(0)
+            case "end-trial-run":
+                part.end_trial_run()
+                jvm.write(0)
             case _:
                 self._apply(part, jvm, is_rule=request == "rule", is_trial=is_trial)
         return True
@@ -77,7 +93,8 @@ class Callbacks:
 
     def _apply(self, part: Part, jvm: Connection, is_rule: bool, is_trial: bool) -> None:
         step, seed, length, f = (jvm.read_int() for _ in range(4))
-        part.exposure.begin_call(step, is_trial=is_trial)
+        if not part.is_in_trial_run:
+            part.exposure.begin_call(step, is_trial=is_trial)
         workers = jvm.read_ints()
         rows, memory = read_with_memory(jvm, len(workers), length)
         reason = "left no row"
@@ -104,8 +121,15 @@ class Callbacks:
             values = length if is_rule else rows.size
             return part.unwritten.around(lambda: use(function), values, rows)
 
-        with self._views(part, jvm, step) as views:
-            result, memory = self.call(part, checked, memory, seed, step)
+        try:
+            with self._views(part, jvm, step) as views:
+                result, memory = self.call(part, checked, memory, seed, step)
+        except Exception as error:
+            # A rule may not expect a trial's attack, or the rows of a rate that is far too high
+            if isinstance(error, GarrisonError) or not part.is_in_trial_run:
+                raise
+            jvm.write("failed", f"{part.name}: {type(error).__name__}: {error}")
+            return
         if not len(result):
             write_with_memory(jvm, ["rows", f"{part.name}: {reason}"], result, memory)
         elif is_rule:

@@ -45,6 +45,13 @@ def variables(part: Any) -> tuple[dict[str, bytes], list[Any]]:
     return dict(walk.named), [walk.hash(_state(generator)) for generator in generators]
 
 
+def reached(part: Any) -> tuple[list[Any], list[Any]]:
+    """The values that it can reach, and those among them whose attributes are the user's."""
+    walk = _Walk(part, follows_globals=True)
+    walk.hash(part)
+    return list(walk.values.values()), walk.holders
+
+
 class _Walk:
     """Enters the user's code, but not that of libraries."""
 
@@ -55,8 +62,11 @@ class _Walk:
         self.named: dict[str, bytes] = {}
         """By their paths, each before the variable that contains it."""
         self.generators: list[Any] = []
+        self.values: dict[int, Any] = {}
+        self.holders: list[Any] = []
 
     def hash(self, value: Any, path: str = "", depth: int = 0) -> bytes:
+        self.values[id(value)] = value
         digest = hashlib.sha256(type(value).__name__.encode())
         if isinstance(value, str | bytes | int | float | np.generic | range | itertools.count):
             digest.update(repr(value).encode())
@@ -107,8 +117,9 @@ class _Walk:
             parameters = reversed(code.co_varnames[: code.co_argcount])
             yield from zip(parameters, reversed(value.__defaults__ or ()), strict=False)
             yield from (value.__kwdefaults__ or {}).items()
-            yield from ((name, scope[name]) for name in sorted(_names(code) & scope.keys()))
+            yield from ((name, scope[name]) for name in sorted(global_names(code) & scope.keys()))
         if self._has_users_attributes(value):
+            self.holders.append(value)
             yield from members(value)
             for name in getattr(type(value), "__slots__", ()):
                 yield name, getattr(value, name, None)
@@ -128,8 +139,9 @@ class _Walk:
         return package == self._package or "-packages" not in file
 
 
-def _names(code: types.CodeType) -> set[str]:
-    inner = (_names(part) for part in code.co_consts if isinstance(part, types.CodeType))
+def global_names(code: types.CodeType) -> set[str]:
+    """The names that the code may look up among its globals."""
+    inner = (global_names(part) for part in code.co_consts if isinstance(part, types.CodeType))
     return set(code.co_names).union(*inner)
 
 

@@ -15,6 +15,7 @@ from garrison._bridge.exposure import Exposure
 from garrison._bridge.fingerprints import settings_hash
 from garrison._bridge.hidden_state import HiddenStateCheck, Result
 from garrison._bridge.records import leave_records, set_reuse_warning, warn_of_reuse
+from garrison._bridge.saved_variables import SavedVariables
 from garrison._bridge.server_view import VIEWS
 from garrison._bridge.snapshots import Snapshots, owner
 from garrison._bridge.unwritten import UnwrittenCheck
@@ -40,6 +41,7 @@ class Part:
         self.exposure = Exposure(name)
         self._latest: bytes | None = None
         self._has_warned = False
+        self._before_trial_run: tuple[SavedVariables, bytes | None] | None = None
 
     @cached_property
     def keywords(self) -> set[str]:
@@ -87,9 +89,23 @@ class Part:
     def _settings(self) -> bytes:
         return _THIS_PYTHON + settings_hash(self.given)[len(_THIS_PYTHON) :]
 
+    @property
+    def is_in_trial_run(self) -> bool:
+        """Whether the calls are those of a short run that measures a learning rate."""
+        return self._before_trial_run is not None
+
+    def begin_trial_run(self) -> None:
+        self._before_trial_run = SavedVariables(self.given), self._latest
+
+    def end_trial_run(self) -> None:
+        if self._before_trial_run is not None:
+            variables, self._latest = self._before_trial_run
+            variables.restore()
+        self._before_trial_run = None
+
     def in_run(self, use: Use, memory: bytes, step: int | None) -> Result:
         """Calls a copy with that memory. A call without a step is never made twice."""
-        if not self.exposure.matters:
+        if self.is_in_trial_run or not self.exposure.matters:
             return self._with(memory, use)
         may_repeat = step is not None and self.exposure.allows_repeat
         return self._check.around(

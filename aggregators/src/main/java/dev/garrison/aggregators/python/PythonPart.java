@@ -8,6 +8,7 @@ import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.Seed;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.UserException;
 import dev.garrison.core.checks.PluginGuard;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +18,9 @@ import java.util.stream.IntStream;
 final class PythonPart {
   /** Python's status for a step with too few rows. */
   private static final String SKIPPED = "rows";
+
+  /** Python's status for an exception in a trial of a rate. */
+  private static final String FAILED = "failed";
 
   final PythonMemory memory;
   private final String name;
@@ -92,7 +96,9 @@ final class PythonPart {
               python, IntStream.of(finite).mapToObj(proposals::row).toArray(float[][]::new));
           String status = python.readText();
           while (!status.equals(PythonConnection.OK) && !status.equals(SKIPPED)) {
-            if (status.equals(PythonNotes.REQUEST)) {
+            if (status.equals(FAILED)) {
+              throw new UserException(python.readText());
+            } else if (status.equals(PythonNotes.REQUEST)) {
               PythonNotes.receive(python, proposals);
             } else {
               server.orElseThrow().answer(status, python, proposals);

@@ -5,7 +5,6 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.PeerAlgorithmOption;
-import dev.garrison.runner.trials.TrialRun;
 import java.util.Optional;
 import java.util.Set;
 
@@ -63,26 +62,17 @@ final class NamedRuleRate {
     return rung.map(best -> guess * RateLadder.factor(best));
   }
 
-  /**
-   * Returns the run whose trials decide. A bundled rule at a server stands in for peers, and for a
-   * user's rule, which may keep records or state of its own.
-   */
+  /** Returns the run whose trials decide. A bundled rule at a server stands in for peers. */
   private static RunConfig triedRun(Choices run) {
-    int f = run.config.rounds().declared();
-    String standIn = f > 0 && 2L * f < run.config.rounds().participants() ? "median" : "average";
-    OptionValues options = run.given;
-    if (PeerAlgorithmOption.appliesTo(run.config.trainer())) {
-      options =
-          RunOptions.repeatable(RunOptions.anew(options))
-              .without(RunOptions.ELSEWHERE)
-              .without(OF_PEERS);
-    } else if (TrialRun.isOutside(run.registry, Flags.AGGREGATOR, run.config.aggregator())) {
-      run.notes.add(
-          "your rule sees only real steps, so %s stood in for it in the rate's trial; give --lr if its results are much longer or shorter than the proposals"
-              .formatted(standIn));
-    } else {
+    if (!PeerAlgorithmOption.appliesTo(run.config.trainer())) {
       return run.config;
     }
+    int f = run.config.rounds().declared();
+    String standIn = f > 0 && 2L * f < run.config.rounds().participants() ? "median" : "average";
+    OptionValues options =
+        RunOptions.repeatable(RunOptions.anew(run.given))
+            .without(RunOptions.ELSEWHERE)
+            .without(OF_PEERS);
     return RunConfig.of(options.without(OF_THE_RULE).with(Flags.AGGREGATOR.name(), standIn));
   }
 }

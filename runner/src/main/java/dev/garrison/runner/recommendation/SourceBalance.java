@@ -65,7 +65,7 @@ final class SourceBalance {
     }
   }
 
-  /** An ensemble's certificate allows no shared choice, and a user's rule sees only real steps. */
+  /** An ensemble's certificate allows no shared choice, and a named defence stays as it is. */
   private static boolean isTriable(Choices run) {
     OptionValues given = run.given;
     String partition = run.config.experiment().args().getOrDefault(Flags.PARTITION.name(), "");

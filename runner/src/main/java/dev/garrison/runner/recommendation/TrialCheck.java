@@ -17,7 +17,7 @@ import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.ServerGradient;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
 import dev.garrison.runner.trainers.server.CheckedServer;
-import dev.garrison.runner.trials.TrialRun;
+import dev.garrison.runner.trials.TrialPlugins;
 import dev.garrison.runner.validation.Validations;
 import dev.garrison.runner.weights.StartingPoint;
 import java.util.List;
@@ -47,8 +47,9 @@ final class TrialCheck {
     boolean outside =
         anyIsOutside(registry, Flags.AGGREGATOR, rule)
             || anyIsOutside(registry, Flags.PRE_AGGREGATORS, config.preAggregators());
-    try (TrainerParts parts = own.withSameModel(config, own.transport(), start.experiment())) {
-      // A user's rule may keep records or state of its own, so only the run builds it
+    try (TrainerParts parts =
+        own.withSameModel(registry, config, own.transport(), start.experiment())) {
+      // A user's rule may keep records or state of its own, so only a trial or the run builds it
       boolean buildsRule = named && !outside;
       if (buildsRule) {
         CheckedServer.checkEarly(parts);
@@ -75,6 +76,6 @@ final class TrialCheck {
 
   private static boolean anyIsOutside(
       PluginRegistry registry, RunOption<?> option, List<PluginSpec> specs) {
-    return specs.stream().anyMatch(spec -> TrialRun.isOutside(registry, option, spec));
+    return specs.stream().anyMatch(spec -> TrialPlugins.isOutside(registry, option, spec));
   }
 }

@@ -4,13 +4,10 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Throwables;
 import com.google.common.collect.Sets;
-import dev.garrison.aggregators.python.PythonPreAggregator;
-import dev.garrison.aggregators.python.PythonRule;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.bytecode.UserCode;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelFailure;
@@ -25,7 +22,6 @@ import dev.garrison.runner.config.AttackerData;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.options.PluginTree;
 import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.options.Scope;
 import dev.garrison.runner.process.Quietly;
@@ -40,7 +36,6 @@ import dev.garrison.runner.trainers.server.AsynchronousTrainer;
 import dev.garrison.runner.trainers.server.ParameterServerTrainer;
 import dev.garrison.runner.transport.InProcess;
 import dev.garrison.runner.weights.StartingPoint;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -130,7 +125,7 @@ public record TrialRun(OptionValues options) {
   public static TrialRun of(
       PluginRegistry registry, OptionValues run, long runSteps, long maxSteps) {
     long length = runSteps > 0 ? runSteps : Long.MAX_VALUE;
-    OptionValues options = inherit(withoutOutsideRules(registry, run), Math.min(length, maxSteps));
+    OptionValues options = inherit(run, Math.min(length, maxSteps));
     // Other trainers run the user's code, or have attackers among their arguments
     if (!registry.isOneOf(
         Flags.TRAINER.get(run), ParameterServerTrainer.class, AsynchronousTrainer.class)) {
@@ -172,35 +167,6 @@ public record TrialRun(OptionValues options) {
     return (affectsNumbers || option.equals(Flags.AGGREGATION_THREADS))
         && !LEFT_OUT.contains(option)
         && option.companion().map(TrialRun::isInherited).orElse(true);
-  }
-
-  /** A user's rule may keep records or state of its own, so it sees only real steps. */
-  private static OptionValues withoutOutsideRules(PluginRegistry registry, OptionValues run) {
-    List<String> stages =
-        run.all(Flags.PRE_AGGREGATORS.name()).stream()
-            .filter(stage -> !isOutside(registry, Flags.PRE_AGGREGATORS, PluginSpec.parse(stage)))
-            .toList();
-    OptionValues options = run.without(Flags.names(Flags.PRE_AGGREGATORS));
-    if (isOutside(registry, Flags.STATE_AGGREGATOR, Flags.STATE_AGGREGATOR.get(run))) {
-      options = options.without(Flags.names(Flags.STATE_AGGREGATOR));
-    }
-    return stages.isEmpty() ? options : options.with(Flags.PRE_AGGREGATORS.name(), stages);
-  }
-
-  /** Returns whether an option's rule, or one that is nested in it, is the user's code. */
-  public static boolean isOutside(PluginRegistry registry, RunOption<?> option, PluginSpec spec) {
-    List<Class<?>> types = new ArrayList<>();
-    PluginTree.Rewrite collect =
-        (plugin, given, nested) -> {
-          types.add(plugin.type());
-          return given;
-        };
-    new PluginTree(registry).rewrite(option.name(), spec, collect);
-    return types.stream()
-        .anyMatch(type ->
-            UserCode.isOutside(type)
-                || type == PythonPreAggregator.class
-                || type == PythonRule.class);
   }
 
   private static PluginSpec compressed(
@@ -247,10 +213,20 @@ public record TrialRun(OptionValues options) {
    * @throws DivergedException if the loss overflows
    */
   public <T> T train(StartingPoint start, Experiment data, Function<Parameters, T> score) {
+    return TrialPlugins.with(
+        start.parts().registry(), options, registry -> train(registry, start, data, score));
+  }
+
+  private <T> T train(
+      PluginRegistry registry,
+      StartingPoint start,
+      Experiment data,
+      Function<Parameters, T> score) {
     RunConfig config = RunConfig.of(options);
     // As in a whole run, the rule and the workers share the threads of one pool
     ForkJoinPool threads = new ForkJoinPool(config.numerics().aggregationThreads());
-    try (TrainerParts parts = start.parts().withSameModel(config, new InProcess(config), data)) {
+    try (TrainerParts parts =
+        start.parts().withSameModel(registry, config, new InProcess(config), data)) {
       Supplier<T> training =
           () -> train(parts, start::initialize, trainer -> score.apply(trainer.parameters()));
       return CompletableFuture.supplyAsync(() -> Quietly.get(training), threads).join();
@@ -319,6 +295,12 @@ public record TrialRun(OptionValues options) {
    * @throws DivergedException if the loss overflows
    */
   Answers answers(PluginRegistry registry, Experiment data, Dataset held, int evalBatchSize) {
+    return TrialPlugins.with(
+        registry, options, isolated -> trainAndAnswer(isolated, data, held, evalBatchSize));
+  }
+
+  private Answers trainAndAnswer(
+      PluginRegistry registry, Experiment data, Dataset held, int evalBatchSize) {
     RunConfig config = RunConfig.of(options);
     try (TrainerParts parts = newParts(registry, config, data)) {
       return train(
