@@ -19,6 +19,11 @@ QUICK_JVM = {
     "spark.driver.extraJavaOptions": "-XX:TieredStopAtLevel=1",
 }
 
+# The rows of the models that releases have stored
+STORED_ROWS = """SELECT if(id % 25 = 0, -999, round(40 + 9 * sin(id), 1)) AS x,
+  string(date_add(DATE'2024-01-01', int(id * 7 % 50))) AS day, if(id % 3 = 0, 'NA', 'EU') AS region,
+  if(sin(id) + int(id % 3 = 0) > 0.5, 'yes', 'no') AS churn FROM range({}, {}, 1, 2)"""
+
 
 def processes_below(root, word):
     """The ids of a process's descendants that have this in their command line."""

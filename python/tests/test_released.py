@@ -19,6 +19,7 @@ from garrison._moved import MOVED
 from garrison._sites.privacy.ledger import open_ledger
 from garrison._sites.storage.home import Home
 
+RELEASES = HOME / "python/tests/releases"
 STORED_070 = HOME / "tools/src/test/resources/releases/1f7925a8"
 
 
@@ -36,9 +37,10 @@ def test_a_resumed_site_keeps_looking_ahead(federation, tmp_path):
     np.testing.assert_allclose(site.tensors["w"], 6 + 7, rtol=1e-6)
 
 
-def test_a_released_run_of_tensors_resumes_with_its_momentum(federation, tmp_path):
+@pytest.mark.parametrize("release", ["14c95fac", "7db08ac4"])
+def test_a_released_run_of_tensors_resumes_with_its_momentum(release, federation, tmp_path):
     """The stored run has made two steps, with the same changes as here."""
-    shutil.copytree(HOME / "python/tests/releases/14c95fac/tensors", tmp_path, dirs_exist_ok=True)
+    shutil.copytree(RELEASES / release / "tensors", tmp_path, dirs_exist_ok=True)
     member = federation.invite("only")
     fix_token(member[0], tmp_path / "fed")
     options = "--aggregator average --nb-workers 1 --worker-momentum 0.5 --checkpoint-dir run"

@@ -324,6 +324,20 @@ def test_a_releases_simulation_with_an_object_resumes(tmp_path):
     np.testing.assert_allclose(json.loads(weights), released, atol=1e-6)
 
 
+@long
+def test_a_simulation_of_0_9_0_resumes_with_its_rules_state(tmp_path):
+    releases = HOME / "python/tests/releases"
+    shutil.copytree(releases / "7db08ac4/simulation", tmp_path / "run")
+    command = [sys.executable, "-c", (releases / "make_simulation.py").read_text(), "run", "5"]
+    done = subprocess.run(command, capture_output=True, text=True, check=False)
+    assert done.returncode == 0, done.stderr
+    count, weights = done.stdout.splitlines()[-1].split(" ", 1)
+    assert count == "5"
+    # What the release printed after five steps; the last bits depend on the processor
+    released = [[0.12628298, 0.26152056], [-0.00794610, 0.44090652]]
+    np.testing.assert_allclose(json.loads(weights), released, atol=1e-6)
+
+
 @pytest.mark.long
 def test_triggers_and_models_get_a_plain_tuple_as_a_list():
     class TwoInputs(nn.Linear):

@@ -20,7 +20,7 @@ from pyspark.ml.feature import HashingTF, SQLTransformer, StringIndexer, VectorA
 from pyspark.ml.linalg import Vectors
 from pyspark.ml.tuning import TrainValidationSplit
 from pyspark.sql import DataFrame
-from spark_support import QUICK_JVM, local_session, programs_below
+from spark_support import QUICK_JVM, STORED_ROWS, local_session, programs_below
 
 from garrison import GarrisonError
 from garrison._bridge import installation
@@ -82,6 +82,16 @@ def test_a_pipeline_learns_despite_a_liar_and_names_it(pipeline, new):
     assert "</html>" in model.report
     assert any("note looks like an identifier" in warning for warning in model.warnings)
     assert not any("missing cells" in warning for warning in model.warnings)
+
+
+def test_a_model_of_0_9_0_predicts_as_it_did(spark):
+    stored = HOME / "python/tests/releases/7db08ac4/spark-model"
+    labels, shares = zip(*json.loads(stored.with_suffix(".predicted").read_text()), strict=True)
+    model = GarrisonModel.load(str(stored))
+    rows = model.transform(spark.sql(STORED_ROWS.format(400, 420))).collect()
+    assert tuple(row.predictedLabel for row in rows) == labels
+    # The last bits depend on the processor
+    assert [row.probability[1] for row in rows] == pytest.approx(shares, abs=1e-6)
 
 
 def test_the_defence_is_that_of_the_command_line(saved):

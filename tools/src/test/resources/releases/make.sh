@@ -6,7 +6,7 @@
 # A TensorFlow model under a searching attack has none, since the processor's rounding decides where a search ends.
 # Neither has a run named "retired-", whose later steps differ under today's values.
 # The run "rewound" loses its later checkpoints and resumes, so it has metric totals. "short" and "fallback" also predict,
-# and so do "table", "windows" and "text" of 14c95fac. The words of "deploy" are those of its run, which has three local nodes.
+# and so do "guessed-*", and "table", "windows" and "text" of 14c95fac. The words of "deploy" are those of its run, which has three local nodes.
 # A leaderboard needs MNIST, Fashion-MNIST and Spambase, and keeps only its results.
 # KeyedFixtures.java makes the folders that hold private keys, and takes the keys out; it needs a build of the tests.
 # Two files of 92ac3638 are made apart: keras-export by keras_export.py, and table.predicted by its predict on units.csv.
@@ -51,6 +51,8 @@ while read -r -u 3 -a words; do
   elif [[ $1 == 14c95fac && $name =~ ^(table|windows|text)$ ]]; then
     table=$(grep -oP '(?<=file:)[^,]*' <<<"${words[*]}")
     "$home/bin/garrison" predict "$name" --input "$table" --output "$here/$1/$name.predicted"
+  elif [[ $name == guessed-* ]]; then
+    "$home/bin/garrison" predict "$name" --input "${words[2]}" --output "$here/$1/$name.predicted"
   elif [[ $name == leaderboard* ]]; then
     find "$name" -type f ! -path "$name/results.json" -delete
   fi

@@ -34,6 +34,7 @@ class StoredLeaderboardTest {
           1f7925a8/leaderboard | clipped-average,threshold:0.2; average
           14c95fac/leaderboard-1 | clipped-average,threshold:0.2; average
           14c95fac/leaderboard | clipped-average; no-twins clipped-average; average
+          7db08ac4/leaderboard | clipped-average; no-twins clipped-average; average
           """)
   void resultsAreReadWholeAndRankAsUnderTheirRelease(String name, String ranking)
       throws IOException {

@@ -40,7 +40,9 @@ class StoredSitesTest extends SiteCommands {
 
     String options = RUN + "--aggregator median --f 1";
     federate(options);
-    assertRehearsalIsTheSame(options, TABLE + ",split:random");
+    // Before 0.9.0, a home held out single rows at random
+    boolean isRandom = Release.all().indexOf(release) < Release.all().indexOf(Release.of("0.9.0"));
+    assertRehearsalIsTheSame(options, isRandom ? TABLE + ",split:random" : TABLE);
     assertEquals(members, read("fed/members.json"));
     assertEquals(home, read("a-home/site.json"));
   }

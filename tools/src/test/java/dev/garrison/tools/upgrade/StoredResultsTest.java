@@ -41,7 +41,8 @@ class StoredResultsTest {
         "0532cd6c/redteam",
         "93f77dac/redteam",
         "1f7925a8/redteam",
-        "14c95fac/redteam"
+        "14c95fac/redteam",
+        "7db08ac4/redteam"
       })
   @Tag("gate")
   void aRedTeamRunsAgainAndKeepsTheEarlierResults(String name) throws IOException {
@@ -114,7 +115,8 @@ class StoredResultsTest {
         "92ac3638/sweeps",
         "b80da6d9/sweeps",
         "49a17966/sweeps",
-        "14c95fac/sweeps"
+        "14c95fac/sweeps",
+        "7db08ac4/sweeps"
       })
   void aSweepIsQueriedAsItIs(String name) throws IOException {
     StoredFolder sweeps = StoredFolder.copy(name, folder);
@@ -157,6 +159,7 @@ class StoredResultsTest {
       strings = {
         "b80da6d9/merged.json",
         "93f77dac/merged.json",
+        "7db08ac4/merged.json",
         "93f77dac/schema.json",
         "1f7925a8/schema.json"
       })
