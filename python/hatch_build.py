@@ -37,7 +37,9 @@ def _library(home: Path) -> Path | None:
     library = home / "attacks/target/wheel"
     shutil.rmtree(library, ignore_errors=True)
     maven = "mvn -B -q -pl attacks -am -DskipTests package dependency:copy-dependencies"
-    subprocess.run([*maven.split(), f"-DoutputDirectory={library}"], cwd=home, check=True)
+    command = [*maven.split(), f"-DoutputDirectory={library}"]
+    if subprocess.run(command, cwd=home, check=False).returncode != 0:
+        raise SystemExit("error: the build failed; it needs JDK 25 and Maven 3.10, or newer")
     for jar in library.parent.glob("*.jar"):
         shutil.copy(jar, library)
     return library

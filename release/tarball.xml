@@ -16,6 +16,7 @@
       <includes>
         <include>aggregators/src/test/java/dev/garrison/aggregators/AggregatorContract.java</include>
         <include>aggregators/src/test/java/dev/garrison/aggregators/Rows.java</include>
+        <include>aggregators/src/test/java/dev/garrison/aggregators/ServerAggregatorContract.java</include>
         <include>bin/**</include>
         <include>docs/**</include>
         <include>examples/**</include>

@@ -16,7 +16,16 @@ SPARK = "spark/garrison-spark.jar"
 # garrison new copies these sources into each project.
 TEST_KIT = [
     f"aggregators/src/test/java/dev/garrison/aggregators/{name}.java"
-    for name in ("AggregatorContract", "Rows")
+    for name in ("AggregatorContract", "ServerAggregatorContract", "Rows")
+]
+# The manual installs extras from these, as it does in a clone or a tarball.
+PYTHON_SOURCES = [
+    "python/hatch_build.py",
+    "python/pyproject.toml",
+    "python/src",
+    "python/server/bundle.py",
+    "python/server/pyproject.toml",
+    "python/server/src",
 ]
 
 
@@ -35,11 +44,12 @@ def _build(home: Path) -> dict[str, Path]:
     if not all(jar.exists() and os.path.getmtime(jar) >= changed for jar in jars):
         if not shutil.which("mvn"):
             raise SystemExit(
-                "error: mvn: not found; install Maven, 3.8 or newer, to build this clone,"
+                "error: mvn: not found; install Maven 3.10 or newer to build this clone,"
                 " or install from a wheel or the tarball"
             )
         maven = f"mvn -B -q -pl {','.join(MODULES)},spark -am -Dmaven.test.skip package"
-        subprocess.run(maven.split(), cwd=home, check=True)
+        if subprocess.run(maven.split(), cwd=home, check=False).returncode != 0:
+            raise SystemExit("error: the build failed; it needs JDK 25 and Maven 3.10, or newer")
         for jar in jars:
             # A jar whose content did not change keeps its time
             jar.touch()
@@ -55,10 +65,8 @@ class Programs(BuildHookInterface):
             raise SystemExit("error: this folder is not inside Garrison; use its clone or tarball")
         packed = {name: home / name for name in ("lib", SPARK)}
         parts = _build(home) if (home / "pom.xml").exists() else packed
-        parts |= {
-            name: home / name
-            for name in ("bin", "examples", "LICENSE", "components.cdx.json", *TEST_KIT)
-        }
+        copied = "bin", "examples", "LICENSE", "components.cdx.json", *TEST_KIT, *PYTHON_SOURCES
+        parts |= {name: home / name for name in copied}
         for name, source in parts.items():
             build_data["force_include"][str(source)] = f"garrison_server/{name}"
         # TensorFlow's library is that of this platform

@@ -1,15 +1,19 @@
 import os
+import shlex
 import subprocess
 import sys
 from concurrent.futures import ThreadPoolExecutor
+from importlib import import_module
 
 import numpy as np
 import pytest
 from conftest import HOME, finish
 from safetensors.numpy import load_file, save_file
 
+import garrison
 from garrison import GarrisonError, Site
 from garrison._bridge import installation
+from garrison._errors import extra
 
 
 def test_finds_a_clone_by_its_variable_or_a_link_on_the_path(monkeypatch, tmp_path):
@@ -25,6 +29,15 @@ def test_finds_a_clone_by_its_variable_or_a_link_on_the_path(monkeypatch, tmp_pa
         installation.home()
     (tmp_path / "garrison").symlink_to(HOME / "bin/garrison")
     assert installation.home() == HOME.resolve()
+
+
+def test_a_missing_extra_is_installed_by_this_python_and_needs_no_variable():
+    with pytest.raises(ModuleNotFoundError) as missing, extra("torch"):
+        import_module("no_such_library")
+    words = shlex.split(str(missing.value).partition("run: ")[2])
+    assert words[:4] == [sys.executable, "-m", "pip", "install"]
+    installed, source = f"garrison[torch]=={garrison.__version__}", f"{HOME}/python[torch]"
+    assert words[4:] in ([installed], [source])
 
 
 # Packs TensorFlow, and from git builds the last commit too
@@ -45,6 +58,10 @@ def test_the_installed_command_serves_three_sites(source, federation, monkeypatc
     subprocess.run([programs / "pip", "install", "-q", "--no-compile", *packages], check=True)
     (programs / "mvn").symlink_to("/bin/false")
     monkeypatch.setenv("PATH", str(programs), prepend=os.pathsep)
+    # The manual's commands name the packages by their folders in GARRISON_HOME
+    (home,) = federation.release.glob("lib/*/site-packages/garrison_server")
+    again = [programs / "pip", "install", "-q", f"{home}/python[rules]", home / "python/server"]
+    subprocess.run(again, check=True)
     median = "import garrison; assert garrison.Rule('median', 3, 1)([[1], [2], [90]]) == 2"
     subprocess.run([programs / "python", "-I", "-c", median], check=True)
 

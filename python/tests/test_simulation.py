@@ -149,7 +149,7 @@ def test_gives_the_bits_of_real_sites_with_statistics_and_frozen_and_tied_weight
 
 
 @long
-def test_ctrl_c_saves_and_the_same_call_resumes_with_the_same_bits(request):
+def test_ctrl_c_saves_and_the_same_call_resumes_with_the_same_bits(request, capsys):
     # A shell starts background jobs with this signal ignored
     before = signal.signal(signal.SIGINT, signal.default_int_handler)
     request.addfinalizer(lambda: signal.signal(signal.SIGINT, before))
@@ -168,6 +168,10 @@ def test_ctrl_c_saves_and_the_same_call_resumes_with_the_same_bits(request):
 
     with pytest.raises(KeyboardInterrupt):
         train("stopped", max_step=2000)
+    (advice,) = re.findall("(?m)^resume: .*", capsys.readouterr().out)
+    assert advice == (
+        'resume: call again with checkpoint_dir="stopped", and until_step=2000 as the length'
+    )
     assert os.path.exists("stopped/report.html")
     with pytest.raises(GarrisonError, match="model"):
         train("stopped", nn.CrossEntropyLoss(label_smoothing=0.1), max_step=3)

@@ -1,5 +1,8 @@
+import shlex
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from pathlib import Path
 
 
 class GarrisonError(Exception):
@@ -21,10 +24,22 @@ def extra(name: str) -> Iterator[None]:
         yield
     except ModuleNotFoundError as error:
         raise ModuleNotFoundError(
-            f"the extra {name} is missing (no module {error.name}); install it from where you got"
-            f' Garrison, as in: pip install "$GARRISON_HOME/python[{name}]"',
+            f"the extra {name} is missing (no module {error.name}); run: {_pip_install(name)}",
             name=error.name,
         ) from None
+
+
+def _pip_install(extra: str) -> str:
+    """Returns the command that adds an extra to this very copy of the package."""
+    from garrison import __version__
+
+    source = Path(__file__).parents[2]
+    if (source / "hatch_build.py").exists():
+        package = f"{source}[{extra}]"
+    else:
+        # The installed copy satisfies this, so pip asks no index for it
+        package = f"garrison[{extra}]=={__version__}"
+    return shlex.join([sys.executable, "-m", "pip", "install", package])
 
 
 def check_optional_bool(name: str, value: object) -> None:

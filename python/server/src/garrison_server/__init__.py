@@ -1,4 +1,4 @@
-"""Garrison as pip installs it. This folder has bin, lib, spark and examples, like the tarball."""
+"""Garrison as pip installs it. Its folders are the tarball's, without the manual."""
 
 import os
 import signal

@@ -31,4 +31,5 @@ def home() -> Path:
             return folder.parent
     raise GarrisonError(
         "this needs Garrison's server; in Garrison's clone, run: pip install ./python/server"
+        " (docs/install.md#with-pip has the command for a git URL)"
     )

@@ -61,6 +61,12 @@ public abstract class ServerAggregatorContract extends AggregatorContract {
         return d == 1 ? List.of(bias) : List.of(kernel, bias);
       });
 
+  /** Tests a rule without pinning the bits of its results. */
+  protected ServerAggregatorContract(
+      String name, String requirement, Function<Cohort, Aggregator> rule) {
+    super(name, requirement, rule);
+  }
+
   /** Takes the arguments of {@link AggregatorContract}. */
   protected ServerAggregatorContract(
       String name, String requirement, Function<Cohort, Aggregator> rule, int golden) {

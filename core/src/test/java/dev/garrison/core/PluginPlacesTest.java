@@ -357,6 +357,14 @@ class PluginPlacesTest {
   }
 
   @Test
+  void aRelativePlaceThatIsNotThereSaysWhereItWasSought() {
+    String message =
+        assertThrows(UserException.class, () -> load(Path.of("no/classes")).close()).getMessage();
+    assertTrue(message.contains("starts at " + Path.of("").toAbsolutePath() + ";"), message);
+    assertTrue(message.endsWith("give the whole path, or work in the folder that has it"), message);
+  }
+
+  @Test
   void aFileThatIsNoJarIsRefused() throws IOException {
     Path text = Files.writeString(temp.resolve("notes.jar"), "this is no jar");
     UserException refused = assertThrows(UserException.class, () -> load(text).close());

@@ -13,6 +13,8 @@ import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +69,18 @@ class LaunchTest {
       assertEquals(List.of(), SourceTree.end(0, start()));
     }
     assertEquals("built\n", Files.readString(home.resolve("builds")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"3.8.7, true", "3.9.11, true", "3.10.0, false", "4.0.0, false"})
+  void aFailedBuildBlamesMavenIfThatIsOlderThanThePomAllows(String version, boolean isOld)
+      throws Exception {
+    String pom = Files.readString(Path.of(System.getProperty("garrison.root"), "pom.xml"));
+    Matcher needed = Pattern.compile("<requireMavenVersion>\\s*<version>.([\\d.]+),").matcher(pom);
+    assertTrue(needed.find());
+    tree.script("tools/bin/mvn", "echo 'Apache Maven " + version + " (abc)'; exit 1");
+    String error = SourceTree.end(2, start()).getLast();
+    assertEquals(isOld, error.contains("install Maven " + needed.group(1) + " or newer"), error);
   }
 
   @Test

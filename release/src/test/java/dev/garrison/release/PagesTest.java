@@ -61,6 +61,16 @@ class PagesTest {
     assertEquals(List.of(), Links.broken(Desk.ROOT.resolve(page)), page);
   }
 
+  @Test
+  void aProgramThatEmbedsGarrisonGetsTheOptionsThatSilenceTheJvm() throws IOException {
+    List<String> commands = Desk.all("(?m)^\\$ java (.*)", Desk.read("docs/embedding.md"));
+    List<String> needed = Desk.all("(?m)^(--.*)", Desk.read("bin/jvm/system.options"));
+    assertEquals(List.of(2, 3), List.of(commands.size(), needed.size()));
+    for (String command : commands) {
+      assertEquals(List.of(), needed.stream().filter(flag -> !command.contains(flag)).toList());
+    }
+  }
+
   @ParameterizedTest(name = "{0}")
   @MethodSource("trainingArguments")
   void trainingCommandsAreAccepted(String arguments) throws Exception {

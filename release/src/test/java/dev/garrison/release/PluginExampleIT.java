@@ -1,6 +1,7 @@
 package dev.garrison.release;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Files;
@@ -32,6 +33,15 @@ class PluginExampleIT {
   void aNewProjectPassesItsTestsAndIsNeverOverwritten() throws Exception {
     Desk desk = new Desk(folder);
     desk.run(0, "garrison new test");
+    Files.writeString(
+        folder.resolve("test/src/test/java/Kit.java"),
+        """
+        abstract class Kit extends dev.garrison.aggregators.ServerAggregatorContract {
+          Kit() {
+            super("kit", "n >= 1", cohort -> null);
+          }
+        }
+        """);
     String log = desk.run(0, "cd test && mvn -B test >&2").err();
     assertTrue(log.matches("(?s).*Tests run: \\d\\d, Failures: 0, Errors: 0.*"), log);
 
@@ -63,7 +73,10 @@ class PluginExampleIT {
         """);
     MavenRepository.install(folder.resolve("repository"));
     desk.run(0, "mvn -B -Dmaven.repo.local=repository package >&2");
-    assertEquals("[worn, sound]\n", desk.run(0, "java -Duser.home=. -jar target/app-1.jar").out());
+    String flags = Desk.all("(?m)^\\$ java (.*) -jar ", Desk.read("docs/embedding.md")).getFirst();
+    var app = desk.run(0, "java " + flags + " -Duser.home=. -jar target/app-1.jar");
+    assertEquals("[worn, sound]\n", app.out());
+    assertFalse(app.err().matches("(?s).*WARNING: .*(restricted|Unsafe).*"), app.err());
     String log =
         desk.run(
                 0,

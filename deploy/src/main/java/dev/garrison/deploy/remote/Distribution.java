@@ -8,6 +8,7 @@ import com.google.common.collect.Maps;
 import com.google.common.hash.Hashing;
 import com.google.common.io.ByteSource;
 import com.google.common.io.MoreFiles;
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import java.io.IOException;
@@ -83,7 +84,7 @@ public final class Distribution implements AutoCloseable {
         name += ".jar";
         files.put(name, place);
       } else {
-        throw new UserException("--plugins " + place + ": no such jar or class folder");
+        throw PluginRegistry.missing(place);
       }
       plugins.add(name);
     }

@@ -116,7 +116,9 @@ class DistributionTest {
   void whatIsNotThereIsRefused() {
     Path gone = folder.resolve("gone.jar");
     UserException refused = assertThrows(UserException.class, () -> of(List.of(gone)));
-    assertEquals("--plugins " + gone + ": no such jar or class folder", refused.getMessage());
+    assertEquals(
+        "--plugins " + gone + ": no such jar or class folder, or it is not readable",
+        refused.getMessage());
     IllegalArgumentException noJar =
         assertThrows(
             IllegalArgumentException.class,

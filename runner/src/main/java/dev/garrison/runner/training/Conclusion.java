@@ -3,6 +3,8 @@ package dev.garrison.runner.training;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
+import com.google.gson.JsonPrimitive;
+import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.files.UncheckedIo;
@@ -107,6 +109,10 @@ final class Conclusion {
 
   /** Says how to make the missing steps. A run that another program placed needs that one again. */
   private String resumption(Path folder) {
+    if (PythonCaller.exists()) {
+      return "call again with checkpoint_dir=%s, and until_step=%d as the length"
+          .formatted(new JsonPrimitive(folder.toString()), run.span.lastStep());
+    }
     boolean canBeDeployed =
         DeployedRunner.isThisProcess()
             && run.config.cluster().filter(cluster -> !cluster.spec().hasFreePorts()).isPresent();
