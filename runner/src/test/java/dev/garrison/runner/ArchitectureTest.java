@@ -53,6 +53,23 @@ class ArchitectureTest {
         .check(CLASSES);
   }
 
+  @Test
+  void theStagesOfReadingATablePointOneWay() {
+    layeredArchitecture()
+        .consideringOnlyDependenciesInLayers()
+        .layer("reading")
+        .definedBy("dev.garrison.data.tables.reading")
+        .layer("inference")
+        .definedBy("dev.garrison.data.tables.inference")
+        .layer("review")
+        .definedBy("dev.garrison.data.tables", "dev.garrison.data.leaks")
+        .whereLayer("reading")
+        .mayNotAccessAnyLayer()
+        .whereLayer("inference")
+        .mayOnlyAccessLayers("reading")
+        .check(CLASSES);
+  }
+
   /** A transport can then be added without a word to the training. */
   @Test
   void trainingKnowsNoTransport() {

@@ -10,7 +10,7 @@ import dev.garrison.attacks.InputEncoding;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.UserException;
-import dev.garrison.data.tables.ConstantColumns;
+import dev.garrison.data.tables.reading.ConstantColumns;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;

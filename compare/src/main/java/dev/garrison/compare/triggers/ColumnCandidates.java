@@ -3,7 +3,7 @@ package dev.garrison.compare.triggers;
 import com.google.common.base.CharMatcher;
 import com.google.common.math.StatsAccumulator;
 import dev.garrison.core.Batch;
-import dev.garrison.data.tables.DatePart;
+import dev.garrison.data.tables.reading.DatePart;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.formats.InputRange;

@@ -1,5 +1,6 @@
 package dev.garrison.data.leaks;
 
+import dev.garrison.data.statistics.Dependence;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,6 +3,7 @@ package dev.garrison.data.leaks;
 import com.google.common.primitives.Ints;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.statistics.Dependence;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;

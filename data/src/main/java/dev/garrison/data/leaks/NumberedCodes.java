@@ -5,6 +5,7 @@ import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.statistics.Dependence;
 import dev.garrison.experiments.schema.TableLimits;
 import java.util.ArrayList;
 import java.util.Arrays;

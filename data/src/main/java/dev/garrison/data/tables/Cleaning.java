@@ -5,6 +5,16 @@ import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Sets;
 import dev.garrison.data.leaks.Subtotals;
 import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.tables.inference.Inference;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.Kind;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.PlaceholderCells;
+import dev.garrison.data.tables.reading.RowCount;
+import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.data.tables.reading.TableOptions;
+import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.schema.Treatment;
 import java.util.ArrayList;
@@ -54,12 +64,10 @@ final class Cleaning {
   }
 
   /** Looks for totals, and leaves them out if the rows are the ones that will be trained on. */
-  Cleaning ofTotals(boolean droppable) {
+  Cleaning ofTotals(boolean droppable, Set<Long> staying) {
     Notes notes = file.notes();
     Optional<Subtotals.Found> totals =
-        keepsTotals
-            ? Optional.empty()
-            : Subtotals.find(new TableReview(options, fields, Optional.empty(), notes).raw(rows));
+        keepsTotals ? Optional.empty() : Subtotals.find(TableReview.raw(fields, rows, notes));
     if (totals.isEmpty()) {
       return this;
     }
@@ -74,7 +82,7 @@ final class Cleaning {
       notes.doubt(
           totals.get().text()
               + ", which distorts the model and its scores; delete such totals and subtotals");
-      found.stream().forEach(row -> notes.findings().addTotal(rows.lines().get(row)));
+      found.stream().forEach(row -> staying.add(rows.lines().get(row)));
     }
     return this;
   }
@@ -113,7 +121,7 @@ final class Cleaning {
         rows.sources().stream().allMatch(all -> 2 * found.sources().size() > all.count());
     if (options.acts() && (listed || recorded.keepsAll(field.name()))) {
       placeholders.putIfAbsent(field.name(), ImmutableList.of());
-      file.notes().findings().addPlaceholder(field.name(), found.value());
+      field.suspects().add(found.value());
     } else if (options.comparesRows() && common && confirmed) {
       field.addPlaceholders(List.of(found.value()));
       placeholders.put(field.name(), ImmutableList.copyOf(field.placeholders()));
@@ -134,7 +142,7 @@ final class Cleaning {
       }
     }
     if (lost.cardinality() == rows.size()) {
-      throw RawRows.none(file.notes());
+      throw RowCount.none(file.notes());
     }
     leaveOut(lost);
   }
@@ -184,11 +192,6 @@ final class Cleaning {
   /** Returns the position that each of the {@link #rows} had at first. */
   int[] kept() {
     return kept;
-  }
-
-  /** Returns the placeholders that have become missing values. */
-  List<Placeholders.Found> blanked() {
-    return blanked;
   }
 
   /** Returns what a schema is to record, with the split of the options. */

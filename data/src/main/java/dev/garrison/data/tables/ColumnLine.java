@@ -1,5 +1,6 @@
 package dev.garrison.data.tables;
 
+import dev.garrison.data.tables.reading.ConstantColumns;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;

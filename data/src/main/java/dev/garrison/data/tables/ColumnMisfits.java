@@ -4,6 +4,14 @@ import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
 import dev.garrison.data.drift.InputDrift;
 import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.tables.reading.ConstantColumns;
+import dev.garrison.data.tables.reading.DatePart;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.Kind;
+import dev.garrison.data.tables.reading.Matching;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
@@ -90,22 +98,12 @@ final class ColumnMisfits {
     TableInputs table = (TableInputs) schema.inputs();
     Set<String> computed = DatePart.sources(table).keySet();
     return new InputDrift(
-        labelled ? Rescaling.columnsAndLabel(schema) : table.columns(),
+        labelled ? Matching.columnsAndLabel(schema) : table.columns(),
         column ->
             column instanceof Column.Numeric numeric
-                ? hasScale(numeric)
+                ? ConstantColumns.hasScale(numeric)
                 : !computed.contains(column.name()),
         annotations.moments());
-  }
-
-  static boolean hasScale(Column.Numeric column) {
-    return !column.scaling().equals(Scaling.NONE) && !ConstantColumns.includes(column);
-  }
-
-  static Column asColumn(Label label) {
-    return label instanceof Label.Value value
-        ? new Column.Numeric(label.name(), false, value.scaling(), value.scaling().mean())
-        : new Column.Categorical(label.name(), ((Label.Classes) label).names());
   }
 
   /** A column of one category, such as the sample's own hospital, may well differ elsewhere. */

@@ -9,6 +9,9 @@ import com.google.common.primitives.Doubles;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.data.tables.reading.Matching;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.RowEncoder;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.DatasetFingerprint;
 import dev.garrison.experiments.RowSources;
@@ -40,7 +43,7 @@ final class EncodedRows implements Dataset {
   private final Schema schema;
   private final SchemaAnnotations annotations;
   private final RowEncoder encoder;
-  private final Notes notes;
+  private final TableFindings findings;
 
   /** The inputs of all rows; empty if they are too many. */
   private final float[] stored;
@@ -48,10 +51,11 @@ final class EncodedRows implements Dataset {
   private final Supplier<Optional<RowSources>> sources;
 
   /** Takes the rows of {@link RawRows} over, with words numbered as in the schema. */
-  EncodedRows(Rows examples, Schema schema, SchemaAnnotations annotations, Notes notes) {
+  EncodedRows(Rows examples, Schema schema, SchemaAnnotations annotations, TableFindings findings) {
     this.annotations = annotations;
     this.examples = examples;
-    this.notes = notes;
+    this.findings = findings;
+    Notes notes = findings.notes();
     rows = examples.values();
     shape = schema.shape();
     label = schema.label();
@@ -76,10 +80,10 @@ final class EncodedRows implements Dataset {
    * model that knows the source would learn its faults.
    */
   private Supplier<Optional<RowSources>> findSources() {
-    TableInputs table = Matching.table(schema, notes);
+    TableInputs table = (TableInputs) schema.inputs();
     Optional<Column> input =
         table.columns().stream()
-            .filter(column -> notes.findings().sourceInput().equals(Optional.of(column.name())))
+            .filter(column -> findings.sourceInput().equals(Optional.of(column.name())))
             .findFirst();
     // Only a trial without a table's text can leave the source as the only input
     if (input.isEmpty() || input.get().width() == table.width()) {
@@ -107,7 +111,7 @@ final class EncodedRows implements Dataset {
                 .<List<SparseCell>>map(cells -> cell < 0 ? cells : without(cells, cell))
                 .toList());
     TableInputs inputs = table.withColumns(without(table.columns(), position));
-    return new EncodedRows(narrow, new Schema(inputs, label), annotations, notes);
+    return new EncodedRows(narrow, new Schema(inputs, label), annotations, findings);
   }
 
   private static <T> ImmutableList<T> without(List<T> list, int index) {
@@ -126,8 +130,8 @@ final class EncodedRows implements Dataset {
         List.of());
   }
 
-  Notes notes() {
-    return notes;
+  TableFindings findings() {
+    return findings;
   }
 
   Schema tableSchema() {

@@ -4,6 +4,10 @@ import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Range;
 import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.Kind;
+import dev.garrison.data.tables.reading.Notes;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Optional;
@@ -26,15 +30,12 @@ final class Outliers {
 
   private Outliers() {}
 
-  /** Warns of each column that has any. */
-  static void check(Fields fields, Rows rows, Notes notes) {
-    without(fields, rows, field -> false, notes);
-  }
-
   /**
-   * Warns too, and leaves out the rows with an outlier in some columns, unless a class needs them.
+   * Warns of each column that has any, and leaves out the rows with an outlier in some columns,
+   * unless a class needs them.
    */
-  static Rows without(Fields fields, Rows rows, Predicate<Field> droppable, Notes notes) {
+  static Rows without(
+      Fields fields, Rows rows, Predicate<Field> droppable, Set<Long> totals, Notes notes) {
     BitSet dropped = new BitSet();
     for (int k = 0; k < fields.all().size(); k++) {
       Field field = fields.all().get(k);
@@ -55,13 +56,13 @@ final class Outliers {
                   field.show(usual.get().upperEndpoint()),
                   far.cardinality() > 1 ? " (" + far.cardinality() + " such cells)" : "");
       int column = k;
-      Set<Double> placeholders = notes.findings().placeholders(field.name());
+
       // A placeholder or a total has its own warning, with a better remedy.
       boolean explained =
           far.stream()
               .allMatch(row ->
-                  placeholders.contains(rows.values().get(row)[column])
-                      || notes.findings().isTotal(rows.lines().get(row)));
+                  field.suspects().contains(rows.values().get(row)[column])
+                      || totals.contains(rows.lines().get(row)));
       far.or(dropped);
       if (droppable.test(field) && canSpare(far, rows, fields)) {
         dropped = far;

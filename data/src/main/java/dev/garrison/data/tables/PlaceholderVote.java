@@ -2,6 +2,10 @@ package dev.garrison.data.tables;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
+import dev.garrison.data.tables.reading.PeriodicCollection;
+import dev.garrison.data.tables.reading.Row;
+import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.data.tables.reading.Vocabulary;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

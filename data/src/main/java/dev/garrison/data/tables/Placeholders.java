@@ -1,7 +1,13 @@
 package dev.garrison.data.tables;
 
 import dev.garrison.core.text.Escape;
-import dev.garrison.experiments.schema.Treatment;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.Kind;
+import dev.garrison.data.tables.reading.MissingValues;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.Numbers;
+import dev.garrison.data.tables.reading.Readings;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
@@ -40,7 +46,7 @@ final class Placeholders {
     }
 
     void warn(Fields fields, Notes notes) {
-      notes.findings().addPlaceholder(field.name(), value);
+      field.suspects().add(value);
       notes.warnOfColumn(
           field.name(),
           "%s; if it stands for a missing value, say %s and missing:mean",
@@ -50,15 +56,6 @@ final class Placeholders {
   }
 
   private Placeholders() {}
-
-  /** Warns of those in rows that cannot change how a model reads them. */
-  static void check(Fields fields, Rows rows, Notes notes, Treatment recorded) {
-    for (Found found : find(fields, rows)) {
-      if (!recorded.keepsAll(found.field().name())) {
-        found.warn(fields, notes);
-      }
-    }
-  }
 
   /** Looks at the least and the greatest value of each column of numbers or dates. */
   static List<Found> find(Fields fields, Rows rows) {

@@ -2,6 +2,12 @@ package dev.garrison.data.tables;
 
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.drift.InputDrift;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.ImposedSchema;
+import dev.garrison.data.tables.reading.Matching;
+import dev.garrison.data.tables.reading.Row;
+import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;

@@ -4,6 +4,8 @@ import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Phrases;
+import dev.garrison.data.cells.DurationCell;
+import dev.garrison.data.cells.DurationUnit;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.ListArgument;
 import dev.garrison.data.notes.TableNote;
@@ -11,6 +13,22 @@ import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.data.splits.ContentKeys;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.splits.SamplingUnits;
+import dev.garrison.data.tables.reading.CanonicalCells;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.Kind;
+import dev.garrison.data.tables.reading.Matching;
+import dev.garrison.data.tables.reading.Mistake;
+import dev.garrison.data.tables.reading.Numbers;
+import dev.garrison.data.tables.reading.PersonKeys;
+import dev.garrison.data.tables.reading.Row;
+import dev.garrison.data.tables.reading.RowCount;
+import dev.garrison.data.tables.reading.RowEncoder;
+import dev.garrison.data.tables.reading.SplitKeys;
+import dev.garrison.data.tables.reading.StoredCells;
+import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.data.tables.reading.UnitColumn;
+import dev.garrison.data.tables.reading.ValueParser;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Schema;
@@ -95,7 +113,7 @@ final class PrivateRows {
       } catch (Mistake e) {
         note(row, e);
       }
-      RawRows.checkRoom(entries.size(), fields.all().size(), file.notes());
+      RowCount.checkRoom(entries.size(), fields.all().size(), file.notes());
     }
     if (unusable > 0) {
       file.notes()
@@ -113,9 +131,9 @@ final class PrivateRows {
     try {
       double[] values =
           reader
-              .values(cells.of(row, file, fields))
+              .values(canonical(row))
               .orElseThrow(() -> new Mistake(row, () -> "a cell is missing"));
-      CanonicalCells.roundLarge(values, fields);
+      roundLarge(values);
       encoder.check(row, values, schema.label());
       return Optional.of(values);
     } catch (Mistake e) {
@@ -132,7 +150,7 @@ final class PrivateRows {
 
   UserException noneUsable() {
     return unusable == 0
-        ? RawRows.none(file.notes())
+        ? RowCount.none(file.notes())
         : file.notes().refusal("has no row that can be used; the first problem is " + firstProblem);
   }
 
@@ -187,8 +205,7 @@ final class PrivateRows {
       double[] blank = new double[fields.all().size()];
       List<Column> columns = Matching.table(schema, file.notes()).columns();
       for (int k = 0; k < blank.length; k++) {
-        Column column =
-            k < columns.size() ? columns.get(k) : ColumnMisfits.asColumn(schema.label());
+        Column column = k < columns.size() ? columns.get(k) : Matching.asColumn(schema.label());
         blank[k] =
             column instanceof Column.Numeric numeric
                 ? numeric.scaling().mean()
@@ -198,10 +215,42 @@ final class PrivateRows {
           new Rows(List.of(blank), ImmutableLongArray.of(0), ImmutableLongArray.of())
               .withSparse(List.of(encoder.emptySparseCells()));
     }
-    return new EncodedRows(rows, schema, annotations, file.notes());
+    return new EncodedRows(rows, schema, annotations, new TableFindings(file.notes()));
   }
 
   private Stream<Entry> withValues(int[] indices) {
     return IntStream.of(indices).mapToObj(entries::get).filter(entry -> entry.values().isPresent());
+  }
+
+  /** A row with the cells that the fields read, each in its one form. */
+  private Row canonical(Row row) {
+    Object[] values = new Object[row.width()];
+    for (Field field : fields.all()) {
+      int k = field.position();
+      boolean mapped =
+          file.mappingOf(k).filter(entry -> entry.givesNumber(row.written().get(k))).isPresent();
+      double stored = mapped ? Numbers.plain(row.cell(k)) : row.stored(k);
+      values[k] =
+          Double.isNaN(stored) ? cells.value(row.cell(k)) : (Object) CanonicalCells.rounded(stored);
+      // The schema's unit, and not the file's, decides what a duration is rounded in
+      Optional<DurationUnit> unit = field.parser().flatMap(parser -> parser.durations().unit());
+      if (unit.isPresent() && row.typed(k) instanceof DurationCell duration) {
+        values[k] =
+            new DurationCell(
+                CanonicalCells.rounded(duration.in(unit.get())),
+                unit.get(),
+                DurationCell.Source.STATED);
+      }
+    }
+    return new Row(row.line(), new StoredCells(values));
+  }
+
+  /** Rounds the whole numbers among a row's values too, once it is known that they are no codes. */
+  private void roundLarge(double[] values) {
+    for (int k = 0; k < values.length; k++) {
+      if (fields.all().get(k).kind() == Kind.NUMBER && Math.abs(values[k]) > 0x1p24) {
+        values[k] = (float) values[k];
+      }
+    }
   }
 }

@@ -3,6 +3,17 @@ package dev.garrison.data.tables;
 import dev.garrison.core.UserException;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.splits.SamplingUnits;
+import dev.garrison.data.tables.reading.ColumnNames;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.ImposedSchema;
+import dev.garrison.data.tables.reading.Mapping;
+import dev.garrison.data.tables.reading.Matching;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.PrivateRecords;
+import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.data.tables.reading.TableOptions;
+import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
@@ -68,9 +79,9 @@ public final class PrivateTable {
       test = testRows.all();
     } else {
       HeldOut division =
-          rows.split(request.testShare(), TableLoader.splitSeed(request), this.annotations);
+          rows.split(request.testShare(), TableSplit.seed(request), this.annotations);
       if (rows.splitsByColumn()) {
-        TableLoader.checkParts(division, true, notes);
+        TableSplit.checkParts(division, true, notes);
       }
       testRows = rows;
       train = division.kept();
@@ -148,12 +159,12 @@ public final class PrivateTable {
       if (terms.ownSchema()) {
         file.checkFlat(fields.all().stream().mapToInt(Field::position).toArray());
       }
-      file.checkConversions(fields);
+      fields.checkConversions(file);
       PrivateRows read = new PrivateRows(file, schema, fields, options.splitBy(), unit);
       Rows usable = read.usable(read.all());
       fields.compareUnits(annotations);
-      Placeholders.check(fields, usable, own, annotations.treatment());
-      Outliers.check(fields, usable, own);
+      TableReview.ofFixedRows(fields, usable, own, annotations.treatment());
+      new TableReview(request, options, own).ofOutliers(fields, usable);
       file.warnOfUnusedValues();
       misfits.add(schema, annotations, fields, usable, own);
       return read;

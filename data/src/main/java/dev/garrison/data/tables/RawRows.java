@@ -11,6 +11,18 @@ import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.NoteGroup;
 import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.Kind;
+import dev.garrison.data.tables.reading.Mistake;
+import dev.garrison.data.tables.reading.Mistakes;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.PlaceholderCells;
+import dev.garrison.data.tables.reading.Row;
+import dev.garrison.data.tables.reading.RowCount;
+import dev.garrison.data.tables.reading.SourceColumn;
+import dev.garrison.data.tables.reading.SplitKeys;
+import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.schema.TableLimits;
 import java.util.ArrayList;
@@ -25,11 +37,6 @@ import java.util.function.Consumer;
  * Goes through all rows before it complains. One thread.
  */
 final class RawRows {
-  /** An array's header, and the row's share of lists and indices. */
-  private static final int BYTES_PER_ROW = 40;
-
-  private static final double HEAP_SHARE = 0.8;
-  private static final long HEAP = Runtime.getRuntime().maxMemory();
 
   private final TableFile file;
   private final Fields fields;
@@ -77,27 +84,9 @@ final class RawRows {
     return reader.all(examples);
   }
 
-  /** Refuses a table before it fills the heap. */
-  static void checkRoom(long rows, int columns, Notes notes) {
-    checkRoom(rows, columns, 0, notes);
-  }
-
-  private static void checkRoom(long rows, int columns, long sparseBytes, Notes notes) {
-    if (sparseBytes + rows * (BYTES_PER_ROW + (double) Double.BYTES * columns)
-        > HEAP_SHARE * HEAP) {
-      throw notes.refusal(
-          "more than %d rows of %d columns do not fit in %d MB of memory; raise -Xmx in GARRISON_JAVA_OPTS, or drop columns, or stream it as shards (garrison data --write-manifest)"
-              .formatted(rows - 1, columns, HEAP >> 20));
-    }
-  }
-
-  static UserException none(Notes notes) {
-    return notes.refusal("has no row that can be used; add some");
-  }
-
   private Rows all(Consumer<Row> examples) {
     if (missing != TableInputs.Missing.DROP) {
-      checkRoom(file.statedRows(), lacking.length, notes);
+      RowCount.checkRoom(file.statedRows(), lacking.length, notes);
     }
     for (Row row = file.next(); row != null; row = file.next()) {
       mistakes.check(row, read -> add(read, examples));
@@ -121,7 +110,7 @@ final class RawRows {
           unlabelled, unlabelled + rows.size(), fields.label().gaps().orElseThrow());
     }
     if (rows.isEmpty()) {
-      throw none(notes);
+      throw RowCount.none(notes);
     }
     fields.tellOfInputs(notes, missing);
     fields.label().tellUnknown(notes);
@@ -177,7 +166,7 @@ final class RawRows {
       lines.add(row.line());
       source.ifPresent(column -> column.add(row));
       examples.accept(row);
-      checkRoom(rows.size(), lacking.length, sparseBytes, notes);
+      RowCount.checkRoom(rows.size(), lacking.length, sparseBytes, notes);
     }
   }
 
@@ -191,7 +180,7 @@ final class RawRows {
   /** One row's values; empty if it is dropped for a missing cell. */
   Optional<double[]> values(Row row) throws Mistake {
     file.checkWidth(row);
-    file.checkLength(row, fields);
+    fields.checkLength(file, row);
     if (missing == TableInputs.Missing.MEAN && fields.label().lacks(row)) {
       unlabelled++;
       return Optional.empty();
@@ -313,8 +302,7 @@ final class RawRows {
             fields.inputs().stream()
                 .filter(input -> input.vocabulary().words().size() > TableLimits.CATEGORIES)
                 .map(input ->
-                    ColumnAdvice.tooMany(
-                        input, "more than " + (input.vocabulary().words().size() - 1)))
+                    input.tooManyWords("more than " + (input.vocabulary().words().size() - 1)))
                 .toList()));
   }
 }

@@ -3,6 +3,8 @@ package dev.garrison.data.tables;
 import com.google.common.collect.Maps;
 import dev.garrison.data.cells.DurationUnit;
 import dev.garrison.data.drift.NumberDrift;
+import dev.garrison.data.tables.reading.ConstantColumns;
+import dev.garrison.data.tables.reading.Matching;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
@@ -34,8 +36,8 @@ public record Rescaling(Schema schema, SchemaAnnotations annotations, List<Strin
       Dataset rows,
       Schema own,
       Map<String, String> ownUnits) {
-    List<Column> columns = columnsAndLabel(model);
-    Map<String, Column> byName = Maps.uniqueIndex(columnsAndLabel(own), Column::name);
+    List<Column> columns = Matching.columnsAndLabel(model);
+    Map<String, Column> byName = Maps.uniqueIndex(Matching.columnsAndLabel(own), Column::name);
     Map<String, String> units = new HashMap<>(annotations.units());
     List<String> rescaled = new ArrayList<>();
     for (int k = 0; k < columns.size(); k++) {
@@ -68,15 +70,6 @@ public record Rescaling(Schema schema, SchemaAnnotations annotations, List<Strin
                 : model.label()),
         annotations.withUnits(units),
         List.copyOf(rescaled));
-  }
-
-  /** Returns the inputs, and then a regression's label, in the order of a row's cells. */
-  static List<Column> columnsAndLabel(Schema schema) {
-    List<Column> columns = new ArrayList<>(((TableInputs) schema.inputs()).columns());
-    if (schema.label() instanceof Label.Value label) {
-      columns.add(ColumnMisfits.asColumn(label));
-    }
-    return columns;
   }
 
   private static NumberDrift driftOfCells(Column.Numeric column, Dataset rows, int position) {

@@ -5,6 +5,14 @@ import com.google.common.collect.Multiset;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.data.sources.SourcePacking;
+import dev.garrison.data.tables.reading.Dates;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.MissingValues;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.Numbers;
+import dev.garrison.data.tables.reading.Readings;
+import dev.garrison.data.tables.reading.Row;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -22,8 +30,8 @@ final class RowKeys {
   /** The words' share of each key. It comes from the cells, since a schema lacks some words. */
   private final ImmutableLongArray.Builder words = ImmutableLongArray.builder();
 
-  RowKeys(Fields fields, TableFindings findings) {
-    indices = fields.ownInputs(findings).toArray();
+  RowKeys(Fields fields, Notes notes) {
+    indices = fields.ownInputs(notes).toArray();
     inputs = IntStream.of(indices).mapToObj(fields.all()::get).toList();
   }
 

@@ -3,6 +3,25 @@ package dev.garrison.data.tables;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.data.tables.inference.Inference;
+import dev.garrison.data.tables.inference.KindVote;
+import dev.garrison.data.tables.inference.SchemaFit;
+import dev.garrison.data.tables.inference.ShardOrigin;
+import dev.garrison.data.tables.inference.Summarizer;
+import dev.garrison.data.tables.inference.TableSummary;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.ImposedSchema;
+import dev.garrison.data.tables.reading.Mapping;
+import dev.garrison.data.tables.reading.Matching;
+import dev.garrison.data.tables.reading.Mistake;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.Row;
+import dev.garrison.data.tables.reading.RowCount;
+import dev.garrison.data.tables.reading.RowSample;
+import dev.garrison.data.tables.reading.SourceColumn;
+import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.data.tables.reading.TableOptions;
+import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.data.votes.Vote;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.schema.Schema;
@@ -77,7 +96,8 @@ public final class SampledSchema {
         vote,
         ShardOrigin.FILES,
         true,
-        (file, cleaned) -> Summarizer.of(file, cleaned, request, 1));
+        (file, cleaned) ->
+            Summarizer.of(file, cleaned.fields(), cleaned.rows().values(), request, 1));
   }
 
   private static <T> T fromSample(
@@ -120,19 +140,20 @@ public final class SampledSchema {
       }
       Inference inference = new Inference(surveyed, settled, options).ofShards(origin);
       Fields fields = (summarizes ? inference.ofSummary() : inference).fields();
-      file.checkConversions(fields);
+      TableReview review = new TableReview(request, options, notes);
+      review.ofKeys(inference.ignoredKeys(), true);
+      fields.checkConversions(file);
       Rows rows = readable(file, fields, request, SourceColumn.of(file, options, row -> false));
       PlaceholderVote placeholders =
           new PlaceholderVote(accepted, path -> open(request, root, path), vote.f(files.size()));
       // Shards are streamed with all their rows
       Cleaning cleaned =
-          new Cleaning(file, request, options, Treatment.NONE, fields, rows)
-              .ofTotals(false)
+          review
+              .clean(file, fields, rows, Treatment.NONE, false)
               .ofPlaceholders(request.missing(), placeholders::confirm);
-      TableReview review = new TableReview(options, fields, Optional.of(inference), notes);
-      review.ofLabel(cleaned.rows(), request);
-      review.ofColumns(cleaned.rows());
-      Outliers.check(fields, cleaned.rows(), notes);
+      review.ofLabel(fields, cleaned.rows(), inference);
+      review.ofColumns(fields, cleaned.rows());
+      review.ofOutliers(fields, cleaned.rows());
       return fit.apply(file, cleaned);
     }
   }
@@ -194,7 +215,7 @@ public final class SampledSchema {
     if (mistakes > values.size()) {
       throw file.notes().refusal(reader.mistakes().causes());
     } else if (values.isEmpty()) {
-      throw RawRows.none(file.notes());
+      throw RowCount.none(file.notes());
     }
     return new Rows(
         values,

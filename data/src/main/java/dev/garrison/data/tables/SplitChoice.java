@@ -10,6 +10,8 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.leaks.LeakReview;
 import dev.garrison.data.notes.ReaderArgument;
+import dev.garrison.data.tables.reading.TableOptions;
+import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Treatment;
 import dev.garrison.experiments.schema.Treatment.Method;

@@ -14,6 +14,8 @@ import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.files.StoredJson;
 import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.TableRequest;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -21,7 +21,7 @@ record SplitOutline(
   static SplitOutline of(Table table) {
     EncodedRows train = (EncodedRows) table.train();
     return new SplitOutline(
-        train.notes().findings(),
+        train.findings(),
         (TableInputs) table.schema().inputs(),
         train.withoutValues(),
         ((EncodedRows) table.test()).withoutValues(),

@@ -5,6 +5,20 @@ import dev.garrison.core.text.Phrases;
 import dev.garrison.data.drift.InputDrift;
 import dev.garrison.data.parquet.PartNames;
 import dev.garrison.data.sparse.SparseCell;
+import dev.garrison.data.tables.reading.BinaryFormat;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.FileFormat;
+import dev.garrison.data.tables.reading.Mapping;
+import dev.garrison.data.tables.reading.Matching;
+import dev.garrison.data.tables.reading.Mistake;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.PeriodicCollection;
+import dev.garrison.data.tables.reading.Row;
+import dev.garrison.data.tables.reading.RowEncoder;
+import dev.garrison.data.tables.reading.RowSource;
+import dev.garrison.data.tables.reading.SourceColumn;
+import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.data.tables.reading.TableFormat;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -92,7 +106,7 @@ public final class StreamedTable {
 
   private Fields fields(TableFile file) {
     Fields fields = new Matching(file, schema, annotations).fields(true);
-    file.checkConversions(fields);
+    fields.checkConversions(file);
     return fields;
   }
 
@@ -125,7 +139,7 @@ public final class StreamedTable {
               Optional.empty(),
               sourceColumn.flatMap(name -> SourceColumn.ifPresent(file, name)),
               row -> {});
-      Placeholders.check(fields, rows, notes, annotations.treatment());
+      TableReview.ofFixedRows(fields, rows, notes, annotations.treatment());
       // Spark's own files come from the training table, whose audit names a source in another unit
       if (sourceColumn.isEmpty()
           || FileFormat.of(path).filter(BinaryFormat.class::isInstance).isEmpty()) {
@@ -134,7 +148,7 @@ public final class StreamedTable {
         misfits.add(schema, annotations, fields, rows, notes);
         misfits.warnExceptOf(Set.of());
       }
-      return new EncodedRows(rows, schema, annotations, notes);
+      return new EncodedRows(rows, schema, annotations, new TableFindings(notes));
     }
   }
 }

@@ -2,6 +2,8 @@ package dev.garrison.data.tables;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserException;
+import dev.garrison.data.tables.reading.TableOptions;
+import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;

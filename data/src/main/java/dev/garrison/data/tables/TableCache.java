@@ -2,6 +2,8 @@ package dev.garrison.data.tables;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.data.tables.reading.TableOptions;
+import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.util.Optional;
 

@@ -1,24 +1,20 @@
 package dev.garrison.data.tables;
 
-import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
-import com.google.common.collect.SetMultimap;
+import com.google.common.collect.Maps;
 import dev.garrison.data.items.MajorityLabels;
 import dev.garrison.data.leaks.LeakReview;
 import dev.garrison.data.notes.Harm;
 import dev.garrison.data.notes.NoteGroup;
-import dev.garrison.data.notes.TableNote;
+import dev.garrison.data.tables.inference.KeyColumn;
+import dev.garrison.data.tables.reading.KeyName;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.SharedChoice;
 import dev.garrison.experiments.Dataset;
-import java.util.ArrayList;
-import java.util.EnumMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /** What reading a table brought to light. It no longer changes once the table is read. */
 public final class TableFindings {
@@ -44,23 +40,31 @@ public final class TableFindings {
   public record ChosenSplit(ImmutableMap<String, String> arguments, List<String> reasons) {}
 
   private ChosenSplit chosenSplit = new ChosenSplit(ImmutableMap.of(), List.of());
-  private final List<TableNote> notes = new ArrayList<>();
-  private final Map<String, String> leftOut = new LinkedHashMap<>();
-  private final SetMultimap<String, Double> placeholders = HashMultimap.create();
-  private final Set<Long> totals = new HashSet<>();
-  private final Set<String> prose = new LinkedHashSet<>();
-  private final LeakReview review = new LeakReview();
-  private final Map<SharedChoice, Integer> margins = new EnumMap<>(SharedChoice.class);
-  private final List<Key> keys = new ArrayList<>();
-  private Optional<String> sourceInput = Optional.empty();
-  private Optional<String> timeColumn = Optional.empty();
+  private final Notes notes;
+  private final LeakReview review;
+  private final List<Key> keys;
+  private final Optional<String> timeColumn;
 
-  TableFindings() {}
+  TableFindings(Notes notes, LeakReview review, List<KeyColumn> keys, Optional<String> timeColumn) {
+    this.notes = notes;
+    this.review = review;
+    this.keys = keys.stream().map(key -> new Key(key.column(), key.groups())).toList();
+    this.timeColumn = timeColumn;
+  }
+
+  /** For rows that have had no checks for leaks. */
+  TableFindings(Notes notes) {
+    this(notes, new LeakReview(), List.of(), Optional.empty());
+  }
+
+  Notes notes() {
+    return notes;
+  }
 
   /** Empty unless the examples are the rows of one table in memory. */
   public static Optional<TableFindings> of(Dataset examples) {
     return MajorityLabels.undo(examples) instanceof EncodedRows rows
-        ? Optional.of(rows.notes().findings())
+        ? Optional.of(rows.findings())
         : Optional.empty();
   }
 
@@ -70,7 +74,7 @@ public final class TableFindings {
    * has such details.
    */
   public List<String> warnings() {
-    return groups().stream()
+    return notes.groups().stream()
         .filter(group -> group.harm() != Harm.NONE)
         .filter(group -> group.harm() != Harm.INFLATED_SCORES || group.notes().size() > 1)
         .map(group -> String.join("\n", Iterables.concat(List.of(group.text()), group.details())))
@@ -79,7 +83,7 @@ public final class TableFindings {
 
   /** Why a model's scores on this table may be too good. */
   public List<String> doubts() {
-    return groups().stream()
+    return notes.groups().stream()
         .filter(group -> group.harm() == Harm.INFLATED_SCORES)
         .map(NoteGroup::text)
         .toList();
@@ -87,26 +91,17 @@ public final class TableFindings {
 
   /** What each column that the reader left out by itself was taken for. */
   public Map<String, String> leftOut() {
-    return ImmutableMap.copyOf(leftOut);
+    return ImmutableMap.copyOf(notes.leftOut());
   }
 
   /** Returns the columns that look like free text, and that no argument names. */
   public List<String> prose() {
-    return List.copyOf(prose);
+    return List.copyOf(notes.prose());
   }
 
   /** Returns the choices by which f sources could have changed the other sources' examples. */
   public List<SharedChoice> choicesOpenTo(int f) {
-    return margins.keySet().stream().filter(choice -> margins.get(choice) <= f).toList();
-  }
-
-  /** Records a choice that it takes at least {@code margin} sources to change. */
-  void addSharedChoice(SharedChoice choice, int margin) {
-    margins.merge(choice, margin, Math::min);
-  }
-
-  void addProse(String column) {
-    prose.add(column);
+    return List.copyOf(Maps.filterValues(notes.margins(), margin -> margin <= f).keySet());
   }
 
   /** What the checks for leaks have found. */
@@ -116,8 +111,7 @@ public final class TableFindings {
 
   /** Whether a column of numbers with this name, like {@code store_id}, may hold categories. */
   public static boolean isNamedAsCode(String column) {
-    KeyName name = KeyName.of(column);
-    return name == KeyName.CATEGORY || name == KeyName.IDENTIFIER;
+    return KeyName.of(column).mayBeCode();
   }
 
   /** Returns whether a column's name allows for a key. */
@@ -139,10 +133,6 @@ public final class TableFindings {
     return timeColumn;
   }
 
-  void setTimeColumn(String column) {
-    timeColumn = Optional.of(column);
-  }
-
   /** A key that the split ignores. */
   public Optional<Key> key() {
     return keys.stream().findFirst();
@@ -153,57 +143,11 @@ public final class TableFindings {
     return List.copyOf(keys);
   }
 
-  void addKey(Key found) {
-    keys.add(found);
-  }
-
   /**
    * Returns the column of the sources, if it is an input too. The split, the checks for leaks and
    * the findings about sources ignore that input, so they are the same with and without it.
    */
   public Optional<String> sourceInput() {
-    return sourceInput;
-  }
-
-  void setSourceInput(Optional<String> column) {
-    sourceInput = column;
-  }
-
-  boolean isSourceInput(Field field) {
-    return sourceInput.equals(Optional.of(field.name()));
-  }
-
-  void add(TableNote note) {
-    notes.add(note);
-  }
-
-  void remove(TableNote note) {
-    notes.remove(note);
-  }
-
-  List<NoteGroup> groups() {
-    return NoteGroup.byCause(notes);
-  }
-
-  void addPlaceholder(String column, double value) {
-    placeholders.put(column, value);
-  }
-
-  /** Returns the numbers, like -9999, that seem to mark a column's missing cells. */
-  Set<Double> placeholders(String column) {
-    return Set.copyOf(placeholders.get(column));
-  }
-
-  void addTotal(long line) {
-    totals.add(line);
-  }
-
-  /** Returns whether a line holds totals that stay among the rows. */
-  boolean isTotal(long line) {
-    return totals.contains(line);
-  }
-
-  void leaveOut(String column, String reason) {
-    leftOut.put(column, reason);
+    return notes.sourceInput();
   }
 }

@@ -3,11 +3,31 @@ package dev.garrison.data.tables;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableLongArray;
-import dev.garrison.core.Seed;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.tables.inference.Inference;
+import dev.garrison.data.tables.inference.KeySearch;
+import dev.garrison.data.tables.inference.SchemaFit;
+import dev.garrison.data.tables.inference.Summarizer;
+import dev.garrison.data.tables.inference.TableSummary;
+import dev.garrison.data.tables.reading.ConstantColumns;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.FileFormat;
+import dev.garrison.data.tables.reading.ImposedSchema;
+import dev.garrison.data.tables.reading.Mapping;
+import dev.garrison.data.tables.reading.Matching;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.Row;
+import dev.garrison.data.tables.reading.SharedChoice;
+import dev.garrison.data.tables.reading.SourceColumn;
+import dev.garrison.data.tables.reading.SplitKeys;
+import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.data.tables.reading.TableFormat;
+import dev.garrison.data.tables.reading.TableOptions;
+import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
@@ -34,18 +54,21 @@ final class TableLoader {
   private final TableOptions options;
   private final Notes notes;
   private final Notes testNotes;
+  private final TableReview review;
   private final Mapping mapping;
   private final Optional<SplitMemory> memory;
   private final ColumnMisfits misfits = new ColumnMisfits();
   private final boolean atSite;
   private final List<Runnable> heldBack = new ArrayList<>();
   private Optional<String> overview = Optional.empty();
-  private Optional<Inference> guesses = Optional.empty();
+
   private Optional<SourceColumn> source = Optional.empty();
-  private Set<Long> totals = Set.of();
 
   /** The test rows are empty where they have their own file. */
-  private record Parts(Rows train, Rows test) {}
+  private record Parts(Rows train, Rows test, Optional<String> timeColumn) {}
+
+  /** What the passes before the reading have found: the columns, and the lines of totals. */
+  private record Inferred(Inference inference, Fields fields, Set<Long> totals) {}
 
   /** A site reports the {@link #misfits} itself, and may remember its split. */
   TableLoader(
@@ -57,6 +80,7 @@ final class TableLoader {
     this.request = request;
     notes = new Notes(request.file(), heldBack::add);
     testNotes = new Notes(request.testFile().orElse(request.file()), heldBack::add);
+    review = new TableReview(request, options, notes);
     notes.hold();
     testNotes.hold();
   }
@@ -86,10 +110,10 @@ final class TableLoader {
     }
     checkFile(request, notes);
     if (request.schema().isEmpty()) {
-      notes.findings().addSharedChoice(SharedChoice.SCHEMA, 0);
+      notes.addSharedChoice(SharedChoice.SCHEMA, 0);
     }
     if (!options.readsBySource()) {
-      notes.findings().addSharedChoice(SharedChoice.NOTATION, 0);
+      notes.addSharedChoice(SharedChoice.NOTATION, 0);
     }
     Table table = request.schema().isPresent() ? imposed(annotations) : learnt();
     return new UnloggedTable(table, loggingCalls());
@@ -114,23 +138,30 @@ final class TableLoader {
   /** Summarizes all rows of the file, which may be of one class. */
   TableSummary summary(int minCount) {
     checkFile(request, notes);
-    findTotals(file -> new Inference(file, request, options).ofSummary().fields());
-    Inference inference;
-    Fields fields;
-    try (TableFile file = open()) {
-      inference = new Inference(file, request, options).ofSummary();
-      fields = inference.fields();
-    }
-    try (TableFile file = open()) {
-      Cleaning cleaned =
-          cleaned(file, fields, read(file, fields, request.missing()), Treatment.NONE)
-              .ofPlaceholders(request.missing());
-      Rows rows = cleaned.rows();
+    Inferred inferred = infer(file -> new Inference(file, request, options).ofSummary());
+    Fields fields = inferred.fields();
+    try (TableFile file = open(notes).without(inferred.totals())) {
+      Rows rows =
+          read(file, fields, request.missing(), Treatment.NONE, _ -> {})
+              .ofPlaceholders(request.missing())
+              .rows();
       file.warnOfUnusedValues();
-      new TableReview(options, fields, Optional.of(inference), notes).ofLabel(rows, request);
-      review(fields).ofColumns(rows);
-      Outliers.check(fields, rows, notes);
-      return Summarizer.of(file, cleaned, request, minCount);
+      review.ofLabel(fields, rows, inferred.inference());
+      review.ofColumns(fields, rows);
+      review.ofOutliers(fields, rows);
+      return Summarizer.of(file, fields, rows.values(), request, minCount);
+    }
+  }
+
+  private Inferred infer(Function<TableFile, Inference> start) {
+    Set<Long> totals =
+        review.totalLines(
+            () -> open(Notes.unlogged(request.file())), file -> start.apply(file).fields(), notes);
+    try (TableFile file = open(notes).without(totals)) {
+      Inference inference = start.apply(file);
+      Fields fields = inference.fields();
+      review.ofKeys(inference.ignoredKeys(), false);
+      return new Inferred(inference, fields, totals);
     }
   }
 
@@ -147,19 +178,15 @@ final class TableLoader {
       TableInputs.Missing missing = Matching.table(schema, notes).missing();
       Consumer<Row> examples = split::add;
       Cleaning cleaned =
-          cleaned(
-                  file,
-                  fields,
-                  read(file, fields, missing, source, examples.andThen(keys::add)),
-                  given.treatment())
+          read(file, fields, missing, given.treatment(), examples.andThen(keys::add))
               .ofPlaceholders(missing);
       Rows rows = cleaned.rows();
-      keys.tell(keys.keys(schema.label() instanceof Label.Classes), options);
+      review.ofKeys(keys.keys(schema.label() instanceof Label.Classes), false);
       fields.compareUnits(annotations);
       file.warnOfUnusedValues();
-      Outliers.check(fields, rows, notes);
+      review.ofOutliers(fields, rows);
       misfits.add(schema, annotations, fields, rows, notes);
-      ConstantColumns.warnOfVarying(Matching.table(schema, notes).columns(), rows, notes);
+      ConstantColumns.warnOfVarying(Matching.table(schema, notes).columns(), rows.values(), notes);
       // These rows, or those of other sites, may have other words to learn from
       return table(
           schema,
@@ -172,21 +199,16 @@ final class TableLoader {
   }
 
   private Table learnt() {
-    findTotals(file -> new Inference(file, request, options).fields());
-    Fields fields;
-    try (TableFile file = open()) {
-      Inference inference = new Inference(file, request, options);
-      fields = inference.fields();
-      guesses = Optional.of(inference);
-    }
-    try (TableFile file = open()) {
+    Inferred inferred = infer(file -> new Inference(file, request, options));
+    Fields fields = inferred.fields();
+    try (TableFile file = open(notes).without(inferred.totals())) {
       noteSourceInput(file, fields);
       TableSplit split = new TableSplit(request, options, file, fields);
-      source = SourceColumn.of(file, options, guesses.orElseThrow()::hasStrayLabel);
-      Rows read = read(file, fields, request.missing(), source, split::add);
+      source = SourceColumn.of(file, options, inferred.inference()::hasStrayLabel);
       Cleaning cleaned =
-          cleaned(file, fields, read, Treatment.NONE).ofPlaceholders(request.missing());
-      review(fields).ofLabel(cleaned.rows(), request);
+          read(file, fields, request.missing(), Treatment.NONE, split::add)
+              .ofPlaceholders(request.missing());
+      review.ofLabel(fields, cleaned.rows(), inferred.inference());
       fields = cleaned.withMarks().fields();
       if (options.mapping().isPresent()) {
         String argument = ReaderArgument.of("mapping", options.mapping().get().toString());
@@ -210,16 +232,12 @@ final class TableLoader {
     }
   }
 
-  private Cleaning cleaned(TableFile file, Fields fields, Rows rows, Treatment recorded) {
-    return new Cleaning(file, request, options, recorded, fields, rows).ofTotals(true);
-  }
-
   private boolean searchesKeys() {
     return options.acts() && options.groupedBy().isEmpty() && request.testFile().isEmpty();
   }
 
   private void noteSourceInput(TableFile file, Fields fields) {
-    notes.findings().setSourceInput(SourceColumn.inputIn(fields, file, options).map(Field::name));
+    notes.setSourceInput(SourceColumn.inputIn(fields, file, options).map(Field::name));
   }
 
   /** Records the sources' column, so that test files and predictions are read by source too. */
@@ -228,60 +246,33 @@ final class TableLoader {
     return annotations.withSourceColumn(column.filter(name -> options.readsBySource()));
   }
 
-  private TableReview review(Fields fields) {
-    return new TableReview(options, fields, guesses, notes);
-  }
-
   /**
    * Test rows all stay, since new rows will have such cells too. So do rows with sources: they are
    * evidence, and no source may decide about another's rows.
    */
   private Parts withoutOutliers(Fields fields, Parts parts) {
-    Inference inference = guesses.orElseThrow();
-    Rows train =
-        Outliers.without(
-            fields,
-            parts.train(),
-            field ->
-                !options.isolated()
-                    && source.isEmpty()
-                    && inference.guessed(field.position()).isPresent(),
-            notes);
-    Outliers.check(fields, parts.test(), notes);
-    return new Parts(train, parts.test());
+    boolean drops = !options.isolated() && source.isEmpty();
+    Rows train = review.ofOutliers(fields, parts.train(), field -> drops && field.isGuessed());
+    review.ofOutliers(fields, parts.test());
+    return new Parts(train, parts.test(), parts.timeColumn());
   }
 
   private TableFormat format(SchemaAnnotations annotations) {
     return request.format().fillingMerged(!options.isolated() || annotations.fillsMerged());
   }
 
-  private boolean leavesTotalsOut() {
-    return options.comparesRows() && options.totals() != Treatment.Totals.KEEP;
-  }
-
-  private void findTotals(Function<TableFile, Fields> columns) {
-    if (leavesTotalsOut()) {
-      totals = TotalLines.find(() -> open(Notes.unlogged(request.file())), columns, options, notes);
-    }
-  }
-
   /** Opens a file that a schema describes. */
   private TableFile open(Path path, Schema schema, SchemaAnnotations annotations, Notes told) {
     TableFormat format = format(annotations);
     Set<Long> lines = Set.of();
-    if (leavesTotalsOut() && !annotations.treatment().keepsTotals() && told.isAboutStoredFile()) {
+    if (!annotations.treatment().keepsTotals() && told.isAboutStoredFile()) {
       lines =
-          TotalLines.find(
+          review.totalLines(
               () -> Matching.open(path, format, schema, mapping, Notes.unlogged(path)),
               file -> new Matching(file, schema, annotations).fields(true),
-              options,
               told);
     }
     return Matching.open(path, format, schema, mapping, told).without(lines);
-  }
-
-  private TableFile open() {
-    return open(notes).without(totals);
   }
 
   private TableFile open(Notes told) {
@@ -298,18 +289,14 @@ final class TableLoader {
         told);
   }
 
-  private Rows read(TableFile file, Fields fields, TableInputs.Missing missing) {
-    return read(file, fields, missing, source.flatMap(column -> column.in(file)), row -> {});
-  }
-
-  private Rows read(
+  /** Reads a file's rows without their totals, and shows each example to a listener. */
+  private Cleaning read(
       TableFile file,
       Fields fields,
       TableInputs.Missing missing,
-      Optional<SourceColumn> sources,
+      Treatment recorded,
       Consumer<Row> examples) {
-    file.checkConversions(fields);
-    guesses.ifPresent(guessed -> guessed.tolerateFewSources(fields));
+    fields.checkConversions(file);
     Optional<SplitKeys> keys =
         (options.hashes() || memory.isPresent()) && !isTestFileWithoutGroups(file)
             ? Optional.of(new SplitKeys(file, fields, options.splitBy()))
@@ -317,7 +304,10 @@ final class TableLoader {
     if (!options.isolated()) {
       keys.ifPresent(SplitKeys::allowBlanks);
     }
-    return RawRows.read(file, fields, missing, keys, sources, examples);
+    Optional<SourceColumn> sources =
+        file.notes() == testNotes ? source.flatMap(column -> column.in(file)) : source;
+    Rows rows = RawRows.read(file, fields, missing, keys, sources, examples);
+    return review.clean(file, fields, rows, recorded, true);
   }
 
   private boolean isTestFileWithoutGroups(TableFile file) {
@@ -328,50 +318,35 @@ final class TableLoader {
   /** Takes the test rows out; both parts keep the file's order. */
   private Parts split(TableSplit split, Cleaning cleaned) {
     Fields fields = cleaned.fields();
-    Rows rows = split.keyed(cleaned, review(fields));
+    Rows rows = split.keyed(cleaned);
     if (request.testFile().isPresent()) {
-      review(fields).ofColumns(rows);
-      return new Parts(rows, rows.only(new int[0]));
+      review.ofColumns(fields, rows);
+      return new Parts(rows, rows.only(new int[0]), Optional.empty());
     }
     HeldOut division = split.divide(rows, memory);
-    review(fields).ofSplit(rows, division, split.times(rows));
-    review(fields).ofColumns(rows);
+    review.ofSplit(fields, rows, division, split.times(rows));
+    review.ofColumns(fields, rows);
     Rows plain =
         memory.isPresent()
             ? new Rows(rows.values(), rows.lines(), ImmutableLongArray.of())
                 .withSparse(rows.sparse())
             : rows;
-    return new Parts(plain.only(division.kept()), plain.only(division.held()));
-  }
-
-  static Seed splitSeed(TableRequest request) {
-    return new Seed(request.dataSeed()).derive("test rows");
-  }
-
-  static void checkParts(HeldOut division, boolean grouped, Notes notes) {
-    int[] test = division.held();
-    if (test.length == 0 || division.kept().length == 0) {
-      throw notes.refusal(
-          "the split by hash leaves no %s row, since there are too few different %s; choose another data-seed or test-share"
-              .formatted(test.length == 0 ? "test" : "training", grouped ? "groups" : "rows"));
-    }
+    return new Parts(plain.only(division.kept()), plain.only(division.held()), split.timeColumn());
   }
 
   private Table table(Schema schema, SchemaAnnotations annotations, Parts parts) {
     TableInputs inputs = Matching.table(schema, notes);
-    notes.findings().sourceInput().ifPresent(column -> checkOtherInputs(inputs, column));
+    notes.sourceInput().ifPresent(column -> checkOtherInputs(inputs, column));
     Rows test = parts.test();
     if (request.testFile().isPresent()) {
       try (TableFile file = open(request.testFile().get(), schema, annotations, testNotes)) {
         Fields fields = new Matching(file, schema, annotations).fields(true);
         fields.allowAnyWord(annotations.constantWords());
-        test =
-            cleaned(file, fields, read(file, fields, inputs.missing()), annotations.treatment())
-                .rows();
-        Placeholders.check(fields, test, testNotes, annotations.treatment());
+        test = read(file, fields, inputs.missing(), annotations.treatment(), _ -> {}).rows();
+        TableReview.ofFixedRows(fields, test, testNotes, annotations.treatment());
         // To score all of a table's rows, it is named as its own test file
         if (!request.testFile().get().equals(request.file())) {
-          review(fields).ofTestFile(parts.train(), test);
+          review.ofTestFile(fields, parts.train(), test);
         }
         misfits.add(schema, annotations, fields, test, testNotes);
         fields.compareUnits(annotations);
@@ -393,8 +368,12 @@ final class TableLoader {
     overview = Optional.of(summary);
     return new Table(
         schema,
-        new EncodedRows(parts.train(), schema, annotations, notes),
-        new EncodedRows(test, schema, annotations, testNotes),
+        new EncodedRows(
+            parts.train(),
+            schema,
+            annotations,
+            new TableFindings(notes, review.leaks(), review.keys(), parts.timeColumn())),
+        new EncodedRows(test, schema, annotations, new TableFindings(testNotes)),
         ImmutableList.copyOf(Iterables.concat(notes.all(), testNotes.all())));
   }
 

@@ -4,6 +4,22 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.core.UserPath;
 import dev.garrison.data.output.KeptCell;
 import dev.garrison.data.output.KeptColumn;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.FileFormat;
+import dev.garrison.data.tables.reading.KeptColumns;
+import dev.garrison.data.tables.reading.Mapping;
+import dev.garrison.data.tables.reading.Matching;
+import dev.garrison.data.tables.reading.Mistake;
+import dev.garrison.data.tables.reading.Mistakes;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.PlaceholderCells;
+import dev.garrison.data.tables.reading.Row;
+import dev.garrison.data.tables.reading.RowEncoder;
+import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.data.tables.reading.TableFormat;
+import dev.garrison.data.tables.reading.TextlessSchema;
+import dev.garrison.data.tables.reading.TypedRows;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
 import java.nio.file.Path;
@@ -41,7 +57,7 @@ public final class TableReader implements AutoCloseable {
     this.schema = schema;
     kept = new KeptColumns(file, schema, List.of());
     fields = new Matching(file, schema, annotations).fields(false);
-    file.checkConversions(fields);
+    fields.checkConversions(file);
     fields.allowAnyWord(annotations.constantWords());
     encoder = new RowEncoder(annotations.constantWords(), Matching.table(schema, file.notes()));
     advice = new PredictionAdvice(file, fields, schema, annotations);
@@ -242,7 +258,7 @@ public final class TableReader implements AutoCloseable {
 
   private void parse(Row row) throws Mistake {
     file.checkWidth(row);
-    file.checkLength(row, fields);
+    fields.checkLength(file, row);
     Mistake first = null;
     for (int k = 0; k < raw.length; k++) {
       Field field = fields.all().get(k);

@@ -2,55 +2,107 @@ package dev.garrison.data.tables;
 
 import com.google.common.collect.Lists;
 import com.google.common.primitives.ImmutableLongArray;
+import dev.garrison.core.text.Escape;
 import dev.garrison.data.leaks.LeakReview;
 import dev.garrison.data.leaks.RawColumn;
 import dev.garrison.data.leaks.RawTable;
 import dev.garrison.data.leaks.TestSplit;
 import dev.garrison.data.leaks.TimeColumn;
+import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.data.splits.HeldOut;
+import dev.garrison.data.tables.inference.ColumnSurvey;
+import dev.garrison.data.tables.inference.Inference;
+import dev.garrison.data.tables.inference.KeyColumn;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.KeyName;
+import dev.garrison.data.tables.reading.Kind;
+import dev.garrison.data.tables.reading.MissingValues;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.data.tables.reading.TableOptions;
+import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.schema.Treatment;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
-/** Hands a table's rows to its {@link LeakReview}, and logs what that finds. */
-record TableReview(TableOptions options, Fields fields, Optional<Inference> guesses, Notes notes) {
-  /** Comes before {@link #ofColumns}. */
-  void ofSplit(Rows rows, HeldOut division, List<TimeColumn> times) {
-    TestSplit split =
-        new TestSplit(
-            division,
-            options.split().map(Treatment.Method::argument),
-            options.splitBy(),
-            rows.keys());
-    review().checkSplit(raw(rows), split, times, notes.findings().key().isPresent());
-    tell();
+/**
+ * The checks of one table's rows, for training, summaries, shards, sites and Spark alike. It keeps
+ * what they find, and tells the notes. Not thread-safe.
+ */
+final class TableReview {
+  private final TableRequest request;
+  private final TableOptions options;
+  private final Notes notes;
+  private final LeakReview leaks = new LeakReview();
+  private List<KeyColumn> keys = List.of();
+
+  /** The lines of totals that stay among the rows. */
+  private final Set<Long> totals = new HashSet<>();
+
+  TableReview(TableRequest request, TableOptions options, Notes notes) {
+    this.request = request;
+    this.options = options;
+    this.notes = notes;
   }
 
-  void ofColumns(Rows rows) {
-    Set<String> keys = new HashSet<>();
-    notes.findings().key().ifPresent(key -> keys.add(key.column()));
-    options.splitBy().ifPresent(keys::add);
-    RawTable table = raw(rows);
-    review().checkColumns(table, keys);
-    ImmutableLongArray groups =
-        options.groupedBy().isPresent() ? rows.keys() : ImmutableLongArray.of();
-    review().checkItems(table, groups, rows.sources());
-    tell();
+  /** Returns the lines of totals that a reading has to pass over. See {@link TotalLines#find}. */
+  Set<Long> totalLines(
+      Supplier<TableFile> opener, Function<TableFile, Fields> columns, Notes told) {
+    boolean skips = options.comparesRows() && options.totals() != Treatment.Totals.KEEP;
+    return skips ? TotalLines.find(opener, columns, told) : Set.of();
+  }
+
+  /**
+   * Records the keys that repeat, and warns that a split which ignores the first flatters the
+   * model.
+   */
+  void ofKeys(List<KeyColumn> found, boolean sharded) {
+    keys = found.stream().filter(KeyColumn::repeats).toList();
+    if (keys.isEmpty()) {
+      return;
+    }
+    KeyColumn key = keys.getFirst();
+    String replaced =
+        TestSplit.inPlaceOfGroups(
+            options.split().map(Treatment.Method::argument), options.splitBy());
+    notes.doubt(
+        "column %s looks like the key of a person or device (%d values in %d rows), and the scores are too good if one is among both training and test rows; %s%s"
+            .formatted(
+                Escape.excerpt(key.column()),
+                key.groups(),
+                key.rows(),
+                key.name() == KeyName.NONE
+                    ? "if it holds ordinary codes, say %s, and if it is a key, "
+                        .formatted(ReaderArgument.of("category", key.column()))
+                    : "",
+                sharded
+                    ? "test on a file that has other values of it than the training rows"
+                    : "keep their rows together with "
+                        + ReaderArgument.of("split-by", key.column())
+                        + replaced));
+  }
+
+  /** Starts on a file's rows with their totals, which stay unless they are droppable. */
+  Cleaning clean(TableFile file, Fields fields, Rows rows, Treatment recorded, boolean droppable) {
+    return new Cleaning(file, request, options, recorded, fields, rows).ofTotals(droppable, totals);
   }
 
   /** Asks for the task if a label of numbers may hold codes, and warns if it may hold classes. */
-  void ofLabel(Rows rows, TableRequest request) {
+  void ofLabel(Fields fields, Rows rows, Inference inference) {
     Field label = fields.label();
-    Optional<ColumnSurvey> survey = guesses.flatMap(all -> all.guessed(label.position()));
-    if (label.kind() != Kind.NUMBER || request.classes().isPresent() || survey.isEmpty()) {
+    if (label.kind() != Kind.NUMBER || request.classes().isPresent() || !label.isGuessed()) {
       return;
     }
+    ColumnSurvey survey = inference.surveyOf(label);
     double[] values = rows.present(fields.inputs().size());
     long different = DoubleStream.of(values).distinct().count();
     boolean recur =
@@ -58,67 +110,111 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
             && DoubleStream.of(values).allMatch(value -> value == Math.rint(value));
     boolean codes =
         recur
-            && (survey.get().holdsNumericCodes()
-                || TableFindings.isNamedAsCode(label.name())
-                || LeakReview.labelActsAsCodes(raw(rows)));
+            && (survey.holdsNumericCodes()
+                || KeyName.of(label.name()).mayBeCode()
+                || LeakReview.labelActsAsCodes(raw(fields, rows, notes)));
     if (codes && options.acts()) {
       throw notes.refusal(
           "%s: its %d different numbers look like codes; say task:classification if they are classes, or task:regression if they are amounts"
               .formatted(label, different));
-    } else if (recur || survey.get().holdsNumericCodes() || survey.get().holdsLiteralWords()) {
+    } else if (recur || survey.holdsNumericCodes() || survey.holdsLiteralWords()) {
       notes.warn(
           "%s: its %d different values are read as quantities, so this is a regression; if they are classes, say task:classification, and otherwise task:regression"
               .formatted(label, different));
     }
   }
 
-  void ofTestFile(Rows train, Rows test) {
-    review().checkTestFile(raw(train), test.values());
+  /** Comes before {@link #ofColumns}. */
+  void ofSplit(Fields fields, Rows rows, HeldOut division, List<TimeColumn> times) {
+    TestSplit split =
+        new TestSplit(
+            division,
+            options.split().map(Treatment.Method::argument),
+            options.splitBy(),
+            rows.keys());
+    leaks.checkSplit(raw(fields, rows, notes), split, times, !keys.isEmpty());
     tell();
   }
 
-  private LeakReview review() {
-    return notes.findings().review();
+  void ofColumns(Fields fields, Rows rows) {
+    Set<String> explained = new HashSet<>();
+    keys.stream().findFirst().ifPresent(key -> explained.add(key.column()));
+    options.splitBy().ifPresent(explained::add);
+    RawTable table = raw(fields, rows, notes);
+    leaks.checkColumns(table, explained);
+    ImmutableLongArray groups =
+        options.groupedBy().isPresent() ? rows.keys() : ImmutableLongArray.of();
+    leaks.checkItems(table, groups, rows.sources());
+    tell();
+  }
+
+  /** Warns of outliers, and returns the rows without those in the droppable columns. */
+  Rows ofOutliers(Fields fields, Rows rows, Predicate<Field> droppable) {
+    return Outliers.without(fields, rows, droppable, totals, notes);
+  }
+
+  void ofOutliers(Fields fields, Rows rows) {
+    ofOutliers(fields, rows, _ -> false);
+  }
+
+  void ofTestFile(Fields fields, Rows train, Rows test) {
+    leaks.checkTestFile(raw(fields, train, notes), test.values());
+    tell();
+  }
+
+  /** Warns of placeholders in rows that cannot change how a model reads them. */
+  static void ofFixedRows(Fields fields, Rows rows, Notes notes, Treatment recorded) {
+    for (Placeholders.Found found : Placeholders.find(fields, rows)) {
+      if (!recorded.keepsAll(found.field().name())) {
+        found.warn(fields, notes);
+      }
+    }
+  }
+
+  LeakReview leaks() {
+    return leaks;
+  }
+
+  /** Returns the repeating keys that the split ignores, the likeliest first. */
+  List<KeyColumn> keys() {
+    return keys;
   }
 
   private void tell() {
-    review().doubts().forEach(notes::doubt);
-    review().warnings().forEach(notes::add);
+    leaks.doubts().forEach(notes::doubt);
+    leaks.warnings().forEach(notes::add);
   }
 
-  RawTable raw(Rows rows) {
-    int inputs = fields.inputs().size();
+  static RawTable raw(Fields fields, Rows rows, Notes notes) {
     return new RawTable(
         rows.values(),
         rows.lines(),
-        fields.ownInputs(notes.findings()).mapToObj(k -> column(k, rows)).toList(),
-        column(inputs, rows));
+        fields.ownInputs(notes).mapToObj(k -> column(fields, k, rows)).toList(),
+        column(fields, fields.inputs().size(), rows));
   }
 
-  private RawColumn column(int index, Rows rows) {
+  private static RawColumn column(Fields fields, int index, Rows rows) {
     Field field = fields.all().get(index);
+    RawColumn.Origin learnt =
+        field.isGuessed() ? RawColumn.Origin.GUESS : RawColumn.Origin.ARGUMENT;
     return new RawColumn(
         field.name(),
         index,
         RawColumn.Type.valueOf(field.kind().name()),
         field.vocabulary().words(),
-        !field.learns()
-            ? RawColumn.Origin.SCHEMA
-            : guesses.flatMap(all -> all.guessed(field.position())).isPresent()
-                ? RawColumn.Origin.GUESS
-                : RawColumn.Origin.ARGUMENT,
-        TableFindings.isNamedAsCode(field.name()),
+        field.learns() ? learnt : RawColumn.Origin.SCHEMA,
+        KeyName.of(field.name()).mayBeCode(),
         placeholders(field),
-        field.kind() == Kind.TEXT ? texts(field, rows) : List.of());
+        field.kind() == Kind.TEXT ? texts(fields, field, rows) : List.of());
   }
 
-  private List<SparseCell> texts(Field field, Rows rows) {
+  private static List<SparseCell> texts(Fields fields, Field field, Rows rows) {
     int position =
         fields.all().stream().filter(other -> other.kind() == Kind.TEXT).toList().indexOf(field);
     return Lists.transform(rows.sparse(), cells -> cells.get(position));
   }
 
-  private Set<Double> placeholders(Field field) {
+  private static Set<Double> placeholders(Field field) {
     List<String> words = field.vocabulary().words();
     return field.kind() == Kind.CATEGORY
         ? IntStream.range(0, words.size())
@@ -126,6 +222,6 @@ record TableReview(TableOptions options, Fields fields, Optional<Inference> gues
             .asDoubleStream()
             .boxed()
             .collect(Collectors.toSet())
-        : notes.findings().placeholders(field.name());
+        : Set.copyOf(field.suspects());
   }
 }

@@ -10,6 +10,14 @@ import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.splits.InputKeys;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.Row;
+import dev.garrison.data.tables.reading.SharedChoice;
+import dev.garrison.data.tables.reading.SplitKeys;
+import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.data.tables.reading.TableOptions;
+import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.schema.Treatment;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +27,7 @@ import java.util.stream.IntStream;
 final class TableSplit {
   private final TableRequest request;
   private final TableOptions options;
-  private final Fields fields;
+  private Fields fields;
   private final Notes notes;
   private final List<TimeCells> times;
 
@@ -29,6 +37,8 @@ final class TableSplit {
   /** Each row's position among those that {@link #add} has seen. */
   private int[] seen = {};
 
+  private Optional<String> timeColumn = Optional.empty();
+
   TableSplit(TableRequest request, TableOptions options, TableFile file, Fields fields) {
     this.request = request;
     this.options = options;
@@ -37,7 +47,7 @@ final class TableSplit {
     boolean isDefault = options.split().isEmpty() && options.splitBy().isEmpty();
     rowKeys =
         isDefault && options.acts() && request.testFile().isEmpty()
-            ? Optional.of(new RowKeys(fields, notes.findings()))
+            ? Optional.of(new RowKeys(fields, notes))
             : Optional.empty();
     if (options.is(Treatment.Method.LATEST) && options.splitBy().isPresent()) {
       int position = SplitKeys.position(file, fields, options.splitBy().get());
@@ -71,25 +81,26 @@ final class TableSplit {
   }
 
   /** The rows with what this split and later ones, such as that for validation, go by. */
-  Rows keyed(Cleaning cleaned, TableReview review) {
+  Rows keyed(Cleaning cleaned) {
     Rows rows = cleaned.rows();
     seen = cleaned.kept();
+    fields = cleaned.fields();
     if (options.is(Treatment.Method.LATEST)) {
-      return rows.splitBy(ImmutableLongArray.of(), order(rows, review));
+      return rows.splitBy(ImmutableLongArray.of(), order(rows));
     } else if (!options.is(Treatment.Method.INPUTS)) {
       return rows;
     }
     if (options.groupedBy().isPresent()) {
-      notes.findings().addSharedChoice(SharedChoice.MERGED_GROUPS, 0);
+      notes.addSharedChoice(SharedChoice.MERGED_GROUPS, 0);
     }
     InputKeys keys = new InputKeys(rows.values());
-    for (int k : fields.ownInputs(notes.findings()).toArray()) {
+    for (int k : fields.ownInputs(notes).toArray()) {
       keys.add(fields.all().get(k).name(), k, fields.all().get(k).vocabulary().words());
     }
     return rows.splitBy(keys.within(rows.keys()), ImmutableDoubleArray.of());
   }
 
-  private ImmutableDoubleArray order(Rows rows, TableReview review) {
+  private ImmutableDoubleArray order(Rows rows) {
     List<TimeColumn> all = times(rows);
     Optional<TimeColumn> chosen =
         options.splitBy().isPresent() ? Optional.of(all.get(0)) : TimeColumn.usual(all);
@@ -100,13 +111,13 @@ final class TableSplit {
             "split:latest could follow the columns %s; name one, as with %s"
                 .formatted(Notes.some(dates), ReaderArgument.of("split-by", dates.get(0))));
       }
-      return fileOrder(rows, review);
+      return fileOrder(rows);
     }
     Optional<String> problem = times.get(all.indexOf(chosen.get())).problem(rows);
     if (problem.isPresent()) {
       throw notes.refusal(problem.get());
     }
-    notes.findings().setTimeColumn(chosen.get().name());
+    timeColumn = Optional.of(chosen.get().name());
     String column = "column " + Escape.excerpt(chosen.get().name());
     notes.info("the test rows are the latest by " + column);
     ImmutableDoubleArray values = chosen.get().values();
@@ -120,10 +131,10 @@ final class TableSplit {
         values.stream().map(time -> Double.isNaN(time) ? Double.NEGATIVE_INFINITY : time));
   }
 
-  private ImmutableDoubleArray fileOrder(Rows rows, TableReview review) {
+  private ImmutableDoubleArray fileOrder(Rows rows) {
     String advice = "; if a column has the time, name it with split-by";
     if (options.comparesRows()) {
-      StackedSeries series = StackedSeries.in(review.raw(rows), rows.sources());
+      StackedSeries series = StackedSeries.in(TableReview.raw(fields, rows, notes), rows.sources());
       if (!series.names().isEmpty()) {
         notes.info(
             "the file is sorted by %s, so the test rows are the last ones of each value%s"
@@ -143,7 +154,7 @@ final class TableSplit {
     } else if (options.is(Treatment.Method.LATEST)) {
       return HeldOut.latest(rows.times().toArray(), request.testShare());
     }
-    Seed seed = TableLoader.splitSeed(request);
+    Seed seed = seed(request);
     HeldOut division;
     if (rowKeys.isPresent()) {
       division = HeldOut.inBothParts(rowKeys.get().of(rows, seen), request.testShare(), seed);
@@ -157,7 +168,25 @@ final class TableSplit {
     if (memory.isPresent()) {
       return memory.get().divide(rows.keys(), division, seed, notes);
     }
-    TableLoader.checkParts(division, options.splitBy().isPresent(), notes);
+    checkParts(division, options.splitBy().isPresent(), notes);
     return division;
+  }
+
+  /** Returns the column by which the latest rows are held out, if they are. */
+  Optional<String> timeColumn() {
+    return timeColumn;
+  }
+
+  static Seed seed(TableRequest request) {
+    return new Seed(request.dataSeed()).derive("test rows");
+  }
+
+  static void checkParts(HeldOut division, boolean grouped, Notes notes) {
+    int[] test = division.held();
+    if (test.length == 0 || division.kept().length == 0) {
+      throw notes.refusal(
+          "the split by hash leaves no %s row, since there are too few different %s; choose another data-seed or test-share"
+              .formatted(test.length == 0 ? "test" : "training", grouped ? "groups" : "rows"));
+    }
   }
 }

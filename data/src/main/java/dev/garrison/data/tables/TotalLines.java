@@ -4,6 +4,14 @@ import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.UserException;
 import dev.garrison.data.leaks.Subtotals;
+import dev.garrison.data.tables.reading.Field;
+import dev.garrison.data.tables.reading.Fields;
+import dev.garrison.data.tables.reading.Kind;
+import dev.garrison.data.tables.reading.Mistake;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.Row;
+import dev.garrison.data.tables.reading.RowCount;
+import dev.garrison.data.tables.reading.TableFile;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,10 +32,8 @@ final class TotalLines {
    * @param columns gives fields that serve no other pass, since they count what they read
    */
   static ImmutableSet<Long> find(
-      Supplier<TableFile> opener,
-      Function<TableFile, Fields> columns,
-      TableOptions options,
-      Notes notes) {
+      Supplier<TableFile> opener, Function<TableFile, Fields> columns, Notes notes) {
+
     try {
       if (!hasEmptyCell(opener)) {
         return ImmutableSet.of();
@@ -39,8 +45,7 @@ final class TotalLines {
       try (TableFile file = opener.get()) {
         Rows rows = read(file, fields);
         Optional<Subtotals.Found> totals =
-            Subtotals.find(
-                new TableReview(options, fields, Optional.empty(), file.notes()).raw(rows));
+            Subtotals.find(TableReview.raw(fields, rows, file.notes()));
         if (totals.isEmpty()) {
           return ImmutableSet.of();
         }
@@ -83,11 +88,11 @@ final class TotalLines {
         }
         values.add(raw);
         lines.add(row.line());
-        RawRows.checkRoom(values.size(), raw.length, file.notes());
+        RowCount.checkRoom(values.size(), raw.length, file.notes());
       }
     }
     if (values.isEmpty()) {
-      throw RawRows.none(file.notes());
+      throw RowCount.none(file.notes());
     }
     return new Rows(values, lines.build(), ImmutableLongArray.of());
   }

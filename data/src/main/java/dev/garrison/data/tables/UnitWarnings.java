@@ -1,6 +1,16 @@
 package dev.garrison.data.tables;
 
 import dev.garrison.core.UserException;
+import dev.garrison.data.tables.reading.Mapping;
+import dev.garrison.data.tables.reading.Notes;
+import dev.garrison.data.tables.reading.PersonKeys;
+import dev.garrison.data.tables.reading.PrivateRecords;
+import dev.garrison.data.tables.reading.Row;
+import dev.garrison.data.tables.reading.TableFile;
+import dev.garrison.data.tables.reading.TableOptions;
+import dev.garrison.data.tables.reading.TableRequest;
+import dev.garrison.data.tables.reading.UnitColumn;
+import dev.garrison.data.tables.reading.Words;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

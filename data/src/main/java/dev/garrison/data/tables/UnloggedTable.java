@@ -4,6 +4,8 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import dev.garrison.data.tables.inference.Inference;
+import dev.garrison.data.tables.reading.Notes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,9 +20,10 @@ record UnloggedTable(Table table, List<Runnable> calls) {
 
   /** Returns the same table, which also tells of the split that was chosen for it. */
   UnloggedTable withSplit(ImmutableMap<String, String> arguments, List<String> reasons) {
-    Notes notes = ((EncodedRows) table.train()).notes();
-    notes.findings().setChosenSplit(new TableFindings.ChosenSplit(arguments, reasons));
-    List<String> lines = Lists.transform(reasons, reason -> notes.about("chose " + reason));
+    TableFindings findings = ((EncodedRows) table.train()).findings();
+    findings.setChosenSplit(new TableFindings.ChosenSplit(arguments, reasons));
+    List<String> lines =
+        Lists.transform(reasons, reason -> findings.notes().about("chose " + reason));
     List<Runnable> all = new ArrayList<>();
     lines.forEach(line -> all.add(() -> LogManager.getLogger(Notes.class).info(line)));
     all.addAll(calls);

@@ -1,8 +1,9 @@
 /**
- * Reads tables as people save them. Not an API.
+ * Reviews and splits tables for training, shards, sites and predictions. Not an API.
  *
- * <p>{@code TableFile} gives a file's rows. {@code Inference}, or {@code Matching} under a schema,
- * chooses the {@code Field}s that turn cells into raw values. {@code SchemaFit} learns a schema
- * from these, and {@code RowEncoder} makes a model's inputs of them.
+ * <p>A table passes three stages, each of which knows only those before it. In {@code reading},
+ * {@code Field}s turn a {@code TableFile}'s cells into raw values. In {@code inference}, {@code
+ * Inference} chooses the fields and {@code SchemaFit} learns a schema. Here, {@code TableReview}
+ * checks the rows and acts on what it finds.
  */
 package dev.garrison.data.tables;

@@ -2,7 +2,7 @@ package dev.garrison.experiments.datasets;
 
 import dev.garrison.core.Arg;
 import dev.garrison.core.UserException;
-import dev.garrison.data.tables.TableRequest;
+import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.garrison.data.notes.NoteGroup;
+import dev.garrison.data.tables.reading.Dates;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.TableInputs;
 import java.io.IOException;
@@ -60,7 +61,11 @@ class OneReadingOfCellsTest {
     Path file = table("share,price,y", row -> row % 7 + "%," + row % 11 + " EUR", "UTF-8");
     assertEquals(
         2,
-        TableFindings.of(Tables.read(file, "").split().train()).orElseThrow().groups().stream()
+        TableFindings.of(Tables.read(file, "").split().train())
+            .orElseThrow()
+            .notes()
+            .groups()
+            .stream()
             .map(NoteGroup::text)
             .filter(line -> line.contains("are read as") && !line.contains("likewise"))
             .count());

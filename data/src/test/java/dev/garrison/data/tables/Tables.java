@@ -8,6 +8,7 @@ import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Batch;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.data.tables.reading.TableOptions;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CsvChoices;

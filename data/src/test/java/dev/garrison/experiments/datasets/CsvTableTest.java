@@ -12,7 +12,7 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.data.tables.TableCache;
-import dev.garrison.data.tables.TableOptions;
+import dev.garrison.data.tables.reading.TableOptions;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CsvChoices.Header;
 import dev.garrison.experiments.datasets.CsvChoices.Separator;

@@ -1,8 +1,8 @@
 package dev.garrison.deploy.spark;
 
 import dev.garrison.core.UserException;
-import dev.garrison.data.tables.BinaryCells;
 import dev.garrison.data.tables.TableReader;
+import dev.garrison.data.tables.reading.BinaryCells;
 import dev.garrison.experiments.inference.DenseNet;
 import dev.garrison.experiments.inference.InferenceGraph;
 import dev.garrison.experiments.inference.InferenceSession;

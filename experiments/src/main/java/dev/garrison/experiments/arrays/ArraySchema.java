@@ -2,8 +2,8 @@ package dev.garrison.experiments.arrays;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.math.StatsAccumulator;
-import dev.garrison.data.tables.ConstantColumns;
-import dev.garrison.data.tables.SourceScaling;
+import dev.garrison.data.tables.inference.SourceScaling;
+import dev.garrison.data.tables.reading.ConstantColumns;
 import dev.garrison.experiments.ArrayDataset;
 import dev.garrison.experiments.npz.Standardization;
 import dev.garrison.experiments.schema.Column;

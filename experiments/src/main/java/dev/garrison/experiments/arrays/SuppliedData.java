@@ -2,7 +2,7 @@ package dev.garrison.experiments.arrays;
 
 import dev.garrison.core.UserException;
 import dev.garrison.data.splits.HeldOut;
-import dev.garrison.data.tables.SourceColumn;
+import dev.garrison.data.tables.reading.SourceColumn;
 import dev.garrison.experiments.ArrayDataset;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.RowSources;

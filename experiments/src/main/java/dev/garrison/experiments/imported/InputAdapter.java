@@ -3,7 +3,7 @@ package dev.garrison.experiments.imported;
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Floats;
 import dev.garrison.core.UserException;
-import dev.garrison.data.tables.ConstantColumns;
+import dev.garrison.data.tables.reading.ConstantColumns;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Inputs;

@@ -4,7 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.math.StatsAccumulator;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
-import dev.garrison.data.tables.ConstantColumns;
+import dev.garrison.data.tables.reading.ConstantColumns;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.schema.ArrayInputs;

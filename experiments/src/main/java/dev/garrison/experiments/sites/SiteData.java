@@ -10,7 +10,7 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.UserPath;
 import dev.garrison.data.tables.SiteTable;
-import dev.garrison.data.tables.TableSummary;
+import dev.garrison.data.tables.inference.TableSummary;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.datasets.Split;
 import dev.garrison.experiments.formats.DataFormat;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.garrison.core.Batch;
-import dev.garrison.data.tables.ConstantColumns;
+import dev.garrison.data.tables.reading.ConstantColumns;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CsvChoices;
 import dev.garrison.experiments.formats.TestShare;

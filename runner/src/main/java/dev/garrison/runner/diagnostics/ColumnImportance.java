@@ -5,7 +5,7 @@ import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.data.statistics.Draws;
-import dev.garrison.data.tables.DatePart;
+import dev.garrison.data.tables.reading.DatePart;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;

@@ -10,7 +10,7 @@ import dev.garrison.data.sources.PackedSources;
 import dev.garrison.data.sources.SourceAudit;
 import dev.garrison.data.sources.SourceFinding;
 import dev.garrison.data.sources.SourcePacking;
-import dev.garrison.data.tables.SourceScaling;
+import dev.garrison.data.tables.inference.SourceScaling;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.results.votes.Ensemble;
 import dev.garrison.runner.config.RunConfig;

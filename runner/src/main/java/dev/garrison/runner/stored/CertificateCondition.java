@@ -1,7 +1,7 @@
 package dev.garrison.runner.stored;
 
-import dev.garrison.data.tables.SharedChoice;
 import dev.garrison.data.tables.TableFindings;
+import dev.garrison.data.tables.reading.SharedChoice;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.results.votes.EnsembleFile;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package dev.garrison.runner.training;
 
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
-import dev.garrison.data.tables.TextlessSchema;
+import dev.garrison.data.tables.reading.TextlessSchema;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;

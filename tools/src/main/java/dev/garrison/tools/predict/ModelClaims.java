@@ -2,7 +2,7 @@ package dev.garrison.tools.predict;
 
 import com.google.common.collect.Sets;
 import com.google.gson.JsonObject;
-import dev.garrison.data.tables.DatePart;
+import dev.garrison.data.tables.reading.DatePart;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;

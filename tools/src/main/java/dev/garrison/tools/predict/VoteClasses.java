@@ -7,7 +7,7 @@ import com.google.common.primitives.Doubles;
 import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
-import dev.garrison.data.tables.ClassNames;
+import dev.garrison.data.tables.reading.ClassNames;
 import dev.garrison.results.votes.Plurality;
 import java.util.Collection;
 import java.util.Collections;

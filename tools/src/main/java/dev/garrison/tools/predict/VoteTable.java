@@ -2,8 +2,8 @@ package dev.garrison.tools.predict;
 
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.output.OutputColumn;
-import dev.garrison.data.tables.ClassNames;
 import dev.garrison.data.tables.LabelVisitor;
+import dev.garrison.data.tables.reading.ClassNames;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.results.scores.Metric;
 import dev.garrison.results.scores.ScoreLines;

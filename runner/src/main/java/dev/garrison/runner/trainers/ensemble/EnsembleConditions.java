@@ -4,7 +4,7 @@ import dev.garrison.cluster.Assignment;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
-import dev.garrison.data.tables.SharedChoice;
+import dev.garrison.data.tables.reading.SharedChoice;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
