@@ -1,5 +1,6 @@
 package dev.garrison.cluster.dial;
 
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.wire.FrameMarshaller;
 import dev.garrison.cluster.wire.GrpcLog;
@@ -46,13 +47,21 @@ public final class Dialler implements Route {
     return node.link();
   }
 
-  /** Returns a channel to a peer, which speaks gRPC. Closed by the caller. */
-  public ManagedChannel peerChannel() {
-    return forFrames(Sockets.withLargeFrames(node.channel()));
+  /**
+   * Returns a channel to a peer, which speaks gRPC. Closed by the caller.
+   *
+   * @param window for HTTP/2's flow control, in bytes
+   */
+  public ManagedChannel peerChannel(Account account, int window) {
+    return forFrames(Sockets.toPeer(node.channel(), account), window);
   }
 
   /** Builds a channel of gRPC with the limits and pings of a stream of frames. */
   public static ManagedChannel forFrames(NettyChannelBuilder builder) {
+    return forFrames(builder, WINDOW);
+  }
+
+  private static ManagedChannel forFrames(NettyChannelBuilder builder, int window) {
     return builder
         // Callbacks only copy values and count; they do not block.
         .directExecutor()
@@ -61,7 +70,7 @@ public final class Dialler implements Route {
         .disableServiceConfigLookUp()
         .decompressorRegistry(NodeMethod.uncompressed())
         .maxInboundMessageSize(FrameMarshaller.LONGEST)
-        .flowControlWindow(WINDOW)
+        .flowControlWindow(window)
         .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
         .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS)
         .build();

@@ -1,5 +1,7 @@
 package dev.garrison.cluster.dial;
 
+import dev.garrison.cluster.accounts.Account;
+import dev.garrison.cluster.accounts.FrameMeter;
 import dev.garrison.cluster.listen.FastLink;
 import dev.garrison.cluster.tls.KeyUpdateHandler;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
@@ -36,12 +38,15 @@ public final class Sockets {
         .channelFactory(() -> open(new KeyUpdateHandler()), InetSocketAddress.class);
   }
 
-  /** The same with a {@link FastLink} too. */
-  static NettyChannelBuilder withLargeFrames(NettyChannelBuilder builder) {
+  /** The same with a {@link FastLink} too, and at the cost of a neighbour's account. */
+  static NettyChannelBuilder toPeer(NettyChannelBuilder builder, Account account) {
     return builder
         .eventLoopGroup(LOOPS)
         .channelFactory(
-            () -> open(new FastLink(), new KeyUpdateHandler()), InetSocketAddress.class);
+            () ->
+                open(
+                    new FrameMeter(false, account::charge), new FastLink(), new KeyUpdateHandler()),
+            InetSocketAddress.class);
   }
 
   private static Channel open(ChannelHandler... first) {

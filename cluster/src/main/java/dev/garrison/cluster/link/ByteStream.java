@@ -1,5 +1,6 @@
 package dev.garrison.cluster.link;
 
+import dev.garrison.cluster.accounts.Account;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
@@ -26,6 +27,9 @@ interface ByteStream {
 
   /** Writes what ends the stream, or says why it failed. A {@link #flush} has to follow. */
   default void finish() throws IOException {}
+
+  /** Charges an account for each further record of TLS. Reading fails once it is cut off. */
+  default void chargeTo(Account account) {}
 
   /** Whether the other end has begun a handshake of TLS. Any thread may ask. */
   default boolean hasSeenHandshake() {

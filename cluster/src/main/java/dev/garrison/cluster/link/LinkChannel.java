@@ -1,5 +1,6 @@
 package dev.garrison.cluster.link;
 
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.tls.TlsContexts;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -24,6 +25,9 @@ import javax.net.ssl.SSLParameters;
 
 /** Dials one node, with a connection of its own for each call. Thread-safe. */
 public final class LinkChannel extends ManagedChannel {
+  /** The account that pays for what the node sends below the level of a call's frames. */
+  public static final CallOptions.Key<Account> ACCOUNT = CallOptions.Key.create("account");
+
   private static final Status SHUT_DOWN =
       Status.UNAVAILABLE.withDescription("the channel was shut down");
 
@@ -56,7 +60,7 @@ public final class LinkChannel extends ManagedChannel {
 
   @Override
   public <Q, A> ClientCall<Q, A> newCall(MethodDescriptor<Q, A> method, CallOptions options) {
-    return new DialledCall<>(this, method);
+    return new DialledCall<>(this, method, Optional.ofNullable(options.getOption(ACCOUNT)));
   }
 
   Timing timing() {

@@ -3,6 +3,7 @@ package dev.garrison.cluster.link;
 import static java.nio.channels.SelectionKey.OP_READ;
 import static java.nio.channels.SelectionKey.OP_WRITE;
 
+import dev.garrison.cluster.accounts.Account;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.StandardSocketOptions;
@@ -49,6 +50,11 @@ final class LinkSocket implements Closeable {
       channel.close();
       throw e;
     }
+  }
+
+  /** As {@link ByteStream#chargeTo}. */
+  void chargeTo(Account account) {
+    stream.chargeTo(account);
   }
 
   MessageReader reader() {

@@ -1,11 +1,14 @@
 package dev.garrison.cluster.link;
 
+import dev.garrison.cluster.accounts.Account;
+import dev.garrison.cluster.accounts.FrameCounter;
 import dev.garrison.cluster.tls.KeyUpdates;
 import io.grpc.netty.shaded.io.netty.handler.ssl.NotSslRecordException;
 import io.grpc.netty.shaded.io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ByteChannel;
+import java.util.Optional;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLEngineResult.HandshakeStatus;
@@ -42,6 +45,8 @@ final class TlsStream implements ByteStream {
   private boolean started;
   private volatile boolean sawRecord;
   private boolean authenticated;
+  private final FrameCounter records = FrameCounter.tls();
+  private Optional<Account> account = Optional.empty();
 
   /**
    * Takes over an engine that has not begun its handshake.
@@ -92,6 +97,11 @@ final class TlsStream implements ByteStream {
     }
     int count = socket.read(received);
     received.flip();
+    long cost =
+        records.cost(received.slice(received.limit() - Math.max(0, count), Math.max(0, count)));
+    if (account.isPresent() && !account.get().charge(cost)) {
+      throw new IOException(account.get().whyCutOff());
+    }
     if (count > 0 && !sawRecord) {
       sawRecord = true;
       if (received.get(0) < MIN_CONTENT_TYPE || received.get(0) > MAX_CONTENT_TYPE) {
@@ -184,6 +194,11 @@ final class TlsStream implements ByteStream {
   public void finish() throws IOException {
     engine.closeOutbound();
     engine.wrap(nothing, sealed);
+  }
+
+  @Override
+  public void chargeTo(Account member) {
+    account = Optional.of(member);
   }
 
   @Override

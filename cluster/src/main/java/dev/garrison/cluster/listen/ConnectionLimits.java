@@ -3,7 +3,7 @@ package dev.garrison.cluster.listen;
 import java.time.Duration;
 
 /**
- * Limits on the connections to a listening socket.
+ * Limits on the connections to a node.
  *
  * @param connections most open connections, including those in the TLS handshake; at least 1
  * @param perAddress most open connections from one address, at least 1
@@ -23,12 +23,5 @@ public record ConnectionLimits(int connections, int perAddress, Duration silence
     if (silence.isNegative() || silence.isZero()) {
       throw new IllegalArgumentException("silence: expected a positive duration, got " + silence);
     }
-  }
-
-  /**
-   * Adds room for so many peers. All may have one address, and each may be replacing a connection.
-   */
-  public ConnectionLimits withRoomFor(int peers) {
-    return new ConnectionLimits(connections + 2 * peers, perAddress + 2 * peers, silence);
   }
 }

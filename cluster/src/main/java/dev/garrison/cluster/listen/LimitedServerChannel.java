@@ -4,13 +4,14 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.BiConsumer;
 
-/** A listening socket that closes connections above the limits, before it reads a byte of TLS. */
+/** A listening socket that reports each connection, before it reads a byte of TLS. */
 final class LimitedServerChannel extends NioServerSocketChannel {
-  private final OpenConnections open;
+  private final BiConsumer<Channel, InetSocketAddress> admit;
 
-  LimitedServerChannel(OpenConnections open) {
-    this.open = open;
+  LimitedServerChannel(BiConsumer<Channel, InetSocketAddress> admit) {
+    this.admit = admit;
   }
 
   @Override
@@ -20,7 +21,9 @@ final class LimitedServerChannel extends NioServerSocketChannel {
       return count;
     }
     Channel channel = (Channel) accepted.get(accepted.size() - 1);
-    if (!(channel.remoteAddress() instanceof InetSocketAddress from && open.admit(channel, from))) {
+    if (channel.remoteAddress() instanceof InetSocketAddress from) {
+      admit.accept(channel, from);
+    } else {
       accepted.remove(accepted.size() - 1);
       channel.unsafe().closeForcibly();
     }

@@ -1,126 +1,132 @@
 package dev.garrison.cluster.listen;
 
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
+import com.google.common.base.Ticker;
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.util.concurrent.RateLimiter;
-import dev.garrison.cluster.tls.KeyUpdateHandler;
+import dev.garrison.cluster.accounts.Account;
+import dev.garrison.cluster.accounts.TokenBucket;
 import io.grpc.netty.shaded.io.netty.channel.Channel;
-import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
-import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.SocketAddress;
-import java.util.Comparator;
-import java.util.LinkedHashSet;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
-/** The connections of one listening socket, held to its limits. Any thread. */
+/**
+ * The connections of one listening socket. Each member has room for two, and strangers share a room
+ * of their own. No limit is by address, since a proxy gives everybody the same. Thread-safe.
+ */
 final class OpenConnections {
   private static final Logger LOG = LogManager.getLogger();
 
-  /** A connection, and the first handler of its pipeline. */
-  private static final class Caller extends ChannelInboundHandlerAdapter {
-    final Channel channel;
-    final InetSocketAddress from;
-    volatile boolean spoke;
-    boolean largeFrames;
-    final AtomicInteger holds = new AtomicInteger();
+  /** A member that restarts may dial before its earlier connection is known to be dead. */
+  private static final int PER_MEMBER = 2;
 
-    Caller(Channel channel, InetSocketAddress from) {
-      this.channel = channel;
-      this.from = from;
-    }
+  /** A handshake takes a few milliseconds of the threads that also serve the members. */
+  private static final int HANDSHAKES_PER_SECOND = 128;
 
-    @Override
-    public void channelRead(ChannelHandlerContext context, Object bytes) {
-      spoke = true;
-      context.fireChannelRead(bytes);
-    }
-  }
+  private record Ends(SocketAddress remote, SocketAddress local) {}
 
-  private final ConnectionLimits limits;
-  private final boolean evicts;
-  private final Set<Caller> byAge = new LinkedHashSet<>();
-  private final Multiset<InetAddress> addresses = HashMultiset.create();
+  private final int room;
+  private final TokenBucket handshakes;
+  private final Map<Ends, Caller> all = new HashMap<>();
+  private final Strangers strangers = new Strangers();
+  private final ListMultimap<Account, Caller> members = ArrayListMultimap.create();
   private final RateLimiter warnings = RateLimiter.create(0.1);
   private long dropped;
 
-  /** If it {@code evicts}, a connection above a limit replaces one that nobody holds. */
-  OpenConnections(ConnectionLimits limits, boolean evicts) {
-    this.limits = limits;
-    this.evicts = evicts;
+  /**
+   * @param room for strangers
+   * @param burst handshakes that may begin at once
+   */
+  OpenConnections(int room, int burst) {
+    this.room = room;
+    this.handshakes =
+        new TokenBucket(burst, HANDSHAKES_PER_SECOND, Duration.ofSeconds(1), Ticker.systemTicker());
   }
 
-  /** Counts a new connection until it closes; returns false if there is no room for it. */
-  synchronized boolean admit(Channel channel, InetSocketAddress from) {
-    boolean crowded = addresses.count(from.getAddress()) >= limits.perAddress();
-    if (crowded || byAge.size() >= limits.connections()) {
-      Optional<Caller> stranger =
-          evicts
-              ? stranger(crowded ? Optional.of(from.getAddress()) : Optional.empty())
-              : Optional.empty();
-      dropped++;
-      if (warnings.tryAcquire()) {
-        LOG.warn(
-            "a connection from {} is {}: {} are open{} ({} dropped so far)",
-            stranger.map(one -> one.from).orElse(from).getAddress().getHostAddress(),
-            stranger.isPresent() ? "closed, since it has not authenticated" : "refused",
-            crowded ? limits.perAddress() : limits.connections(),
-            crowded ? " from that address" : "",
-            dropped);
-      }
-      if (stranger.isEmpty()) {
-        return false;
-      }
-      release(stranger.get());
-      // Past gRPC's handlers, which would wait for the stranger to finish its call
-      Channel old = stranger.get().channel;
-      old.eventLoop().execute(() -> old.unsafe().close(old.voidPromise()));
+  /** Counts a new connection until it closes. If the room is full, it replaces a stranger. */
+  synchronized void add(Caller caller) {
+    if (strangers.size() >= room) {
+      strangers.victim().ifPresent(this::evict);
     }
-    Caller caller = new Caller(channel, from);
-    byAge.add(caller);
-    addresses.add(from.getAddress());
-    channel.pipeline().addFirst(new KeyUpdateHandler());
-    if (evicts) {
-      channel.config().setRecvByteBufAllocator(LargeFrames.reads());
-      channel.pipeline().addFirst(caller, new UploadPings(() -> caller.holds.get() > 0));
-    } else {
-      channel.pipeline().addFirst(new FastLink());
+    Channel channel = caller.channel();
+    Ends ends = new Ends(channel.remoteAddress(), channel.localAddress());
+    all.put(ends, caller);
+    strangers.add(caller);
+    var unused = channel.closeFuture().addListener(_ -> remove(ends, caller));
+  }
+
+  private void evict(Caller stranger) {
+    dropped++;
+    if (warnings.tryAcquire()) {
+      LOG.warn(
+          "a connection from {} is closed, since it has not authenticated: {} such are open ({} dropped so far)",
+          stranger.address().getHostAddress(),
+          room,
+          dropped);
     }
-    var unused = channel.closeFuture().addListener(closed -> release(caller));
-    return true;
+    strangers.remove(stranger);
+    stranger.close();
   }
 
-  /** Prefers the busiest address, there those that have sent nothing, and of these the oldest. */
-  private Optional<Caller> stranger(Optional<InetAddress> at) {
-    return byAge.stream()
-        .filter(one -> one.holds.get() == 0 && at.map(one.from.getAddress()::equals).orElse(true))
-        .min(
-            Comparator.<Caller>comparingInt(one -> -addresses.count(one.from.getAddress()))
-                .thenComparing(one -> one.spoke));
+  private synchronized void remove(Ends ends, Caller caller) {
+    all.remove(ends, caller);
+    strangers.remove(caller);
+    caller.account().ifPresent(account -> members.remove(account, caller));
   }
 
-  /** As {@link Listener#hold}. */
-  synchronized Runnable hold(SocketAddress from) {
-    Optional<Caller> caller = byAge.stream().filter(one -> one.from.equals(from)).findAny();
-    caller
-        .filter(one -> !one.largeFrames)
-        .ifPresent(one -> {
-          one.largeFrames = true;
-          one.channel.eventLoop().execute(() -> LargeFrames.allow(one.channel));
-        });
-    Optional<AtomicInteger> holds = caller.map(one -> one.holds);
-    holds.ifPresent(AtomicInteger::incrementAndGet);
-    return () -> holds.ifPresent(AtomicInteger::decrementAndGet);
+  /** Returns the connection between two addresses; empty if it has closed. */
+  synchronized Optional<Caller> find(SocketAddress remote, SocketAddress local) {
+    return Optional.ofNullable(all.get(new Ends(remote, local)));
   }
 
-  private synchronized void release(Caller caller) {
-    if (byAge.remove(caller)) {
-      addresses.remove(caller.from.getAddress());
+  /** Queues a connection that has sent its first bytes. */
+  synchronized void spoke(Caller caller) {
+    strangers.spoke(caller);
+    beginHandshakes();
+  }
+
+  /** Lets queued connections go on, as far as the rate allows. Called regularly. */
+  synchronized void beginHandshakes() {
+    while (strangers.isAnyWaiting() && handshakes.take(1)) {
+      Channel next = strangers.serveNext().channel();
+      // As a task even in its own event loop, so that no handshake runs under this lock
+      next.eventLoop()
+          .execute(() -> next.pipeline().fireUserEventTriggered(HandshakeGate.Signal.OPEN));
     }
+  }
+
+  /** Lifts all limits from a connection. */
+  synchronized void trust(Caller caller) {
+    strangers.remove(caller);
+    caller.trust();
+  }
+
+  /** Counts a connection as a member's, unless it has an owner already. */
+  synchronized void assign(Caller caller, Account account) {
+    if (caller.account().isPresent() || !caller.channel().isOpen()) {
+      return;
+    }
+    List<Caller> own = members.get(account);
+    if (own.size() >= PER_MEMBER) {
+      // Of two calls, the older is the one that has joined
+      Caller spare = own.stream().filter(old -> !old.isInCall()).findFirst().orElse(own.getLast());
+      own.remove(spare);
+      spare.close();
+      account.warn("has opened a third connection, so another is closed");
+    }
+    strangers.remove(caller);
+    caller.assign(account);
+    own.add(caller);
+  }
+
+  /** Closes the connections whose time is up. Called regularly. */
+  synchronized void check() {
+    all.values().forEach(Caller::check);
   }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.cluster.peers;
 
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.dial.Backoff;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
@@ -32,6 +33,8 @@ final class PeerCaller implements AutoCloseable {
 
   private final NodeAddress address;
   private final Dialler dialler;
+  private final Account account;
+  private final int window;
   private final Hello hello;
   private final PeerLine.Desk desk;
   private final ScheduledExecutorService clock;
@@ -41,17 +44,22 @@ final class PeerCaller implements AutoCloseable {
   private String told = "";
 
   /**
+   * @param window for HTTP/2's flow control, in bytes
    * @param desk decides whether the right one has answered
    * @param clock closed by the caller, before this
    */
   PeerCaller(
       NodeAddress address,
       Optional<Credentials> own,
+      Account account,
+      int window,
       Hello hello,
       PeerLine.Desk desk,
       ScheduledExecutorService clock) {
     this.address = address;
     this.dialler = new Dialler(address, own);
+    this.account = account;
+    this.window = window;
     this.hello = hello;
     this.desk = desk;
     this.clock = clock;
@@ -63,7 +71,7 @@ final class PeerCaller implements AutoCloseable {
       if (stopped) {
         return;
       }
-      ManagedChannel opened = dialler.peerChannel();
+      ManagedChannel opened = dialler.peerChannel(account, window);
       channel = Optional.of(opened);
       call =
           opened.newCall(PeerMethod.TALK, CallOptions.DEFAULT.withOnReadyThreshold(PeerNode.AHEAD));
@@ -95,9 +103,9 @@ final class PeerCaller implements AutoCloseable {
         told = reason;
       }
       long pause = backoff.next().toMillis();
+      pause = answered ? pause : Math.min(pause, REDIAL_MILLIS);
       try {
-        clock.schedule(
-            this::dial, answered ? pause : Math.min(pause, REDIAL_MILLIS), TimeUnit.MILLISECONDS);
+        clock.schedule(this::dial, pause + account.penalty().toMillis(), TimeUnit.MILLISECONDS);
       } catch (RejectedExecutionException e) {
         LOG.debug("the node ends while it would dial again", e);
       }

@@ -2,6 +2,7 @@ package dev.garrison.cluster.peers;
 
 import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.TrafficMeter;
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.peers.proto.Farewell;
 import dev.garrison.cluster.peers.proto.Hello;
 import dev.garrison.cluster.peers.proto.ToPeer;
@@ -78,8 +79,11 @@ final class PeerLine implements Outbox.Line<ToPeer> {
     try {
       if (link.isEmpty()) {
         link = Optional.of(desk.join(this, hello(frame)));
-      } else {
+      } else if (pays(link.get().account(), frame)) {
         take(link.get(), frame);
+      } else {
+        cut(Status.UNAVAILABLE.withDescription(link.get().account().whyCutOff()));
+        return;
       }
       link.get().readOn(this);
     } catch (BreachException e) {
@@ -89,6 +93,17 @@ final class PeerLine implements Outbox.Line<ToPeer> {
       LOG.error("a neighbour's frame was not understood; its connection ends", e);
       cut(Status.INTERNAL.withDescription("a bug here"));
     }
+  }
+
+  /** Vectors are read only as fast as the node takes them, so only their splitting is charged. */
+  private static boolean pays(Account account, Frame<ToPeer> frame) {
+    if (frame instanceof IncomingPiece<ToPeer> piece) {
+      if (piece.header().offset() == 0 || piece.size() >= Account.FRAME) {
+        account.delivered(piece.size());
+      }
+      return account.charge(Account.FRAME);
+    }
+    return account.charge(Account.ofMessage(frame.size()));
   }
 
   private static Hello hello(Frame<ToPeer> frame) throws BreachException {
@@ -187,6 +202,7 @@ final class PeerLine implements Outbox.Line<ToPeer> {
   @Override
   public void send(Frame<ToPeer> frame) {
     traffic.sent().add(frame.size());
+    link.ifPresent(there -> there.account().sent(frame.size()));
     call.send(frame);
     if (frame instanceof Frame.Control<ToPeer> control && control.message().hasFarewell()) {
       // Nothing may follow, not even a radius that another thread announces just now

@@ -1,14 +1,12 @@
 package dev.garrison.cluster.peers;
 
-import com.google.common.annotations.VisibleForTesting;
 import dev.garrison.cluster.Neighbours;
 import dev.garrison.cluster.TrafficCounts;
-import dev.garrison.cluster.dial.Backoff;
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.peers.proto.ToPeer;
 import dev.garrison.cluster.wire.IncomingPiece;
 import io.grpc.Status;
 import java.util.Optional;
-import java.util.SplittableRandom;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -22,7 +20,7 @@ final class PeerLink {
   private final String name;
   private final Mailbox mailbox;
   private final News news;
-  private final Backoff backoff = new Backoff(new SplittableRandom());
+  private final Account account;
   private Optional<PeerLine> line = Optional.empty();
   private TrafficCounts earlier = TrafficCounts.NONE;
   private boolean paused;
@@ -35,12 +33,12 @@ final class PeerLink {
   private long connections;
   private long losses;
   private long waitedIn = -1;
-  private long closedUntil = System.nanoTime();
 
   /**
    * @param name of the neighbour, for messages
    */
-  PeerLink(String name, Mailbox mailbox, News news) {
+  PeerLink(String name, Account account, Mailbox mailbox, News news) {
+    this.account = account;
     this.name = name;
     this.mailbox = mailbox;
     this.news = news;
@@ -51,8 +49,8 @@ final class PeerLink {
     Optional<PeerLine> old;
     int own;
     synchronized (this) {
-      if (System.nanoTime() - closedUntil < 0) {
-        throw new BreachException("too soon after a breach of the protocol");
+      if (account.penalty().isPositive()) {
+        throw new BreachException(account.whyCutOff());
       }
       old = line;
       old.ifPresent(this::count);
@@ -156,14 +154,12 @@ final class PeerLink {
   /** The neighbour broke the protocol: it may come back, but not at once. */
   synchronized void breached() {
     malformed++;
-    closedUntil = System.nanoTime() + backoff.next().toNanos();
+    account.breach("sent a malformed message");
     news.came();
   }
 
-  /** Lets the neighbour come back at once. */
-  @VisibleForTesting
-  synchronized void forgive() {
-    closedUntil = System.nanoTime();
+  Account account() {
+    return account;
   }
 
   void left(PeerLine gone, String reason) {

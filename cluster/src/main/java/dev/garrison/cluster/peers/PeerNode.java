@@ -6,9 +6,9 @@ import com.google.protobuf.ByteString;
 import dev.garrison.cluster.Neighbours;
 import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.TrafficCounts;
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.dial.NodeAddress;
-import dev.garrison.cluster.listen.ConnectionLimits;
 import dev.garrison.cluster.listen.ListenAddress;
 import dev.garrison.cluster.listen.Listener;
 import dev.garrison.cluster.peers.proto.Hello;
@@ -49,8 +49,13 @@ import org.apache.logging.log4j.Logger;
  * connection that ends is made again.
  */
 public final class PeerNode implements Neighbours {
-  /** HTTP/2 flow-control window in bytes: enough for a fast connection over a long distance. */
-  private static final int WINDOW = 4 << 20;
+  /** The widest flow-control window in bytes: enough for a fast connection over a long distance. */
+  private static final int MAX_WINDOW = 4 << 20;
+
+  private static final int MIN_WINDOW = 1 << 16;
+
+  /** Vectors that the window holds. Their frames are charged before the node takes them. */
+  private static final int WINDOW_VECTORS = 1024;
 
   /** Bytes that gRPC may buffer ahead of the network. */
   static final int AHEAD = 1 << 20;
@@ -87,12 +92,7 @@ public final class PeerNode implements Neighbours {
     this.links =
         ImmutableSortedMap.copyOf(
             Maps.transformEntries(
-                setup.neighbours(),
-                (id, address) ->
-                    new PeerLink(
-                        "node %d (%s)".formatted(id, address),
-                        new Mailbox(setup.dimension(), setup.codec()),
-                        news)));
+                setup.neighbours(), (id, address) -> link("node %d (%s)".formatted(id, address))));
     this.clock = Executors.newSingleThreadScheduledExecutor(Daemons.named("peer-dialler"));
     try {
       // First: a neighbour's address may be refused
@@ -108,8 +108,20 @@ public final class PeerNode implements Neighbours {
     callers.forEach(PeerCaller::dial);
   }
 
+  private PeerLink link(String name) {
+    return new PeerLink(
+        name, new Account(() -> name), new Mailbox(setup.dimension(), setup.codec()), news);
+  }
+
+  private int window() {
+    long vectors = WINDOW_VECTORS * setup.codec().vectorBytes(setup.dimension());
+    return Math.clamp(vectors, MIN_WINDOW, MAX_WINDOW);
+  }
+
   private void listen() throws IOException {
-    Listener threads = new Listener("peer", ConnectionLimits.DEFAULT.withRoomFor(links.size()));
+    Listener threads =
+        Listener.forPeers(
+            links.size(), session -> dialling(TlsContexts.slot(session)).map(PeerLink::account));
     listener = Optional.of(threads);
     NettyServerBuilder builder =
         threads
@@ -123,10 +135,11 @@ public final class PeerNode implements Neighbours {
             .decompressorRegistry(NodeMethod.uncompressed())
             .maxInboundMessageSize(FrameMarshaller.LONGEST)
             .maxConcurrentCallsPerConnection(1)
-            .flowControlWindow(WINDOW);
+            .flowControlWindow(window());
     setup
         .credentials()
-        .ifPresent(own -> builder.sslContext(TlsContexts.server(own, this::mayConnect)));
+        .ifPresent(
+            own -> builder.sslContext(TlsContexts.server(own, slot -> dialling(slot).isPresent())));
     Server built = builder.build();
     server = Optional.of(built);
     built.start();
@@ -150,6 +163,8 @@ public final class PeerNode implements Neighbours {
     return new PeerCaller(
         address,
         setup.credentials(),
+        links.get(id).account(),
+        window(),
         hello(),
         (line, hello) -> {
           check(hello.getNode() == id, "it says that it is node " + hello.getNode());
@@ -166,10 +181,12 @@ public final class PeerNode implements Neighbours {
         .build();
   }
 
-  /** The neighbours that dial this node. */
-  private boolean mayConnect(TaskId slot) {
-    return setup.neighbours().tailMap(setup.node()).values().stream()
-        .anyMatch(address -> address.slot().equals(slot));
+  /** Returns the neighbour in a slot, if it is one of those that dial this node. */
+  private Optional<PeerLink> dialling(TaskId slot) {
+    return setup.neighbours().tailMap(setup.node()).entrySet().stream()
+        .filter(neighbour -> neighbour.getValue().slot().equals(slot))
+        .findFirst()
+        .map(neighbour -> links.get(neighbour.getKey()));
   }
 
   private ServerCall.Listener<Frame<ToPeer>> accept(ServerCall<Frame<ToPeer>, Frame<ToPeer>> call) {
@@ -192,7 +209,9 @@ public final class PeerNode implements Neighbours {
               check(
                   known != null && slot.map(known.slot()::equals).orElse(true),
                   "it says that it is node " + hello.getNode());
-              return join(own, hello);
+              PeerLink link = join(own, hello);
+              listener.orElseThrow().assign(call, link.account());
+              return link;
             });
     line.request();
     try {

@@ -1,5 +1,6 @@
 package dev.garrison.cluster.pools;
 
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.proto.ToNode;
@@ -14,9 +15,10 @@ public interface InboundRoute extends Route {
     /**
      * Takes over a call on which the run is open. The one before must have ended.
      *
+     * @param account of the site that has dialled
      * @param resumes whether the worker gets its last known state
      */
-    void attach(ClientCall<Frame<ToNode>, Frame<ToServer>> call, boolean resumes);
+    void attach(ClientCall<Frame<ToNode>, Frame<ToServer>> call, Account account, boolean resumes);
   }
 
   /** Called once, by the pool's constructor. */

@@ -3,7 +3,9 @@ package dev.garrison.cluster.remote;
 import com.google.common.io.ByteSource;
 import com.google.protobuf.ByteString;
 import dev.garrison.cluster.TrafficMeter;
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.dial.Reasons;
+import dev.garrison.cluster.link.LinkChannel;
 import dev.garrison.cluster.pools.InboundCall;
 import dev.garrison.cluster.pools.ModelSender;
 import dev.garrison.cluster.wire.Frame;
@@ -57,12 +59,21 @@ final class Connection {
   /**
    * @param channel closed with this connection
    * @param traffic counts every byte
+   * @param account of the node
    */
-  Connection(ManagedChannel channel, TrafficMeter traffic) {
+  Connection(ManagedChannel channel, TrafficMeter traffic, Account account) {
     this.channel = Optional.of(channel);
-    this.call = channel.newCall(NodeMethod.TRAIN, CallOptions.DEFAULT);
+    this.call =
+        channel.newCall(
+            NodeMethod.TRAIN, CallOptions.DEFAULT.withOption(LinkChannel.ACCOUNT, account));
     this.traffic = traffic;
-    this.outbox = new Outbox<>(call, traffic.sent()::add);
+    this.outbox =
+        new Outbox<>(
+            call,
+            bytes -> {
+              traffic.sent().add(bytes);
+              account.sent(bytes);
+            });
     this.models = new ModelSender(outbox);
   }
 
@@ -234,7 +245,10 @@ final class Connection {
         LOG.error("a frame could not be handled; its connection ends", e);
         cut("a failure at the server: " + Reason.of(e));
       }
-      call.request(1);
+      // Frames that are buffered already would still be parsed
+      if (cutBecause.isEmpty()) {
+        call.request(1);
+      }
     }
 
     @Override

@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.TrafficMeter;
 import dev.garrison.cluster.WorkerTallies;
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.dial.Backoff;
 import dev.garrison.cluster.dial.Route;
@@ -48,6 +49,9 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
    */
   private static final int ROOM = 4;
 
+  /** Frames of a proposal beyond those that its length needs. */
+  private static final int SPARE_FRAMES = 16;
+
   /** Where a link stands. */
   private enum State {
     /** There is no connection; the node is dialled again later. */
@@ -83,6 +87,13 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   private final ScheduledExecutorService timer;
   private final Listener listener;
   private final NodeReports reports;
+
+  /** That of a node. A seat has none, since each of its holders brings its own. */
+  private final Account account;
+
+  /** How many of the node's workers the run itself has break the protocol, or lie. */
+  private final int attacked;
+
   private final Backoff backoff = new Backoff(new SplittableRandom());
   private Optional<Connection> connection = Optional.empty();
   private OptionalInt laterStateSize = OptionalInt.empty();
@@ -122,6 +133,8 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     this.datagrams = datagrams;
     this.timer = timer;
     this.listener = listener;
+    this.account = new Account(node::toString);
+    this.attacked = (int) open.getAttackedList().stream().filter(receptions::containsKey).count();
     this.parameters = new NodeModelState(open.getKeeps());
     this.reports = new NodeReports(node, ImmutableSortedSet.copyOf(receptions.keySet()));
   }
@@ -157,8 +170,8 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
       return;
     }
     state = State.CONNECTING;
-    Connection next = new Connection(node.channel(), traffic);
-    NodeMessages reader = use(next);
+    Connection next = new Connection(node.channel(), traffic, account);
+    NodeMessages reader = use(next, account);
     generation++;
     Open.Builder first = open.toBuilder().setGeneration(generation);
     datagrams.ifPresent(port -> first.setDatagrams(port.open()));
@@ -173,19 +186,20 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
         TimeUnit.MILLISECONDS);
   }
 
-  private NodeMessages use(Connection next) {
+  private NodeMessages use(Connection next, Account payer) {
     connection = Optional.of(next);
     inbox =
         Optional.of(
-            new NodeMessages(receptions, open.getWorkerCount(), tallies, new Conversation(next)));
+            new NodeMessages(
+                receptions, open.getWorkerCount(), tallies, payer, new Conversation(next)));
     return inbox.get();
   }
 
   @Override
   public synchronized void attach(
-      ClientCall<Frame<ToNode>, Frame<ToServer>> call, boolean resumes) {
+      ClientCall<Frame<ToNode>, Frame<ToServer>> call, Account ofSite, boolean resumes) {
     Connection next = new Connection(call);
-    NodeMessages reader = use(next);
+    NodeMessages reader = use(next, ofSite);
     reader.skipOpening();
     next.start(reader::receive, this::ended);
     state = State.READY;
@@ -227,7 +241,8 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
       parameters.forget();
       return false;
     }
-    inbox.orElseThrow().allow(ROOM * receptions.size() * proposalBytes());
+    inbox.orElseThrow().allow(ROOM * receptions.size() * (proposalBytes() + framesBytes()));
+    inbox.orElseThrow().excuse(2 * attacked);
     Connection to = connection.orElseThrow();
     to.models()
         .together(() -> {
@@ -247,6 +262,11 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
   private long proposalBytes() {
     return codec.vectorBytes(Math.toIntExact(open.getDimension()))
         + (long) Float.BYTES * laterStateSize.orElse(open.getStateSize());
+  }
+
+  /** What the frames of a proposal may cost beside their bytes. */
+  private long framesBytes() {
+    return Account.FRAME * (SPARE_FRAMES + open.getDimension() / PieceHeader.MOST);
   }
 
   synchronized void expectAverages(int size) {
@@ -413,7 +433,8 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
       state = State.DOWN;
       if (!(node instanceof InboundRoute)) {
         reports.down(end.reason());
-        timer.schedule(this::dial, backoff.next().toMillis(), TimeUnit.MILLISECONDS);
+        timer.schedule(
+            this::dial, backoff.next().plus(account.penalty()).toMillis(), TimeUnit.MILLISECONDS);
       }
     }
   }
@@ -489,8 +510,8 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     }
 
     @Override
-    public void flooded() {
-      with.cut("sends more than it was asked for");
+    public void cutOff(String why) {
+      with.cut(why);
     }
 
     @Override

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableMap;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.cluster.WorkerTallies;
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.IncomingPiece;
 import dev.garrison.cluster.wire.PeerText;
@@ -26,11 +27,8 @@ import java.util.function.Function;
  * allow. One thread at a time calls {@link #receive}; any thread calls the other methods.
  */
 final class NodeMessages {
-  /** Unsolicited bytes that are tolerated before the connection is dropped. */
-  private static final long SLACK = 16L << 20;
-
-  /** Bytes charged for each frame in addition to its size. */
-  private static final int FRAME = 64;
+  /** Frames in which each worker may describe its state. */
+  private static final int STATE_FRAMES = 32;
 
   /** Handles what the node reports. Called by the thread that reads. */
   interface Listener {
@@ -54,8 +52,8 @@ final class NodeMessages {
     /** A worker could not compute. */
     void failed(int worker, String problem);
 
-    /** The node sent more than it may; the connection has to end. */
-    void flooded();
+    /** The node's account has cut it off; the connection has to end. */
+    void cutOff(String why);
 
     /** The node answered a request for an evaluation. */
     void evaluated(Evaluated evaluated);
@@ -70,8 +68,10 @@ final class NodeMessages {
   private final ImmutableMap<Integer, ProposalReceiver> receptions;
   private final int workerCount;
   private final WorkerTallies tallies;
+  private final Account account;
   private final Listener listener;
-  private final AtomicLong allowance = new AtomicLong(SLACK);
+  private final AtomicLong allowance = new AtomicLong();
+  private final AtomicInteger excused = new AtomicInteger();
   private final AtomicInteger owedEvaluations = new AtomicInteger();
   private volatile Optional<StateReceiver> memory = Optional.empty();
   private boolean ready;
@@ -83,26 +83,35 @@ final class NodeMessages {
   /**
    * @param receptions of the workers the node hosts
    * @param workerCount n
+   * @param account pays for what was not asked for
    */
   NodeMessages(
       ImmutableMap<Integer, ProposalReceiver> receptions,
       int workerCount,
       WorkerTallies tallies,
+      Account account,
       Listener listener) {
+    this.account = account;
     this.receptions = receptions;
     this.workerCount = workerCount;
     this.tallies = tallies;
     this.listener = listener;
   }
 
-  /** Sets how many bytes the node may send from now on, apart from a fixed tolerance. */
+  /** Sets how much the node may send from now on free of charge, as an {@link Account} counts. */
   void allow(long bytes) {
-    allowance.set(bytes + SLACK);
+    allowance.set(bytes);
+  }
+
+  /** Sets how many malformed messages the run's own attack may cause from now on. */
+  void excuse(int messages) {
+    excused.set(messages);
   }
 
   /** Sets the receiver of the worker state that the node is about to be asked for. */
   void expect(StateReceiver intake) {
     memory = Optional.of(intake);
+    allowance.addAndGet((long) STATE_FRAMES * Account.FRAME * receptions.size());
   }
 
   /** Lets go of any state, since timers keep an ended connection reachable for a while. */
@@ -125,10 +134,9 @@ final class NodeMessages {
     if (over) {
       return;
     }
-    if (allowance.addAndGet(-frame.size() - FRAME) < 0) {
-      over = true;
-      blameAll("more than it was asked for");
-      listener.flooded();
+    if (!pays(frame)) {
+      receptions.keySet().forEach(tallies::malformed);
+      cutOff();
     } else if (frame instanceof IncomingPiece<ToServer> piece) {
       piece(piece);
     } else if (frame instanceof Frame.Control<ToServer> control) {
@@ -141,6 +149,28 @@ final class NodeMessages {
           .ifPresentOrElse(
               to -> report(to.malformed(garbled.problem())), () -> blameAll(garbled.problem()));
     }
+  }
+
+  private boolean pays(Frame<ToServer> frame) {
+    long cost = cost(frame);
+    if (allowance.getAndUpdate(left -> left >= cost ? left - cost : left) < cost) {
+      return account.charge(cost);
+    }
+    account.delivered(frame.size());
+    return true;
+  }
+
+  private static long cost(Frame<ToServer> frame) {
+    int values =
+        frame instanceof IncomingPiece<ToServer>
+            ? frame.size()
+            : frame.messageOr(ToServer.getDefaultInstance()).getAverages().getValues().size();
+    return values + Account.ofMessage(frame.size() - values);
+  }
+
+  private void cutOff() {
+    over = true;
+    listener.cutOff(account.whyCutOff());
   }
 
   private void piece(IncomingPiece<ToServer> piece) {
@@ -245,7 +275,14 @@ final class NodeMessages {
   }
 
   private void report(Optional<String> problem) {
-    problem.ifPresent(listener::malformed);
+    problem.ifPresent(this::malformed);
+  }
+
+  private void malformed(String problem) {
+    listener.malformed(problem);
+    if (excused.getAndUpdate(left -> Math.max(0, left - 1)) == 0 && !account.malformed()) {
+      cutOff();
+    }
   }
 
   /**
@@ -254,6 +291,6 @@ final class NodeMessages {
    */
   private void blameAll(String problem) {
     receptions.keySet().forEach(tallies::malformed);
-    listener.malformed(problem);
+    malformed(problem);
   }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.cluster.remote;
 
+import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.protobuf.ByteString;
@@ -12,6 +13,7 @@ import dev.garrison.cluster.TrafficCounts;
 import dev.garrison.cluster.WaitTimes;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerPool;
+import dev.garrison.cluster.accounts.ServerClock;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
@@ -51,6 +53,7 @@ public final class RemotePool implements WorkerPool, RestoringPool {
       Executors.newSingleThreadScheduledExecutor(Daemons.named("nodes-%d"));
   private final ImmutableList<NodeLink> links;
   private final WorkerStates memories;
+  private final ServerClock clock = new ServerClock(Ticker.systemTicker());
   private final Readiness readiness;
   private boolean skipsDeclined;
 
@@ -170,8 +173,15 @@ public final class RemotePool implements WorkerPool, RestoringPool {
     this.steps =
         window.isPresent()
             ? new AsynchronousSteps(workers, readiness, window.get(), stopAsked, longestWait)
-            : new SynchronousSteps(workers, readiness, timeout, needed, stopAsked, longestWait);
+            : new SynchronousSteps(
+                workers, readiness, timeout, needed, stopAsked, longestWait, clock);
+    clock.watch(timer);
     links.forEach(NodeLink::dial);
+  }
+
+  /** Returns the clock by which workers are late. */
+  public ServerClock clock() {
+    return clock;
   }
 
   /** Has a step end without enough proposals once sites have declined it several times. */

@@ -1,5 +1,6 @@
 package dev.garrison.cluster.remote;
 
+import com.google.common.base.Ticker;
 import com.google.common.collect.Comparators;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.cluster.MedianResponseTime;
@@ -36,6 +37,7 @@ final class SynchronousSteps implements Steps {
   private final int needed;
   private final BooleanSupplier stopAsked;
   private final Optional<Duration> longestWait;
+  private final Ticker clock;
 
   /** How long half of the workers took in the latest step that asked all nodes at once. */
   private Duration responseAtOnce = Duration.ZERO;
@@ -46,7 +48,9 @@ final class SynchronousSteps implements Steps {
       StepTimeout timeout,
       int needed,
       BooleanSupplier stopAsked,
-      Optional<Duration> longestWait) {
+      Optional<Duration> longestWait,
+      Ticker clock) {
+    this.clock = clock;
     this.workers = workers;
     this.readiness = readiness;
     this.timeout = timeout;
@@ -66,7 +70,7 @@ final class SynchronousSteps implements Steps {
     List<StepRequests.Request> toSend = workers.requests(announcement);
     boolean usesTimetable = !request.work().isAudit() && !hasSites();
     long gap = usesTimetable ? timetable.gap(toSend.size(), most) : 0;
-    StepRequests requests = new StepRequests(workers.board(), gap, most, System::nanoTime);
+    StepRequests requests = new StepRequests(workers.board(), gap, most, clock::read);
     requests.send(toSend, stopAsked);
     longSteps.beginAgain();
     boolean inTime = awaitAnswers(step, most, requests, least) && !requests.anyExpired();
@@ -119,23 +123,23 @@ final class SynchronousSteps implements Steps {
    * since they cannot train meanwhile.
    */
   private boolean awaitAnswers(long step, long nanos, StepRequests requests, int least) {
-    long end = System.nanoTime() + nanos;
+    long end = clock.read() + nanos;
     boolean stopping = false;
     boolean all = false;
-    while (!all && end - System.nanoTime() > 0) {
-      long left = Math.min(Readiness.GLANCE.toNanos(), end - System.nanoTime());
+    while (!all && end - clock.read() > 0) {
+      long left = Math.min(Readiness.GLANCE.toNanos(), end - clock.read());
       all = workers.board().awaitAll(Duration.ofNanos(requests.untilNextDeadline(left)));
       if (!all && workers.board().proposals() >= least) {
         requests.expireOverdue();
       }
-      if (!all && !hasSites()) {
+      if (!all) {
         longSteps.look(() -> "step " + step + ": " + readiness);
       }
       if (!stopping && stopAsked.getAsBoolean()) {
         stopping = true;
-        end = Math.min(end, System.nanoTime() + STOP_WITHIN.toNanos());
+        end = Math.min(end, clock.read() + STOP_WITHIN.toNanos());
       } else if (!all && !stopping && areMostScoring()) {
-        end = System.nanoTime() + nanos;
+        end = clock.read() + nanos;
       }
     }
     return all;

@@ -1,6 +1,5 @@
 package dev.garrison.cluster.submit;
 
-import dev.garrison.cluster.listen.ConnectionLimits;
 import dev.garrison.cluster.listen.Listener;
 import dev.garrison.cluster.submit.proto.Accepted;
 import dev.garrison.cluster.submit.proto.Attachment;
@@ -83,14 +82,15 @@ public final class RunServer implements AutoCloseable {
   public RunServer(
       InetSocketAddress address, Optional<Credentials> credentials, RunLauncher launcher)
       throws IOException {
-    this(address, credentials, launcher, ConnectionLimits.DEFAULT, FAREWELL_SECONDS);
+    this(address, credentials, launcher, Listener.STRANGERS, Listener.SILENCE, FAREWELL_SECONDS);
   }
 
   RunServer(
       InetSocketAddress address,
       Optional<Credentials> credentials,
       RunLauncher launcher,
-      ConnectionLimits limits,
+      int strangers,
+      Duration silence,
       long farewellSeconds)
       throws IOException {
     if (credentials.isEmpty()) {
@@ -98,7 +98,7 @@ public final class RunServer implements AutoCloseable {
     }
     this.launcher = launcher;
     this.farewellSeconds = farewellSeconds;
-    this.listener = new Listener("runs", limits);
+    this.listener = Listener.forClients(strangers, silence);
     NettyServerBuilder builder =
         listener
             .at(address)

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.cluster.dial.Reasons;
-import dev.garrison.cluster.listen.ConnectionLimits;
 import dev.garrison.cluster.listen.Listener;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
@@ -106,7 +105,7 @@ class GreetingTest extends LinkSuite {
   @ValueSource(booleans = {true, false})
   void aNodeThatSpeaksGrpcMayBeOfAnOlderRelease(boolean encrypted) throws Exception {
     NettyServerBuilder builder =
-        closing(new Listener("earlier", ConnectionLimits.DEFAULT))
+        closing(Listener.forClients(Listener.STRANGERS, Listener.SILENCE))
             .at(new InetSocketAddress(LOOPBACK, 0));
     if (encrypted) {
       builder.sslContext(listening(NODE, SslProvider.OPENSSL));

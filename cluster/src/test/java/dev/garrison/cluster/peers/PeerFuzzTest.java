@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.protobuf.ByteString;
 import dev.garrison.cluster.Neighbours;
+import dev.garrison.cluster.accounts.Account;
+import dev.garrison.cluster.accounts.ManualClock;
 import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.peers.proto.Farewell;
 import dev.garrison.cluster.peers.proto.Hello;
@@ -18,6 +20,7 @@ import io.grpc.Status;
 import java.io.ByteArrayInputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -104,7 +107,13 @@ class PeerFuzzTest {
 
   @Test
   void nothingThatANeighbourSendsDoesHarm() {
-    PeerLink link = new PeerLink("node 1", new Mailbox(D, new Float32()), new News());
+    ManualClock clock = new ManualClock();
+    PeerLink link =
+        new PeerLink(
+            "node 1",
+            new Account(() -> "node 1", clock),
+            new Mailbox(D, new Float32()),
+            new News());
     int heard = 0;
     int breaches = 0;
     int k = 0;
@@ -115,7 +124,7 @@ class PeerFuzzTest {
               call,
               (own, hello) -> {
                 // As if it had waited long enough after its last breach
-                link.forgive();
+                clock.advance(Duration.ofMinutes(5));
                 link.join(own);
                 return link;
               });

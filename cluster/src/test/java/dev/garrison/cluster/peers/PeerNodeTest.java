@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.io.Closer;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.Neighbours;
 import dev.garrison.cluster.codec.Bfloat16;
@@ -14,6 +15,8 @@ import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.core.UserException;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +26,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Neighbours over real connections on this machine. */
 @Timeout(600)
@@ -199,6 +204,57 @@ class PeerNodeTest {
       TestPeers.hear(one, 0).close();
       one.say(1, false, vector(10, 1), 0);
       TestPeers.hear(zero, 1).close();
+    }
+  }
+
+  @Test
+  void strangersDoNotKeepANeighbourOut() throws IOException {
+    TestPeers peers = new TestPeers(2, 10);
+    try (PeerNode zero = peers.open(0);
+        Closer closer = Closer.create()) {
+      for (int k = 0; k < 40; k++) {
+        Socket idle = new Socket(InetAddress.getLoopbackAddress(), peers.address(0).getPort());
+        // The peer greets each connection that it admits
+        assertTrue(closer.register(idle).getInputStream().read() >= 0, "connection " + k);
+      }
+      try (PeerNode one = peers.open(1)) {
+        TestPeers.until(zero, () -> zero.isThere(1) && one.isThere(0));
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1})
+  void aFloodOfValidMessagesEndsTheConnectionAtEitherEnd(int liar) throws IOException {
+    CertificateAuthority authority = CertificateAuthority.create("aa");
+    TestPeers peers = new TestPeers(2, 10, new Float32(), Optional.of(authority));
+    try (PeerNode honest = peers.open(1 - liar);
+        PeerNode other = peers.open(liar)) {
+      TestPeers.until(other, () -> honest.isThere(liar) && other.isThere(1 - liar));
+      for (int round = 0; round < 40_000; round++) {
+        other.sayWaiting(round);
+      }
+      TestPeers.until(honest, () -> honest.connections(liar) > 1 || honest.waitedIn(liar) > 30_000);
+      assertTrue(honest.connections(liar) > 1);
+    }
+  }
+
+  @Test
+  @Tag("gate")
+  void aNeighbourThatRunsFarAheadStaysConnected() throws IOException {
+    CertificateAuthority authority = CertificateAuthority.create("aa");
+    TestPeers peers = new TestPeers(2, 1, new Float32(), Optional.of(authority));
+    try (PeerNode slow = peers.open(0);
+        PeerNode fast = peers.open(1)) {
+      TestPeers.until(fast, () -> slow.isThere(1) && fast.isThere(0));
+      int sent = 0;
+      for (int round = 0; round < 20_000; round++) {
+        sent += fast.say(round, false, vector(1, 1), 0);
+      }
+      for (int k = 0; k < sent; k++) {
+        TestPeers.hear(slow, 1).close();
+      }
+      assertEquals(1, slow.connections(1));
     }
   }
 

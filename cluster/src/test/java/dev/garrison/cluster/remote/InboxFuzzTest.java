@@ -10,6 +10,7 @@ import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.WorkerTallies;
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.wire.FrameMarshaller;
@@ -60,7 +61,9 @@ class InboxFuzzTest {
   private NodeMessages inbox = connected();
 
   private NodeMessages connected() {
-    NodeMessages next = new NodeMessages(receptions, WORKERS, tallies, log);
+    NodeMessages next =
+        new NodeMessages(receptions, WORKERS, tallies, new Account(() -> "node"), log);
+    next.excuse(Integer.MAX_VALUE);
     next.allow(Long.MAX_VALUE >> 1);
     return next;
   }
@@ -91,7 +94,7 @@ class InboxFuzzTest {
     public void failed(int worker, String problem) {}
 
     @Override
-    public void flooded() {}
+    public void cutOff(String why) {}
 
     @Override
     public void evaluated(Evaluated evaluated) {}

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.WorkerTallies;
+import dev.garrison.cluster.accounts.Account;
+import dev.garrison.cluster.accounts.ManualClock;
 import dev.garrison.cluster.wire.FrameMarshaller;
 import dev.garrison.cluster.wire.PieceHeader;
 import dev.garrison.cluster.wire.proto.DataWanted;
@@ -27,7 +29,12 @@ class NodeMessagesTest {
   private final FrameMarshaller<ToServer> marshaller = new FrameMarshaller<>(ToServer.parser());
   private final List<String> log = new ArrayList<>();
   private final NodeMessages inbox =
-      new NodeMessages(ImmutableMap.of(), 2, new WorkerTallies(2), new Log());
+      new NodeMessages(
+          ImmutableMap.of(),
+          2,
+          new WorkerTallies(2),
+          new Account(() -> "node", new ManualClock()),
+          new Log());
 
   private final class Log implements NodeMessages.Listener {
     @Override
@@ -52,8 +59,8 @@ class NodeMessagesTest {
     public void failed(int worker, String problem) {}
 
     @Override
-    public void flooded() {
-      log.add("flooded");
+    public void cutOff(String why) {
+      log.add(why);
     }
 
     @Override
@@ -79,19 +86,35 @@ class NodeMessagesTest {
   /** How many of these are read until the node is said to send too much. */
   private long untilFlooded(byte[] frame) {
     inbox.allow(0);
+    inbox.excuse(Integer.MAX_VALUE);
     long count = 0;
     while (log.isEmpty()) {
       receive(frame);
       count++;
       assertTrue(count <= SLACK, "for ever");
     }
-    assertEquals(List.of("flooded"), log);
+    assertEquals(List.of("cut off for a while, since it sent more than it was asked for"), log);
     return count;
   }
 
   @Test
+  void aFewDozenMalformedFramesEndTheConnectionUnlessTheRunsAttackSendsThem() {
+    for (int step = 0; step < 100; step++) {
+      inbox.excuse(1);
+      receive((byte) 7);
+    }
+    for (int k = 0; k < 31; k++) {
+      receive((byte) 7);
+    }
+    assertEquals(List.of(), log);
+    receive((byte) 7);
+    receive((byte) 7);
+    assertEquals(List.of("cut off for a while, since it sent 32 malformed messages"), log);
+  }
+
+  @Test
   void anEmptyFrameIsNotFree() {
-    assertTrue(untilFlooded(new byte[0]) <= SLACK / 32);
+    assertTrue(untilFlooded(new byte[0]) <= SLACK / 1000);
   }
 
   @Test

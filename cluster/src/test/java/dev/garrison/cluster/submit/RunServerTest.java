@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.net.HostAndPort;
-import dev.garrison.cluster.listen.ConnectionLimits;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
@@ -44,7 +43,8 @@ class RunServerTest {
           new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
           Optional.empty(),
           this::sh,
-          new ConnectionLimits(256, 16, LONG),
+          256,
+          LONG,
           LONG.toSeconds());
     } catch (IOException e) {
       throw new java.io.UncheckedIOException(e);
@@ -186,8 +186,8 @@ class RunServerTest {
   }
 
   @Test
-  void thereAreOnlySoManyConnections() throws Exception {
-    try (RunServer limited = limited(new ConnectionLimits(2, 2, LONG));
+  void aNewConnectionReplacesAStrangerAndNoClient() throws Exception {
+    try (RunServer limited = limited(1, LONG);
         RunClient watching = client(limited)) {
       Seen seen = new Seen();
       CompletableFuture<Integer> status =
@@ -195,9 +195,9 @@ class RunServerTest {
       seen.something.await();
       try (Socket second = new Socket(InetAddress.getLoopbackAddress(), limited.port());
           Socket third = new Socket(InetAddress.getLoopbackAddress(), limited.port())) {
-        assertTrue(second.getInputStream().read() >= 0);
-        third.setSoTimeout((int) LONG.toMillis());
-        assertEquals(0, bytesUntilTheEnd(third));
+        assertTrue(third.getInputStream().read() >= 0);
+        second.setSoTimeout((int) LONG.toMillis());
+        assertTrue(bytesUntilTheEnd(second) < 1000);
       }
       try (BufferedWriter input = started.peek().outputWriter(UTF_8)) {
         input.write("over\n");
@@ -209,7 +209,7 @@ class RunServerTest {
 
   @Test
   void whoConnectsAndDoesNotCallIsHungUpOn() throws Exception {
-    try (RunServer limited = limited(new ConnectionLimits(2, 2, SOON));
+    try (RunServer limited = limited(2, SOON);
         Socket silent = new Socket(InetAddress.getLoopbackAddress(), limited.port())) {
       silent.setSoTimeout((int) LONG.toMillis());
       assertTrue(bytesUntilTheEnd(silent) < 1000);
@@ -218,7 +218,7 @@ class RunServerTest {
 
   @Test
   void whoWatchesASilentRunIsNotHungUpOn() throws Exception {
-    try (RunServer limited = limited(new ConnectionLimits(16, 16, SOON))) {
+    try (RunServer limited = limited(16, SOON)) {
       // Several times as long as a connection may be without a call; a loss would fail the watcher
       assertEquals(3, watch(limited, (client, seen) -> client.submit("sleep 1; exit 3", seen)));
       assertEquals(3, watch(limited, (client, seen) -> client.attach("", seen)));
@@ -244,12 +244,13 @@ class RunServerTest {
     }
   }
 
-  private RunServer limited(ConnectionLimits limits) throws IOException {
+  private RunServer limited(int strangers, Duration silence) throws IOException {
     return new RunServer(
         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
         Optional.empty(),
         this::sh,
-        limits,
+        strangers,
+        silence,
         LONG.toSeconds());
   }
 

@@ -2,6 +2,8 @@ package dev.garrison.sites.federation;
 
 import com.google.common.collect.Streams;
 import com.google.common.net.HostAndPort;
+import com.google.protobuf.ByteString;
+import dev.garrison.cluster.sites.proto.EnrolRequest;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.PrivateFolder;
@@ -11,6 +13,7 @@ import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import io.grpc.Status;
+import io.grpc.StatusOr;
 import io.grpc.StatusRuntimeException;
 import java.io.Closeable;
 import java.io.IOException;
@@ -241,42 +244,66 @@ public final class Federation {
   }
 
   /**
-   * Binds a token to a key, unless it is bound to another.
+   * Binds each token to its key, unless it is bound to another. The list is written only once.
    *
-   * @param key DER
-   * @return the key's certificate
-   * @throws StatusRuntimeException with the reason for a refusal, in words for the site
+   * @return for each request, the key's certificate, or a refusal in words for the site
    */
-  public String enrol(String token, byte[] key) throws IOException {
-    String hash = Invitation.hash(token);
-    Optional<String> offered = Optional.of(Base64.getEncoder().encodeToString(key));
+  public List<StatusOr<String>> enrol(List<EnrolRequest> requests) throws IOException {
     return locked(
         folder,
         () -> {
           List<Member> members = members();
-          Member old =
-              members.stream()
-                  .filter(member -> member.tokenHash().equals(hash))
-                  .findAny()
-                  .orElseThrow(() ->
-                      denied("the invitation is unknown here, or a later one has replaced it"));
-          if (!old.isActive(now())) {
-            throw denied(
-                old.revoked()
-                    ? "this site was revoked"
-                    : "the invitation expired at " + old.expires());
-          } else if (old.key().isPresent() && !old.key().equals(offered)) {
-            throw denied("the invitation was already used, from another home");
+          List<Member> before = List.copyOf(members);
+          List<StatusOr<String>> certificates = new ArrayList<>();
+          for (EnrolRequest request : requests) {
+            try {
+              certificates.add(StatusOr.fromValue(bind(request, members)));
+            } catch (StatusRuntimeException e) {
+              certificates.add(StatusOr.fromStatus(e.getStatus()));
+            }
           }
-          Member enrolled =
-              new Member(old.number(), old.name(), hash, old.expires(), offered, false);
-          String certificate = certify(enrolled);
-          if (!enrolled.equals(old)) {
-            members.set(old.number(), enrolled);
+          if (!members.equals(before)) {
             write(members);
           }
-          return certificate;
+          return certificates;
         });
+  }
+
+  /**
+   * The same for one request, whose key is in DER.
+   *
+   * @throws StatusRuntimeException with the reason for a refusal
+   */
+  public String enrol(String token, byte[] key) throws IOException {
+    EnrolRequest request =
+        EnrolRequest.newBuilder().setToken(token).setPublicKey(ByteString.copyFrom(key)).build();
+    StatusOr<String> certificate = enrol(List.of(request)).getFirst();
+    if (!certificate.hasValue()) {
+      throw certificate.getStatus().asRuntimeException();
+    }
+    return certificate.getValue();
+  }
+
+  private String bind(EnrolRequest request, List<Member> members) {
+    String hash = Invitation.hash(request.getToken());
+    Optional<String> offered =
+        Optional.of(Base64.getEncoder().encodeToString(request.getPublicKey().toByteArray()));
+    Member old =
+        members.stream()
+            .filter(member -> member.tokenHash().equals(hash))
+            .findAny()
+            .orElseThrow(
+                () -> denied("the invitation is unknown here, or a later one has replaced it"));
+    if (!old.isActive(now())) {
+      throw denied(
+          old.revoked() ? "this site was revoked" : "the invitation expired at " + old.expires());
+    } else if (old.key().isPresent() && !old.key().equals(offered)) {
+      throw denied("the invitation was already used, from another home");
+    }
+    Member enrolled = new Member(old.number(), old.name(), hash, old.expires(), offered, false);
+    String certificate = certify(enrolled);
+    members.set(old.number(), enrolled);
+    return certificate;
   }
 
   private static StatusRuntimeException denied(String why) {

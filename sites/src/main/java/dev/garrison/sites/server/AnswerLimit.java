@@ -46,12 +46,15 @@ final class AnswerLimit {
     return unexplained > nanos || (stopAsked.getAsBoolean() && elapsed > LIKE_OTHERS.toNanos());
   }
 
-  /** Says what a site has failed to do, and which option would give it more time. */
-  String exceeded(String what) {
+  /**
+   * Says what a site has failed to do in so many nanoseconds, and which option would give it more
+   * time.
+   */
+  String exceeded(String what, long elapsed) {
     return stopAsked.getAsBoolean()
         ? "did not " + what + " before the server was stopped"
         : "did not %s within %d s; a longer --step-timeout at the server would wait for it, up to any --max-wait"
-            .formatted(what, Duration.ofNanos(nanos).toSeconds());
+            .formatted(what, Duration.ofNanos(elapsed).toSeconds());
   }
 
   /** Waits until all answers are there, or it is time to look at the limits again. */

@@ -106,7 +106,7 @@ final class FinalDelivery {
         return Optional.of("left before it confirmed the final model");
       }
       return limit.isOver(elapsed, allowance.unexplained(elapsed, movedOffset + site.call.moved()))
-          ? Optional.of(limit.exceeded("confirm the final model"))
+          ? Optional.of(limit.exceeded("confirm the final model", elapsed))
           : Optional.empty();
     }
   }

@@ -10,15 +10,16 @@ import java.util.concurrent.TimeUnit;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
-/** The one thread that enrols, admits and removes sites. Any thread hands it work. */
+/** A thread that enrols sites, or admits and removes them. Any thread hands it work. */
 final class RegistryThread {
   private static final Logger LOG = LogManager.getLogger();
 
-  private final ScheduledThreadPoolExecutor thread =
-      new ScheduledThreadPoolExecutor(
-          1, Daemons.named("sites-registry"), new ThreadPoolExecutor.DiscardPolicy());
+  private final ScheduledThreadPoolExecutor thread;
 
-  RegistryThread() {
+  RegistryThread(String name) {
+    thread =
+        new ScheduledThreadPoolExecutor(
+            1, Daemons.named(name), new ThreadPoolExecutor.DiscardPolicy());
     thread.setRemoveOnCancelPolicy(true);
   }
 

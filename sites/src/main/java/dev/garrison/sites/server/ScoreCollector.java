@@ -1,14 +1,18 @@
 package dev.garrison.sites.server;
 
+import com.google.common.base.Ticker;
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.cluster.Waiting;
+import dev.garrison.cluster.wire.PeerText;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.sites.federation.Member;
 import dev.garrison.sites.federation.SiteScores;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Asks the sites for their scores of one model, and waits for them. One thread at a time. */
 final class ScoreCollector implements AutoCloseable {
@@ -43,16 +47,19 @@ final class ScoreCollector implements AutoCloseable {
   /**
    * The scores that come in time, one for each member. Does not wait for a site that is overdue.
    */
-  Map<SiteSession, SiteScores> await(AnswerLimit limit, long modelBytes, SiteLog log) {
-    long start = System.nanoTime();
-    Map<SiteSession, TransferAllowance> open = new HashMap<>();
+  Map<SiteSession, SiteScores> await(
+      AnswerLimit limit, long modelBytes, SiteLog log, Ticker clock) {
+    long start = clock.read();
+    String work = (validation ? "validate step " : "score step ") + step;
+    Waiting waiting = new Waiting(Optional.empty());
+    Map<SiteSession, TransferAllowance> open = new LinkedHashMap<>();
     requests.keySet().stream()
         .filter(site -> !site.call.scores().isOverdue())
         .forEach(site -> open.put(site, new TransferAllowance(modelBytes, site.call.moved())));
     while (!open.isEmpty()) {
       AnswerLimit.pause(open.keySet().stream().map(site -> requests.get(site).answer()));
       open.keySet().removeIf(site -> requests.get(site).answer().isDone());
-      long elapsed = System.nanoTime() - start;
+      long elapsed = clock.read() - start;
       if (2 * open.size() <= connected) {
         limit.halfDone(
             elapsed,
@@ -61,13 +68,21 @@ final class ScoreCollector implements AutoCloseable {
       for (SiteSession site : List.copyOf(open.keySet())) {
         if (limit.isOver(elapsed, open.get(site).unexplained(elapsed, site.call.moved()))) {
           open.remove(site);
-          String late = limit.exceeded((validation ? "validate step " : "score step ") + step);
+          String late = limit.exceeded(work, elapsed);
           log.warn(site.member, late);
           site.tell("this site " + late);
         }
       }
+      if (!open.isEmpty()) {
+        waiting.look(() -> "waiting for %s to %s".formatted(names(open.keySet()), work));
+      }
     }
     return scores();
+  }
+
+  private static String names(Set<SiteSession> sites) {
+    return PeerText.clean(
+        sites.stream().map(site -> site.member.name()).collect(Collectors.joining(", ")));
   }
 
   private Map<SiteSession, SiteScores> scores() {

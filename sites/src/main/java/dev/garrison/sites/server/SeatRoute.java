@@ -20,7 +20,10 @@ final class SeatRoute implements InboundRoute {
   void attach(SiteSession session, long examples) {
     session.call.claimsTo(later -> seats.claim(seat, session.member, saturated(later)));
     sendsPlainMomentum = session.negotiation.lacksLookAhead();
-    link.attach(session.call, seats.take(seat, session.member, saturated(examples)));
+    link.attach(
+        session.call,
+        session.call.account(),
+        seats.take(seat, session.member, saturated(examples)));
   }
 
   private static long saturated(long unsigned) {

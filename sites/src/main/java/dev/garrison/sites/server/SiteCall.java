@@ -1,5 +1,6 @@
 package dev.garrison.sites.server;
 
+import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.pools.InboundCall;
 import dev.garrison.cluster.pools.ModelSender;
 import dev.garrison.cluster.sites.proto.FinalModelReceived;
@@ -28,6 +29,7 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
 
   private final ServerCall<Frame<ToServer>, Frame<ToNode>> call;
   private final SiteRegistry registry;
+  private final Account account;
   private final ModelSender sender = new ModelSender(new Outbox<>(this, bytes -> {}));
   private final ScoreRequests scores = new ScoreRequests(sender, why -> cancel(why, null));
   private final CompletableFuture<String> receipt = new CompletableFuture<>();
@@ -43,7 +45,9 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
   private volatile String problem = "";
   private volatile LongConsumer claims = examples -> {};
 
-  SiteCall(ServerCall<Frame<ToServer>, Frame<ToNode>> call, SiteRegistry registry) {
+  SiteCall(
+      ServerCall<Frame<ToServer>, Frame<ToNode>> call, SiteRegistry registry, Account account) {
+    this.account = account;
     this.call = call;
     this.registry = registry;
     call.setOnReadyThreshold(AHEAD);
@@ -90,7 +94,7 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
     ToServer message = frame.messageOr(ToServer.getDefaultInstance());
     if ((message.hasEvaluated() && scores.answered(message.getEvaluated()))
         || (message.hasFinalModelReceived() && confirms(message.getFinalModelReceived()))) {
-      request(1);
+      requestIfPaid(frame);
     } else if (pool == null || message.hasLeaving()) {
       registry.received(this, message);
     } else if (message.hasAnswered()) {
@@ -108,6 +112,14 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
               : frame);
     } else {
       pool.onMessage(frame);
+    }
+  }
+
+  private void requestIfPaid(Frame<ToServer> frame) {
+    if (account.charge(Account.ofMessage(frame.size()))) {
+      request(1);
+    } else {
+      cancel(account.whyCutOff(), null);
     }
   }
 
@@ -134,6 +146,10 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
   @Override
   public boolean isScoring() {
     return scores.isAwaited();
+  }
+
+  Account account() {
+    return account;
   }
 
   ScoreRequests scores() {
@@ -216,6 +232,7 @@ final class SiteCall extends ClientCall<Frame<ToNode>, Frame<ToServer>> implemen
     if (!closed) {
       registry.traffic().sent().add(frame.size());
       moved.add(frame.size());
+      account.sent(frame.size());
       call.sendMessage(frame);
     }
   }

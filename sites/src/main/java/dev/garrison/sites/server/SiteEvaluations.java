@@ -1,5 +1,6 @@
 package dev.garrison.sites.server;
 
+import com.google.common.base.Ticker;
 import dev.garrison.cluster.WithheldLoss;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.sites.federation.SiteLoss;
@@ -16,9 +17,11 @@ final class SiteEvaluations {
   private final SitePool.Patience patience;
   private final SiteRegistry registry;
   private final SiteLog log;
+  private final Ticker clock;
   private final Map<Long, ScoreCollector> requested = new ConcurrentHashMap<>();
 
-  SiteEvaluations(SitePool.Patience patience, SiteRegistry registry, SiteLog log) {
+  SiteEvaluations(SitePool.Patience patience, SiteRegistry registry, SiteLog log, Ticker clock) {
+    this.clock = clock;
     this.patience = patience;
     this.registry = registry;
     this.log = log;
@@ -35,7 +38,8 @@ final class SiteEvaluations {
         Optional.ofNullable(requested.remove(step))
             .orElseGet(() -> new ScoreCollector(step, model, false))) {
       collector.ask(registry.joined());
-      return List.copyOf(collector.await(new AnswerLimit(patience), modelBytes, log).values());
+      return List.copyOf(
+          collector.await(new AnswerLimit(patience), modelBytes, log, clock).values());
     }
   }
 
@@ -46,7 +50,7 @@ final class SiteEvaluations {
           registry.joined().stream().filter(site -> site.negotiation.validates()).toList());
       List<SiteLoss> losses = new ArrayList<>();
       collector
-          .await(new AnswerLimit(patience), modelBytes, log)
+          .await(new AnswerLimit(patience), modelBytes, log, clock)
           .forEach((site, scores) ->
               losses.add(new SiteLoss(site.member.number(), site, scores.evaluation().loss())));
       losses.removeIf(claim -> WithheldLoss.is(claim.loss()));

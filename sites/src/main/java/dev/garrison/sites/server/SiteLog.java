@@ -50,12 +50,6 @@ final class SiteLog {
     }
   }
 
-  void refused(int number, String why) {
-    if (mayLog(number)) {
-      LOG.warn("a site is refused: the certificate of member {} is {}", number, why);
-    }
-  }
-
   private synchronized boolean mayLog(int number) {
     return lines.add(number, 1) < LINES_PER_MINUTE;
   }

@@ -118,7 +118,6 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
     registry = new SiteRegistry(federation, seats, handshake, log);
     budgets = new SiteBudgets(patience, seats, handshake.spent());
     arrivals = new SiteArrivals(patience, count, seats, registry, budgets);
-    evaluations = new SiteEvaluations(patience, registry, log);
     pool =
         new RemotePool(
             ImmutableList.<Route>copyOf(routes),
@@ -136,6 +135,7 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
             false,
             0,
             DataOffer.none());
+    evaluations = new SiteEvaluations(patience, registry, log, pool.clock());
   }
 
   /**
@@ -212,7 +212,9 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
     registry.open();
     // Momentum, a codec's remainder, an evaluation and a step may follow each other
     port =
-        Optional.of(new OpenPort(address, count, taskBytes + 4 * modelBytes, federation, registry));
+        Optional.of(
+            new OpenPort(
+                address, count, taskBytes + 4 * modelBytes, federation, registry, pool.clock()));
     return port.get().number();
   }
 

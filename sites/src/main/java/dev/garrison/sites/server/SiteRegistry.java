@@ -1,17 +1,17 @@
 package dev.garrison.sites.server;
 
 import dev.garrison.cluster.TrafficMeter;
+import dev.garrison.cluster.listen.Listener;
 import dev.garrison.cluster.wire.proto.ToServer;
 import dev.garrison.core.UserException;
 import dev.garrison.sites.federation.Federation;
 import dev.garrison.sites.federation.Member;
+import dev.garrison.sites.server.SiteAccounts.Holder;
 import io.grpc.Status;
 import java.io.IOException;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +41,8 @@ final class SiteRegistry {
   private final Seats seats;
   private final Handshake handshake;
   private final SiteLog log;
-  private final RegistryThread thread = new RegistryThread();
+  private final RegistryThread thread = new RegistryThread("sites-registry");
+  private final SiteAccounts accounts = new SiteAccounts();
   private final TrafficMeter traffic = new TrafficMeter();
   private final Map<SiteCall, SiteSession> sessions = new LinkedHashMap<>();
   private List<Member> members;
@@ -61,6 +62,10 @@ final class SiteRegistry {
 
   RegistryThread thread() {
     return thread;
+  }
+
+  SiteAccounts accounts() {
+    return accounts;
   }
 
   /** Counts the bytes of all sites' frames. */
@@ -91,12 +96,12 @@ final class SiteRegistry {
         LOG.warn(
             "the list of sites cannot be read, so the last one stays in force: {}", e.getMessage());
       }
+      accounts.update(members);
       Set<Member> listed = Set.copyOf(members);
       for (SiteSession session : List.copyOf(sessions.values())) {
         if (!listed.contains(session.member)) {
-          end(
-              session.call,
-              find(session.member.number(), session.member.key()).isPresent() ? REVOKED : UNKNOWN);
+          Holder holder = new Holder(session.member.number(), session.member.key().orElseThrow());
+          end(session.call, accounts.member(holder).isPresent() ? REVOKED : UNKNOWN);
         }
       }
     }
@@ -105,35 +110,29 @@ final class SiteRegistry {
     revision = latest;
   }
 
-  private Optional<Member> find(int number, Optional<String> key) {
-    return members.stream()
-        .filter(one -> one.number() == number && one.key().equals(key))
-        .findAny();
+  /** A call has come with a certificate of the federation. */
+  void arrived(SiteCall call, Holder holder, Instant certifiedUntil) {
+    thread.execute(() -> admit(call, holder, certifiedUntil));
   }
 
-  /** A call has come with a certificate of the federation, which names a member's number. */
-  void arrived(SiteCall call, int number, X509Certificate certificate, Duration silence) {
-    thread.execute(() -> admit(call, number, certificate, silence));
-  }
-
-  private void admit(SiteCall call, int number, X509Certificate certificate, Duration silence) {
+  private void admit(SiteCall call, Holder holder, Instant certifiedUntil) {
     reload();
-    String key = Base64.getEncoder().encodeToString(certificate.getPublicKey().getEncoded());
-    Optional<Member> member = find(number, Optional.of(key));
+    int number = holder.number();
+    Optional<Member> member = accounts.member(holder);
     if (member.isEmpty() || member.get().revoked()) {
-      log.refused(number, member.isEmpty() ? "unknown" : "revoked");
+      call.account().warn(member.isEmpty() ? "is refused" : "is refused, since it was revoked");
       call.close(member.isEmpty() ? UNKNOWN : REVOKED);
     } else if (closeStatus.isPresent()) {
       call.close(closeStatus.get());
     } else {
       endEach(other -> other.member.number() == number && !other.joined, REPLACED);
-      SiteSession session =
-          new SiteSession(call, member.get(), certificate.getNotAfter().toInstant());
+      SiteSession session = new SiteSession(call, member.get(), certifiedUntil);
       sessions.put(call, session);
       call.request(1);
       session.helloDeadline =
           thread.schedule(
-              silence, () -> end(call, Status.DEADLINE_EXCEEDED.withDescription("no Hello came")));
+              Listener.SILENCE,
+              () -> end(call, Status.DEADLINE_EXCEEDED.withDescription("no Hello came")));
     }
   }
 

@@ -1,32 +1,24 @@
 package dev.garrison.sites.server;
 
-import static io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameTypes.PING;
-import static io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameTypes.SETTINGS;
-import static io.grpc.netty.shaded.io.netty.handler.codec.http2.Http2FrameTypes.WINDOW_UPDATE;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.common.io.Closer;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.StepResults;
-import dev.garrison.cluster.listen.ConnectionLimits;
 import dev.garrison.cluster.listen.Listener;
+import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.sites.federation.Invitation;
-import io.grpc.Server;
 import java.io.DataInputStream;
-import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
@@ -67,13 +59,13 @@ class ProxiedPortTest {
       Future<Boolean> first = sites.join(sites.invite("first"));
       pool.awaitReady(TestFederation.LONG);
       float before = firstValue(pool, 0);
-      List<Socket> idle = new ArrayList<>();
-      // Twice the limit for one address
-      for (int k = 0; k < 40; k++) {
-        idle.add(
-            sites.closer.register(new Socket(sites.socket.getAddress(), sites.socket.getPort())));
+      // Beyond the strangers' room, which has two more for each seat
+      Socket oldest = new Socket(sites.socket.getAddress(), sites.socket.getPort());
+      sites.closer.register(oldest);
+      for (int k = 0; k < Listener.STRANGERS + 4; k++) {
+        sites.closer.register(new Socket(sites.socket.getAddress(), sites.socket.getPort()));
       }
-      assertEquals(-1, idle.get(0).getInputStream().read());
+      assertEquals(-1, oldest.getInputStream().read());
       Invitation byName =
           sites.federation.invite(
               "second",
@@ -116,55 +108,20 @@ class ProxiedPortTest {
   }
 
   @Test
-  void aHeldConnectionIsPingedWhenItsBytesArrive() throws Exception {
-    InetAddress here = InetAddress.getLoopbackAddress();
-    try (Listener listener =
-            Listener.evicting("test", new ConnectionLimits(1, 1, Duration.ofDays(1)));
-        Closer closer = Closer.create()) {
-      Server server =
-          listener
-              .at(new InetSocketAddress(here, 0))
-              .keepAliveTime(1, TimeUnit.DAYS)
-              .build()
-              .start();
-      closer.register(server::shutdownNow);
-      Socket site = closer.register(new Socket(here, server.getPort()));
-      site.setSoTimeout((int) TestFederation.LONG.toMillis());
-      DataInputStream in = new DataInputStream(site.getInputStream());
-      assertEquals(SETTINGS, nextFrameType(in));
-      closer.register(listener.hold(site.getLocalSocketAddress())::run);
-      site.getOutputStream().write("PRI * HTTP/2.0".getBytes(ISO_8859_1));
-      int type = nextFrameType(in);
-      while (type == WINDOW_UPDATE || type == SETTINGS) {
-        type = nextFrameType(in);
+  void aMemberIsPingedWhenItsBytesArrive() throws Exception {
+    try (TestFederation sites = new TestFederation(dir);
+        SitePool pool = sites.pool(1, 0)) {
+      pool.listen(sites.socket, 0);
+      Credentials own = sites.enrol(sites.federation, "a");
+      try (TappedSite site = new TappedSite(sites, own, true)) {
+        site.call.task();
+        // The server's own keep-alive pings only a connection from which nothing arrives
+        while (!site.pinged.isDone()) {
+          site.write(ByteBuffer.allocate(9).putInt(TappedSite.IGNORED_TYPE).array(), 9);
+          site.pinged.copy().completeOnTimeout(0L, 100, TimeUnit.MILLISECONDS).join();
+        }
+        assertFalse(site.call.end.isDone());
       }
-      assertEquals(PING, type);
-    }
-  }
-
-  private static int nextFrameType(DataInputStream in) throws IOException {
-    int lengthAndType = in.readInt();
-    // The flags and the stream come before the payload
-    in.skipNBytes(5L + (lengthAndType >>> 8));
-    return lengthAndType & 0xff;
-  }
-
-  @Test
-  void aNewConnectionIsRefusedOnlyIfAllOthersAreHeld() throws Exception {
-    InetAddress here = InetAddress.getLoopbackAddress();
-    try (Listener listener =
-            Listener.evicting("test", new ConnectionLimits(9, 1, Duration.ofDays(1)));
-        Closer closer = Closer.create()) {
-      Server server = listener.at(new InetSocketAddress(here, 0)).build().start();
-      closer.register(server::shutdownNow);
-      // The server greets each connection that it admits
-      Socket held = closer.register(new Socket(here, server.getPort()));
-      assertNotEquals(-1, held.getInputStream().read());
-      Runnable release = listener.hold(held.getLocalSocketAddress());
-      assertEquals(-1, closer.register(new Socket(here, server.getPort())).getInputStream().read());
-      release.run();
-      assertNotEquals(
-          -1, closer.register(new Socket(here, server.getPort())).getInputStream().read());
     }
   }
 }

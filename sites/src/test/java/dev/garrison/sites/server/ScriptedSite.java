@@ -34,6 +34,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 /** A site whose every message the test sends and reads. */
 final class ScriptedSite extends ClientCall.Listener<Frame<ToNode>>
     implements Outbox.Line<ToServer> {
+  final CompletableFuture<Metadata> answered = new CompletableFuture<>();
   final CompletableFuture<Status> end = new CompletableFuture<>();
 
   /** The first value of each vector that it has received. */
@@ -45,9 +46,15 @@ final class ScriptedSite extends ClientCall.Listener<Frame<ToNode>>
   private Task task;
 
   ScriptedSite(ManagedChannel channel, Hello.Builder hello) {
+    this(channel, hello, true);
+  }
+
+  ScriptedSite(ManagedChannel channel, Hello.Builder hello, boolean reads) {
     call = channel.newCall(SiteMethods.JOIN, CallOptions.DEFAULT);
     call.start(this, new Metadata());
-    call.request(Integer.MAX_VALUE);
+    if (reads) {
+      call.request(Integer.MAX_VALUE);
+    }
     say(ToServer.newBuilder().setHello(hello));
   }
 
@@ -137,6 +144,11 @@ final class ScriptedSite extends ClientCall.Listener<Frame<ToNode>>
   @Override
   public void send(Frame<ToServer> frame) {
     call.sendMessage(frame);
+  }
+
+  @Override
+  public void onHeaders(Metadata headers) {
+    answered.complete(headers);
   }
 
   @Override

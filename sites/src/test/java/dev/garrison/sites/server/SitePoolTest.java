@@ -290,8 +290,12 @@ class SitePoolTest {
 
   @Test
   void fuzzedGreetingsAreAnswered() throws IOException {
-    ManagedChannel channel = member("raw", 0);
+    ManagedChannel channel = null;
     for (int seed = 0; seed < Tier.choose(60, 1000); seed++) {
+      // One member would soon have to wait, and its frames would not be read
+      if (seed % 15 == 0) {
+        channel = member("raw" + seed, 0);
+      }
       byte[][] frames = {
         HELLO,
         JOINED,
@@ -306,15 +310,18 @@ class SitePoolTest {
                   Status.Code.UNAVAILABLE)
               .contains(code),
           "seed " + seed + ": " + code);
+      if (seed % 15 == 14) {
+        sites.federation.revoke("raw" + (seed - 14));
+      }
     }
   }
 
   @Test
-  void fuzzedEnrolmentsAreRefusedAndThenThrottled() throws IOException {
-    ManagedChannel channel = sites.dial(Optional.empty());
+  void fuzzedEnrolmentsAreRefusedAndShutNoAddressOut() throws IOException {
+    Invitation raw = sites.invite("raw");
     byte[] request =
         EnrolRequest.newBuilder()
-            .setToken(sites.invite("raw").token())
+            .setToken(raw.token())
             .setPublicKey(ByteString.copyFrom(new byte[91]))
             .build()
             .toByteArray();
@@ -322,6 +329,7 @@ class SitePoolTest {
     for (int seed = 0; seed < 42; seed++) {
       byte[] bytes =
           seed == 0 ? new byte[2000] : TestFederation.mutated(request, new SplittableRandom(seed));
+      ManagedChannel channel = sites.dial(Optional.empty());
       codes.add(
           assertThrows(
                   StatusRuntimeException.class,
@@ -332,12 +340,9 @@ class SitePoolTest {
               .getStatus()
               .getCode());
     }
-    assertEquals(
-        Set.of(
-            Status.Code.INVALID_ARGUMENT,
-            Status.Code.PERMISSION_DENIED,
-            Status.Code.RESOURCE_EXHAUSTED),
-        codes);
+    assertEquals(Set.of(Status.Code.INVALID_ARGUMENT, Status.Code.PERMISSION_DENIED), codes);
     assertEquals(Optional.empty(), sites.federation.members().get(1).key());
+    var unused = seated(raw);
+    assertEquals(Set.of(0, 1), step(0).keySet());
   }
 }

@@ -104,7 +104,7 @@ class SiteProtocolTest {
 
   private static void assertEnds(ScriptedSite site, Status.Code code, String text) {
     Status status = site.end.join();
-    assertEquals(code, status.getCode());
+    assertEquals(code, status.getCode(), status::toString);
     assertTrue(status.getDescription().contains(text), status::toString);
   }
 
