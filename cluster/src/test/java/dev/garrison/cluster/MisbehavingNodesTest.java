@@ -33,7 +33,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
@@ -362,6 +368,29 @@ class MisbehavingNodesTest {
   }
 
   @Test
+  void nobodyIsLateWhileTheServerItselfIsBehind() throws Exception {
+    CompletableFuture<Line> asked = new CompletableFuture<>();
+    Semaphore caughtUp = new Semaphore(0);
+    try (FakeNode fake = new FakeNode(at((line, _) -> asked.complete(line)));
+        RemotePool pool = pool(fake, 0, Duration.ofMillis(400));
+        ScheduledExecutorService reader = Executors.newSingleThreadScheduledExecutor()) {
+      pool.awaitReady(TestRuns.LONG);
+      reader.execute(caughtUp::acquireUninterruptibly);
+      try {
+        pool.clock().watch(reader);
+        var counted = CompletableFuture.supplyAsync(() -> WorkerPoolContract.ids(pool, 0));
+        Line line = asked.get();
+        assertThrows(TimeoutException.class, () -> counted.get(1, TimeUnit.SECONDS));
+        line.vector(2, 0, proposal(1, 0));
+        line.answered(1, 0, true);
+        assertEquals(ImmutableList.of(0, 1, 2, 3, 4), counted.get());
+      } finally {
+        caughtUp.release();
+      }
+    }
+  }
+
+  @Test
   void aNodeThatFloodsIsDisconnected() throws InterruptedException {
     CountDownLatch dialledTwice = new CountDownLatch(2);
     byte[] much = new byte[FrameMarshaller.LONGEST];
@@ -456,8 +485,11 @@ class MisbehavingNodesTest {
                     message.hasStep()
                         ? message.getStep().getStep()
                         : message.getChanged().getStep();
-                for (int i = 0; i < 1000; i++) {
+                for (int i = 0; i < 100; i++) {
                   line.drifted(step - 1);
+                }
+                // The second is malformed, and a few dozen of those would end the connection
+                for (int i = 0; i < 2 && message.hasChanged(); i++) {
                   line.drifted(step);
                 }
                 line.answered(1, step, false);

@@ -1,6 +1,7 @@
 package dev.garrison.cluster.accounts;
 
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
+import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
@@ -70,22 +71,25 @@ public final class FrameMeter extends ChannelInboundHandlerAdapter {
     }
     if (!stopped && !charge.test(cost)) {
       stopped = true;
-      var channel = context.channel();
-      channel.config().setAutoRead(false);
-      // Past gRPC's handlers, which would wait for the other end to finish its call
-      var unused =
-          channel
-              .eventLoop()
-              .schedule(
-                  () -> channel.unsafe().close(channel.voidPromise()),
-                  GRACE.toMillis(),
-                  TimeUnit.MILLISECONDS);
+      context.channel().config().setAutoRead(false);
+      closeAfterGrace(context.channel());
     }
     if (stopped) {
       bytes.release();
     } else {
       context.fireChannelRead(bytes);
     }
+  }
+
+  /** Closes a connection past gRPC's handlers, which would wait for the other end to read. */
+  public static void closeAfterGrace(Channel channel) {
+    var unused =
+        channel
+            .eventLoop()
+            .schedule(
+                () -> channel.unsafe().close(channel.voidPromise()),
+                GRACE.toMillis(),
+                TimeUnit.MILLISECONDS);
   }
 
   private final class Decrypted extends ChannelInboundHandlerAdapter {

@@ -8,6 +8,7 @@ import dev.garrison.cluster.wire.NodeMethod;
 import io.grpc.ManagedChannel;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /** Makes channels to one node. Any thread. */
@@ -51,9 +52,11 @@ public final class Dialler implements Route {
    * Returns a channel to a peer, which speaks gRPC. Closed by the caller.
    *
    * @param window for HTTP/2's flow control, in bytes
+   * @param callEnded completed by the caller; the connection then closes within seconds
    */
-  public ManagedChannel peerChannel(Account account, int window) {
-    return forFrames(Sockets.toPeer(node.channel(), account), window);
+  public ManagedChannel peerChannel(
+      Account account, int window, CompletableFuture<Void> callEnded) {
+    return forFrames(Sockets.toPeer(node.channel(), account, callEnded), window);
   }
 
   /** Builds a channel of gRPC with the limits and pings of a stream of frames. */

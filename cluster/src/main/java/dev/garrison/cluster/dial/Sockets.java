@@ -16,6 +16,7 @@ import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
 import io.grpc.netty.shaded.io.netty.channel.socket.nio.NioSocketChannel;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
+import java.util.concurrent.CompletableFuture;
 
 /**
  * Opens the sockets of gRPC's clients, since gRPC lets nobody add a handler to its own.
@@ -38,15 +39,32 @@ public final class Sockets {
         .channelFactory(() -> open(new KeyUpdateHandler()), InetSocketAddress.class);
   }
 
-  /** The same with a {@link FastLink} too, and at the cost of a neighbour's account. */
-  static NettyChannelBuilder toPeer(NettyChannelBuilder builder, Account account) {
+  /**
+   * The same with a {@link FastLink} too, and at the cost of a neighbour's account.
+   *
+   * @param callEnded closes the connection soon, whatever the neighbour reads
+   */
+  static NettyChannelBuilder toPeer(
+      NettyChannelBuilder builder, Account account, CompletableFuture<Void> callEnded) {
     return builder
         .eventLoopGroup(LOOPS)
         .channelFactory(
-            () ->
-                open(
-                    new FrameMeter(false, account::charge), new FastLink(), new KeyUpdateHandler()),
+            () -> {
+              Channel socket =
+                  open(
+                      new FrameMeter(false, account::charge),
+                      new FastLink(),
+                      new KeyUpdateHandler());
+              var unused = callEnded.thenRun(() -> closeAfterGrace(socket));
+              return socket;
+            },
             InetSocketAddress.class);
+  }
+
+  private static void closeAfterGrace(Channel socket) {
+    if (socket.isRegistered()) {
+      FrameMeter.closeAfterGrace(socket);
+    }
   }
 
   private static Channel open(ChannelHandler... first) {

@@ -17,6 +17,7 @@ import io.grpc.Status;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -67,17 +68,18 @@ final class PeerCaller implements AutoCloseable {
 
   void dial() {
     ClientCall<Frame<ToPeer>, Frame<ToPeer>> call;
+    CompletableFuture<Void> callEnded = new CompletableFuture<>();
     synchronized (this) {
       if (stopped) {
         return;
       }
-      ManagedChannel opened = dialler.peerChannel(account, window);
+      ManagedChannel opened = dialler.peerChannel(account, window, callEnded);
       channel = Optional.of(opened);
       call =
           opened.newCall(PeerMethod.TALK, CallOptions.DEFAULT.withOnReadyThreshold(PeerNode.AHEAD));
     }
     PeerLine line = new PeerLine(new DialledCall(call), desk);
-    call.start(new Listener(line), new Metadata());
+    call.start(new Listener(line, callEnded), new Metadata());
     line.greet(hello);
     line.request();
   }
@@ -159,10 +161,12 @@ final class PeerCaller implements AutoCloseable {
 
   private final class Listener extends ClientCall.Listener<Frame<ToPeer>> {
     private final PeerLine line;
+    private final CompletableFuture<Void> callEnded;
     private final long began = System.nanoTime();
     private boolean answered;
 
-    Listener(PeerLine line) {
+    Listener(PeerLine line, CompletableFuture<Void> callEnded) {
+      this.callEnded = callEnded;
       this.line = line;
     }
 
@@ -183,6 +187,7 @@ final class PeerCaller implements AutoCloseable {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
+      callEnded.complete(null);
       line.ended(Reasons.of(status));
       ended(status, answered, Duration.ofNanos(System.nanoTime() - began));
     }

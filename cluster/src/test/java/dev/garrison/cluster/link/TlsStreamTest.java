@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.cluster.accounts.Account;
+import dev.garrison.cluster.accounts.ManualClock;
 import dev.garrison.cluster.tls.TlsContexts;
 import dev.garrison.testing.Nightly;
 import dev.garrison.testing.Tier;
@@ -113,6 +115,25 @@ class TlsStreamTest {
       pair.run(() -> {});
       assertTrue(pair.isDone(), "seed " + SEED);
       assertEquals("TLSv1.3", pair.node.engine.getSession().getProtocol());
+    }
+  }
+
+  @Test
+  void aNodePaysForEachRecord() {
+    SslProvider provider = SslProvider.OPENSSL;
+    try (Pair pair = new Pair(dialling(SERVER, provider), listening(NODE, provider), 100_000)) {
+      pair.server.stream.chargeTo(new Account(() -> "node", new ManualClock()));
+      IOException e =
+          assertThrows(
+              IOException.class,
+              () -> {
+                while (pair.server.received.position() < 20_000) {
+                  pair.node.sending.limit(pair.node.sending.position() + 1);
+                  pair.node.turn();
+                  pair.server.turn();
+                }
+              });
+      assertEquals("cut off for a while, since it sent more than it was asked for", e.getMessage());
     }
   }
 

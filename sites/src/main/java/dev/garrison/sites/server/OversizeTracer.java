@@ -25,7 +25,7 @@ final class OversizeTracer extends ServerStreamTracer {
   /** Why the call whose listener is running was cancelled. */
   static Status cancellation() {
     return CURRENT.get().oversized
-        ? Status.RESOURCE_EXHAUSTED.withDescription("it sent an oversized frame")
+        ? Status.RESOURCE_EXHAUSTED.withDescription("it sent an oversized frame, or too many pings")
         : Status.UNAVAILABLE.withDescription("the connection ended");
   }
 

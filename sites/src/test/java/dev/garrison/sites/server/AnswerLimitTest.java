@@ -41,6 +41,16 @@ class AnswerLimitTest {
   }
 
   @Test
+  void theWarningStatesTheRealWaitWithItsTimeForTransfers() {
+    AnswerLimit limit = limit(new AdaptiveTimeout());
+    limit.halfDone(0, AnswerLimit.LIKE_OTHERS);
+    long waited = lastSecond(limit, 1_320_000, _ -> 0);
+    assertEquals(
+        "did not score step 0 within 62 s",
+        limit.exceeded("score step 0", waited * SECOND).replaceFirst(";.*", ""));
+  }
+
+  @Test
   void onlyBytesThatMoveEarnTime() {
     AnswerLimit limit = limit(new AdaptiveTimeout());
     limit.halfDone(0, AnswerLimit.LIKE_OTHERS);
