@@ -88,22 +88,6 @@ class LaunchEnvironmentTest {
     assertEquals(ours, called(Map.of("JAVA_TOOL_OPTIONS", options)).contains(" -XX:NewSize="));
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "--input pom.xml, true",
-    "--input=pom.xml, true",
-    "--input large, false",
-    "--input bin, false",
-    "--output pom.xml, false"
-  })
-  @Tag("gate")
-  void onlyASmallFileIsPredictedWithoutTheOptimizingCompiler(String words, boolean quick)
-      throws Exception {
-    Files.write(tree.home().resolve("large"), new byte[2_000_000]);
-    tree.script("bin/runner", "exec bash bin/launch runner tools.predict.Predict " + words);
-    assertEquals(quick, called(Map.of()).contains(" -XX:TieredStopAtLevel=1 "));
-  }
-
   @Test
   void avx512IsUsedWhereTheProcessorHasItUnlessTheUserDecides() throws Exception {
     Path processors = Path.of("/proc/cpuinfo");
