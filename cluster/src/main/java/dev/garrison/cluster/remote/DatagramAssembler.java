@@ -5,16 +5,10 @@ import dev.garrison.cluster.codec.Payload;
 import dev.garrison.cluster.udp.Arrival;
 import dev.garrison.cluster.udp.DatagramReceiver;
 import dev.garrison.cluster.udp.MissingValues;
-import java.time.Duration;
 import java.util.function.Consumer;
 
 /** Assembles a worker's row from datagrams. Guarded by the lock of its {@link ProposalReceiver}. */
 final class DatagramAssembler {
-  /**
-   * Silence after which missing datagrams count as lost; covers the variation of network delays.
-   */
-  private static final Duration QUIET = Duration.ofMillis(20);
-
   private final int worker;
   private final DatagramReceiver receiver;
   private final MissingValues fill;
@@ -49,7 +43,7 @@ final class DatagramAssembler {
    *     any thread
    */
   void allSent(Consumer<Arrival> then) {
-    arrival.allSent(QUIET);
+    arrival.allSent();
     Arrival waited = arrival;
     waited.completed().thenRun(() -> then.accept(waited));
   }

@@ -9,6 +9,7 @@ import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.udp.DatagramCounts;
 import dev.garrison.cluster.udp.DatagramFormat;
 import dev.garrison.cluster.udp.DatagramReceiver;
+import dev.garrison.cluster.udp.StrayCounts;
 import dev.garrison.cluster.udp.UdpOptions;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -96,10 +97,24 @@ final class PoolDatagrams implements AutoCloseable {
         datagrams.lost());
   }
 
+  private static void reportUnused(DatagramReceiver receiver) {
+    long late = receiver.counts().values().stream().mapToLong(DatagramCounts::late).sum();
+    if (late > 0) {
+      LOG.warn(
+          "udp: {} datagrams were not lost, but came too late to be used; the wait follows their lag, up to --step-timeout",
+          late);
+    }
+    StrayCounts strays = receiver.strays();
+    strays.warning().ifPresent(LOG::warn);
+    if (strays.replayed() > 0) {
+      LOG.info("udp: {} duplicates of datagrams were dropped", strays.replayed());
+    }
+  }
+
   @Override
   public void close() {
     receiver.ifPresent(some -> {
-      some.strays().warning().ifPresent(LOG::warn);
+      reportUnused(some);
       some.close();
     });
   }

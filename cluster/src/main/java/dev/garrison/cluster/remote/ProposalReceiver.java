@@ -303,16 +303,24 @@ final class ProposalReceiver {
 
   /** No more datagrams will come. */
   private synchronized void arrived(Arrival arrival) {
-    if (state == State.ARRIVING && datagrams.orElseThrow().isCurrent(arrival)) {
-      if (datagrams.get().isEmpty()) {
-        datagrams.get().countAllLost();
-        missRow();
-        state = State.FREE;
-        settle(false);
-      } else {
-        state = State.ANSWERED;
-        settle(true);
-      }
+    if (datagrams.orElseThrow().isCurrent(arrival)) {
+      stopAwaitingDatagrams();
+    }
+  }
+
+  /** If the worker has answered, its proposal is what its datagrams have brought so far. */
+  synchronized void stopAwaitingDatagrams() {
+    if (state != State.ARRIVING) {
+      return;
+    }
+    if (datagrams.orElseThrow().isEmpty()) {
+      datagrams.get().countAllLost();
+      missRow();
+      state = State.FREE;
+      settle(false);
+    } else {
+      state = State.ANSWERED;
+      settle(true);
     }
   }
 

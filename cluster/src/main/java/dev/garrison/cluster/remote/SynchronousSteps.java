@@ -142,6 +142,9 @@ final class SynchronousSteps implements Steps {
         end = clock.read() + nanos;
       }
     }
+    if (!all) {
+      workers.receptions().forEach(ProposalReceiver::stopAwaitingDatagrams);
+    }
     return all;
   }
 

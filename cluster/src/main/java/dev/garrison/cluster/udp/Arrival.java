@@ -1,7 +1,6 @@
 package dev.garrison.cluster.udp;
 
 import dev.garrison.cluster.codec.Payload;
-import java.time.Duration;
 import java.util.BitSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -17,22 +16,28 @@ public final class Arrival {
   private final long step;
   private final int dimension;
   private final DatagramTally tally;
+  private final DatagramLag lag;
   private final Consumer<Arrival> watch;
   private final BitSet came;
   private final CompletableFuture<Void> completed = new CompletableFuture<>();
   // Null once ended
   private Payload row;
   private int missing;
-  private long quiet;
   private int missingAtCheck;
   private long nextCheck;
 
   /**
    * @param tally of the worker
+   * @param lag of the worker
    * @param watch called with this when the receiving thread is to call {@link #checkQuiet}
    */
   Arrival(
-      DatagramFormat format, long step, Payload row, DatagramTally tally, Consumer<Arrival> watch) {
+      DatagramFormat format,
+      long step,
+      Payload row,
+      DatagramTally tally,
+      DatagramLag lag,
+      Consumer<Arrival> watch) {
     if (row.dimension() == 0) {
       throw new IllegalArgumentException("row: expected a length of at least 1, got 0");
     }
@@ -40,6 +45,7 @@ public final class Arrival {
     this.step = step;
     this.dimension = row.dimension();
     this.tally = tally;
+    this.lag = lag;
     this.watch = watch;
     this.came = new BitSet(format.datagrams(dimension));
     this.row = row;
@@ -100,18 +106,18 @@ public final class Arrival {
   }
 
   /**
-   * Reports that the sender has sent everything, so that any datagram still missing arrives soon or
-   * never. From now on {@link #completed} also completes once everything that reached this machine
-   * has been read and nothing has arrived for this row during {@code quiet}.
+   * Reports that the sender has sent everything. From now on {@link #completed} also completes once
+   * the worker's {@link DatagramLag} has passed, everything that reached this machine has been
+   * read, and datagrams for this row have stopped arriving.
    */
-  public void allSent(Duration wait) {
+  public void allSent() {
     synchronized (this) {
       if (row == null || missing == 0) {
         return;
       }
-      quiet = wait.toNanos();
+      long now = System.nanoTime();
       missingAtCheck = missing;
-      nextCheck = System.nanoTime() + quiet;
+      nextCheck = now + lag.answered(step, now);
     }
     watch.accept(this);
   }
@@ -132,8 +138,8 @@ public final class Arrival {
       }
       if (missing != missingAtCheck) {
         missingAtCheck = missing;
-        nextCheck = now + quiet;
-        return Math.max(1, quiet);
+        nextCheck = now + DatagramLag.QUIET;
+        return DatagramLag.QUIET;
       }
     }
     completed.complete(null);
@@ -174,6 +180,9 @@ public final class Arrival {
       from = came.nextClearBit(to);
     }
     tally.finished(datagrams, datagrams - came.cardinality());
+    if (missing > 0) {
+      lag.lost();
+    }
     row = null;
     return missing;
   }

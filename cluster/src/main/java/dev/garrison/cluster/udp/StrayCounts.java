@@ -10,13 +10,15 @@ import java.util.Optional;
  * @param replayed with a sequence number that was already used, or is too old to tell
  */
 public record StrayCounts(long unknown, long forged, long replayed) {
-  /** One line about them, since somebody may have tried to speak for a worker; empty for none. */
+  /**
+   * One line about them, since somebody may have tried to speak for a worker; empty for none.
+   * Networks duplicate datagrams by themselves, so replayed ones are no reason for it.
+   */
   public Optional<String> warning() {
-    return unknown + forged + replayed == 0
+    return unknown + forged == 0
         ? Optional.empty()
         : Optional.of(
-            ("datagrams that no node of the run had sent, none used: %d of another form, %d forged or"
-                    + " damaged, %d sent again")
-                .formatted(unknown, forged, replayed));
+            "datagrams that no node of the run had sent, none used: %d of another form, %d forged or damaged"
+                .formatted(unknown, forged));
   }
 }

@@ -20,7 +20,6 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketException;
-import java.time.Duration;
 import java.util.SplittableRandom;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -204,18 +203,24 @@ class DatagramsTest {
     assertTrue(receiver.strays().forged() > 0 && receiver.strays().replayed() > 0);
   }
 
+  /** After a loss, the receiver waits only briefly for that worker's datagrams. */
+  private void loseARow(int worker) {
+    receiver.expect(worker, 99, floats(new float[1])).finish(MissingValues.ZERO, null);
+  }
+
   @Test
   void aRowWithGapsIsTakenSoonAfterAllHasBeenSent() throws Exception {
     float[] sent = ramp(3 * FORMAT.coordinates());
     try (LossyRelay relay = new LossyRelay(address(), 1);
         DatagramSender sender = new DatagramSender(relay.address(), 0, key(1), FORMAT, 0)) {
+      loseARow(0);
       Arrival arrival = receiver.expect(0, 0, floats(new float[sent.length]));
       sender.send(0, 0, floats(sent));
       relay.forwardOnly(3, 1);
       try (DatagramSender marker = new DatagramSender(address(), 1, key(2), FORMAT, 0)) {
         awaitMarker(marker, 0);
       }
-      arrival.allSent(Duration.ofMillis(50));
+      arrival.allSent();
       await(arrival);
       assertFalse(arrival.isComplete());
       assertEquals(2 * FORMAT.coordinates(), arrival.missing());
@@ -224,12 +229,17 @@ class DatagramsTest {
 
   @Test
   void aRowThatWasEndedIsNotTakenAgain() throws Exception {
+    loseARow(0);
+    loseARow(1);
     Arrival ended = receiver.expect(0, 0, floats(new float[10]));
-    ended.allSent(Duration.ofDays(1));
-    ended.cancel();
-    ended.allSent(Duration.ZERO);
+    // Holding its lock keeps the receiver from looking at it in between
+    synchronized (ended) {
+      ended.allSent();
+      ended.cancel();
+    }
+    ended.allSent();
     Arrival waiting = receiver.expect(1, 0, floats(new float[10]));
-    waiting.allSent(Duration.ZERO);
+    waiting.allSent();
     await(waiting);
     assertFalse(ended.completed().toCompletableFuture().isDone());
   }
@@ -294,7 +304,7 @@ class DatagramsTest {
     Arrival never = receiver.expect(0, 0, floats(new float[1]));
     receiver.close();
     receiver.close();
-    never.allSent(Duration.ZERO);
+    never.allSent();
     DatagramReceiver.open(address, FORMAT).close();
     assertFalse(never.isComplete());
   }

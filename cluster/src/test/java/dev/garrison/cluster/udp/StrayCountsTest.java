@@ -12,7 +12,12 @@ class StrayCountsTest {
     assertEquals(
         Optional.of(
             "datagrams that no node of the run had sent, none used: 1 of another form, 2 forged or"
-                + " damaged, 3 sent again"),
+                + " damaged"),
         new StrayCounts(1, 2, 3).warning());
+  }
+
+  @Test
+  void aNetworksDuplicatesAreNoReasonForAWarning() {
+    assertEquals(Optional.empty(), new StrayCounts(0, 0, 30).warning());
   }
 }

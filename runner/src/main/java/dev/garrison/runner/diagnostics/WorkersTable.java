@@ -18,7 +18,7 @@ public final class WorkersTable {
           "missing",
           "malformed",
           "excluded",
-          "lost on the way");
+          "datagrams lost or late");
 
   private WorkersTable() {}
 
@@ -60,7 +60,7 @@ public final class WorkersTable {
         .toList();
   }
 
-  /** The share of the worker's datagrams that were lost; empty if it has none. */
+  /** The share of the worker's datagrams that were lost or late; empty if it has none. */
   private static String lost(WorkerTotals worker) {
     return worker.datagrams() == 0
         ? ""

@@ -42,8 +42,8 @@ class WorkersTableTest {
     assertEquals(
         """
         workers: 1 of 3 were always in time and well-formed; the others:
-          worker    on time     late  missing  malformed  excluded  lost on the way
-               1        300        0        0          0         0            5.20%
+          worker    on time     late  missing  malformed  excluded  datagrams lost or late
+               1        300        0        0          0         0                   5.20%
                2        299        1        1          0         0
         """,
         WorkersTable.of(workers));

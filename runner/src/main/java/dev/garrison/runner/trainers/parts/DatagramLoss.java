@@ -34,7 +34,7 @@ public final class DatagramLoss {
     if (lost == 0 || lost < skipped) {
       return Optional.empty();
     }
-    String loss = "%d of %d UDP datagrams were lost".formatted(lost, all);
+    String loss = "%d of %d UDP datagrams were lost or late".formatted(lost, all);
     long blocked =
         counts.stream()
             .filter(one -> one.datagrams() > 0 && one.datagramsLost() == one.datagrams())
@@ -42,7 +42,7 @@ public final class DatagramLoss {
     if (blocked > 0) {
       return Optional.of(
           loss
-              + ", and none arrived from %d of the workers; open the server's UDP port in the firewall, or leave --udp out"
+              + ", and none arrived in time from %d of the workers; open the server's UDP port in the firewall, or leave --udp out"
                   .formatted(blocked));
     }
     return fillsWithNan(config)
