@@ -116,6 +116,22 @@ def test_a_full_heap_costs_one_call_and_dropped_rules_free_theirs(run):
     run(program, options="-Xmx64m -Xlog:gc -XX:TieredStopAtLevel=1")
 
 
+@pytest.mark.quick("ActiveProcessorCount=1")
+@pytest.mark.parametrize("option", ["ActiveProcessorCount=1", "+UseParallelGC", "+UseZGC"])
+def test_dropped_rules_are_collected_long_before_the_heap_is_full(option, run):
+    program = """
+        import pathlib
+        rows = np.ones((3, 2_000_000), "f4")
+        for _ in range(200):
+            assert Rule("average", 3, 0)(rows).all()
+            if "(System.gc())" in pathlib.Path("gc.log").read_text():
+                break
+        else:
+            raise AssertionError("gigabytes of garbage were left to the collector")
+    """
+    run(program, options=f"-XX:{option} -Xmx2g -Xlog:gc:gc.log -XX:TieredStopAtLevel=1")
+
+
 @pytest.mark.parametrize("d", [1, _SLOT // 3 + 1, _SLOT, _RING - 1, _RING, _RING + _SLOT + 1])
 @pytest.mark.parametrize("n", [1, 3])
 def test_rows_of_any_length_arrive_whole(n, d):

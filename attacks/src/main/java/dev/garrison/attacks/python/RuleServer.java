@@ -8,6 +8,7 @@ import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.aggregators.python.PythonConnection;
 import dev.garrison.core.UserException;
+import dev.garrison.core.process.HeapWatch;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -32,6 +33,7 @@ final class RuleServer {
   private RuleServer() {}
 
   public static void main(String[] none) throws IOException {
+    HeapWatch.start();
     RuleServer server = new RuleServer();
     BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, UTF_8));
     for (String line = lines.readLine(); line != null; line = lines.readLine()) {

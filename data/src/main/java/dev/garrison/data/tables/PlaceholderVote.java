@@ -2,7 +2,6 @@ package dev.garrison.data.tables;
 
 import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Multiset;
-import dev.garrison.data.tables.reading.PeriodicCollection;
 import dev.garrison.data.tables.reading.Row;
 import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.data.tables.reading.Vocabulary;
@@ -36,10 +35,8 @@ record PlaceholderVote(List<Path> files, Function<Path, TableFile> opener, int f
   private List<Placeholders.Found> writtenIn(Path path, List<Placeholders.Found> candidates) {
     Map<Placeholders.Found, Vocabulary> unseen = new HashMap<>();
     candidates.forEach(found -> unseen.put(found, new Vocabulary(List.of(found.listed()), false)));
-    PeriodicCollection garbage = new PeriodicCollection();
     try (TableFile file = opener.apply(path)) {
       for (Row row = file.next(); row != null && !unseen.isEmpty(); row = file.next()) {
-        garbage.after(row);
         strikeOff(unseen, row);
       }
     }

@@ -12,7 +12,6 @@ import dev.garrison.data.tables.reading.Mapping;
 import dev.garrison.data.tables.reading.Matching;
 import dev.garrison.data.tables.reading.Mistake;
 import dev.garrison.data.tables.reading.Notes;
-import dev.garrison.data.tables.reading.PeriodicCollection;
 import dev.garrison.data.tables.reading.Row;
 import dev.garrison.data.tables.reading.RowEncoder;
 import dev.garrison.data.tables.reading.RowSource;
@@ -37,7 +36,6 @@ public final class StreamedTable {
   private final TableFormat format;
   private final TableInputs inputs;
   private final RowEncoder encoder;
-  private final PeriodicCollection garbage = new PeriodicCollection();
 
   /** Takes the schema of a table. */
   public StreamedTable(Schema schema, SchemaAnnotations annotations, TableFormat format) {
@@ -82,7 +80,6 @@ public final class StreamedTable {
       RawRows reader = new RawRows(file, fields, inputs.missing(), Optional.empty());
       long dropped = 0;
       for (Row row = file.next(); row != null; row = file.next()) {
-        garbage.after(row);
         try {
           Optional<double[]> values = reader.values(row);
           if (values.isPresent()) {

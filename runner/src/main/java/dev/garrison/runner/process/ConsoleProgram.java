@@ -1,6 +1,8 @@
 package dev.garrison.runner.process;
 
 import dev.garrison.core.cli.Program;
+import dev.garrison.core.process.GarbageCollection;
+import dev.garrison.core.process.HeapWatch;
 
 /**
  * The base of every class with a main method. Java initializes it before that class, so the log's
@@ -9,7 +11,9 @@ import dev.garrison.core.cli.Program;
 public abstract class ConsoleProgram {
   static {
     ConsoleLog.select();
-    HeapWatch.start();
+    if (GarbageCollection.isOwnJvm()) {
+      HeapWatch.start();
+    }
   }
 
   /** A program has no instances. */

@@ -34,7 +34,6 @@ public final class RowSample {
   private final List<Set<String>> seen = new ArrayList<>();
   private final Map<Integer, Kind> kinds = new HashMap<>();
   private final TableFile first;
-  private final PeriodicCollection garbage = new PeriodicCollection();
   private final List<String> names;
   private final int size;
   private final int label;
@@ -85,7 +84,6 @@ public final class RowSample {
         .forEach(k -> file.statedKind(k).ifPresent(kind -> kinds.putIfAbsent(k, kind)));
     kinds.forEach((k, kind) -> codes.set(k, codes.get(k) || kind == Kind.CATEGORY));
     for (Row row = file.next(); row != null; row = file.next()) {
-      garbage.after(row);
       sink.accept(row);
       if (isNovel(row)) {
         novel.add(row.from(source));
