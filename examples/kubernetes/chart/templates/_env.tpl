@@ -1,4 +1,4 @@
-{{/* A pod's variables, given the chart's context, the type of its task and its index */}}
+{{/* A pod's variables, given the chart's context, the type of its task and its index. Kubernetes halves the doubled dollar signs. */}}
 {{- define "garrison.env" -}}
 {{- $top := index . 0 -}}
 {{- $name := $top.Release.Name -}}
@@ -12,5 +12,5 @@
 {{- range $top.Values.env -}}
 {{- if eq .name "XDG_CACHE_HOME" }}{{ $cache = list }}{{ end -}}
 {{- end -}}
-{{- append (concat $cache $top.Values.env) (dict "name" "TF_CONFIG" "value" (toJson $config)) | toJson -}}
+{{- append (concat $cache $top.Values.env) (dict "name" "TF_CONFIG" "value" (toJson $config)) | toJson | replace "$" "$$" -}}
 {{- end -}}

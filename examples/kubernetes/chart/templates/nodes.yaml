@@ -32,7 +32,7 @@ spec:
         - name: garrison
           image: {{ required "image: name the one built from the Dockerfile" $.Values.image | toJson }}
           # An idle node that ended would only be restarted, so it waits for as long as its certificate lasts
-          args: ["--credentials", "/etc/garrison", "--config", {{ $.Values.run | toJson | toJson }}, "--lease=31536000"]
+          args: ["--credentials", "/etc/garrison", "--config", {{ $.Values.run | toJson | replace "$" "$$" | toJson }}, "--lease=31536000"]
           env: {{ include "garrison.env" (list $ "worker" $index) }}
           resources: {{ $.Values.resources | toJson }}
           securityContext:

@@ -40,7 +40,7 @@ spec:
       containers:
         - name: garrison
           image: {{ required "image: name the one built from the Dockerfile" $.Values.image | toJson }}
-          args: ["--credentials", "/etc/garrison", "--config", {{ $.Values.run | toJson | toJson }}]
+          args: ["--credentials", "/etc/garrison", "--config", {{ $.Values.run | toJson | replace "$" "$$" | toJson }}]
           env: {{ include "garrison.env" (list $ "ps" 0) }}
           resources: {{ $.Values.resources | toJson }}
           securityContext:

@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ExportCommandTest {
-  private static final String ODD = "a \"b\": ${name} #c";
+  private static final String ODD = "a \"b\": ${name} $$ $(HOME) #c";
 
   @TempDir private Path folder;
 
@@ -69,7 +69,7 @@ class ExportCommandTest {
             .getPersistentVolumeClaim()
             .getClaimName());
     PodTemplateSpec server = objects.pods().get(3);
-    assertEquals(ODD, KubernetesObjects.variables(server).get("ODD"));
+    assertEquals(ODD, KubernetesObjects.expanded(KubernetesObjects.variables(server).get("ODD")));
     assertTrue(
         server.getSpec().getContainers().get(0).getArgs().get(3).contains("\"until-step\":9"));
     assertEquals(
@@ -92,6 +92,18 @@ class ExportCommandTest {
     String message = assertThrows(UserException.class, () -> export(id, more)).getMessage();
     assertTrue(message.contains(expected), message);
     assertEquals(0, folder.toFile().list().length);
+  }
+
+  @Test
+  @Tag("gate")
+  void everyPodGetsTheOptionsAsTheyWereTyped() throws Exception {
+    String spec = "csv,file:a.csv,label:US$$_$(TF_CONFIG)_\u0085_$";
+    String yaml = export("lab", "--max-step 9 --dataset '" + spec + "'");
+    for (PodTemplateSpec pod : KubernetesObjects.read(yaml).pods()) {
+      String run =
+          KubernetesObjects.expanded(pod.getSpec().getContainers().get(0).getArgs().get(3));
+      assertTrue(run.contains(spec), run);
+    }
   }
 
   @Test

@@ -2,6 +2,7 @@ package dev.garrison.deploy;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.deploy.launchers.CommandWords;
 import dev.garrison.testing.Engines;
@@ -46,6 +47,27 @@ class KubernetesIT extends EngineSuite {
             + run(
                 Engines.installed("helm/bin/helm")
                     + " template lab $GARRISON_HOME/examples/kubernetes/chart --set image=garrison,nodes=2"));
+  }
+
+  @Test
+  void theChartKeepsDollarSigns() throws Exception {
+    String text = "US$$ $(TF_CONFIG) $";
+    Files.writeString(
+        folder.resolve("values.yaml"),
+        "{image: garrison, run: {experiment: '%s'}, env: [{name: ODD, value: '%s'}]}"
+            .formatted(text, text));
+    String yaml =
+        run(
+            Engines.installed("helm/bin/helm")
+                + " template lab $GARRISON_HOME/examples/kubernetes/chart -f values.yaml");
+    List<PodTemplateSpec> pods = KubernetesObjects.read(yaml).pods();
+    assertEquals(4, pods.size());
+    for (PodTemplateSpec pod : pods) {
+      assertEquals(text, KubernetesObjects.expanded(KubernetesObjects.variables(pod).get("ODD")));
+      String run =
+          KubernetesObjects.expanded(pod.getSpec().getContainers().get(0).getArgs().get(3));
+      assertTrue(run.contains(text), run);
+    }
   }
 
   private void assertValid(String yaml) throws Exception {

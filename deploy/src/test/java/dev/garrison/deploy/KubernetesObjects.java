@@ -21,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Manifests as the types of Kubernetes' API. */
@@ -77,6 +78,13 @@ record KubernetesObjects(List<HasMetadata> all) {
         .getEnv()
         .forEach(one -> all.put(one.getName(), one.getValue()));
     return all;
+  }
+
+  /** What the kubelet makes of an argument or a variable's value, if every reference resolves. */
+  static String expanded(String text) {
+    return Pattern.compile("\\$\\$|\\$\\([^)]*\\)")
+        .matcher(text)
+        .replaceAll(found -> found.group().equals("$$") ? "\\$" : "a variable's value");
   }
 
   /**

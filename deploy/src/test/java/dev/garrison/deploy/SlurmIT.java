@@ -9,6 +9,7 @@ import dev.garrison.testing.Engines;
 import dev.garrison.testing.FreePorts;
 import dev.garrison.testing.RunningProgram;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * A real Slurm of four nodes, whose names are no host names. Two device files stand in for GPUs.
@@ -109,6 +111,17 @@ class SlurmIT extends EngineSuite {
     endless.terminate();
     assertEquals(130, endless.status(), endless::text);
     assertNothingIsLeft();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"top10%users", "a\\b%j"})
+  @Tag("long")
+  void aSweepsFolderIsNoPatternOfFileNames(String name) throws Exception {
+    String sweep = sweep(1) + "--on slurm --processes 1";
+    Path inner = Files.createDirectory(folder.resolve(name));
+    Files.copy(folder.resolve("grid.json"), inner.resolve("grid.json"));
+    String said = run("env -C '" + name + "' " + sweep);
+    assertTrue(said.contains("2 of 2 runs are done"), said);
   }
 
   @ParameterizedTest

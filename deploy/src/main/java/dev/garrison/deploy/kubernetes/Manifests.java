@@ -51,6 +51,11 @@ public record Manifests(
   private static final ImmutableMap<String, String> TYPES =
       ImmutableMap.of("ps", "ps", "workers", "worker", "eval", "evaluator");
   private static final Pattern PLACE = Pattern.compile("\\$\\{(\\w+)}");
+
+  /** Characters that JSON leaves as they are, and that YAML refuses or reads as line breaks. */
+  private static final Pattern NOT_YAML =
+      Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff]");
+
   private static final int PORT = 7000;
 
   /**
@@ -159,12 +164,12 @@ public record Manifests(
     values.put("slot", objectName(slot));
     values.put("port", Integer.toString(PORT));
     values.put("image", json(image));
-    values.put("run", json(run.toJson().toString()));
+    values.put("run", json(literal(run.toJson().toString())));
     values.put(
         "env",
         json(
             variables.entrySet().stream()
-                .map(one -> ImmutableMap.of("name", one.getKey(), "value", one.getValue()))
+                .map(one -> ImmutableMap.of("name", one.getKey(), "value", literal(one.getValue())))
                 .toList()));
     String text =
         Resources.toString(Resources.getResource(Manifests.class, template + ".yaml"), UTF_8);
@@ -192,7 +197,14 @@ public record Manifests(
     return name + "-" + slot.job() + "-" + slot.index();
   }
 
+  /** In a container's arguments and variables, Kubernetes expands $(NAME) and halves $$. */
+  private static String literal(String text) {
+    return text.replace("$", "$$");
+  }
+
   private static String json(Object value) {
-    return Json.COMPACT.text(value);
+    return NOT_YAML
+        .matcher(Json.COMPACT.text(value))
+        .replaceAll(found -> "\\\\u%04x".formatted((int) found.group().charAt(0)));
   }
 }

@@ -125,7 +125,7 @@ public record Engine(String kind, List<String> hosts, String submit) {
                           "--job-name=garrison-sweep",
                           "--array=1-" + arrayTasks(processes),
                           "--signal=B:USR1@60",
-                          "--output=" + list.resolveSibling("slurm-%A_%a.out"),
+                          "--output=" + logPattern(list),
                           "--wrap=" + work)));
           default ->
               Stream.of(
@@ -138,6 +138,17 @@ public record Engine(String kind, List<String> hosts, String submit) {
                           work + " --limit 1 --end-with-stdin"));
         };
     return scripts.map(script -> List.of("bash", "-c", script)).toList();
+  }
+
+  /**
+   * Slurm's pattern for the tasks' logs beside the list. It reads % in a folder's name too. After a
+   * backslash it replaces nothing, so the tasks then share one log.
+   */
+  static String logPattern(Path list) {
+    String folder = list.toAbsolutePath().getParent().toString();
+    return folder.contains("\\")
+        ? folder.replace("\\", "\\\\") + "/slurm.out"
+        : folder.replace("%", "%%") + "/slurm-%A_%a.out";
   }
 
   /** The command of one of so many processes, which share this machine's cores. */

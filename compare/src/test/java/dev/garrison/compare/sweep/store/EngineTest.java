@@ -3,6 +3,7 @@ package dev.garrison.compare.sweep.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.garrison.testing.Printed;
+import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -14,5 +15,11 @@ class EngineTest {
       assertEquals(tasks, Engine.arrayTasks(processes));
       assertEquals(tasks < processes, printed.err().startsWith("note: --processes: using 1000"));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"/top10%users, /top10%%users/slurm-%A_%a.out", "/a\\b%j, /a\\\\b%j/slurm.out"})
+  void aFoldersNameIsNoPartOfSlurmsPattern(String folder, String pattern) {
+    assertEquals(pattern, Engine.logPattern(Path.of(folder, "list")));
   }
 }
