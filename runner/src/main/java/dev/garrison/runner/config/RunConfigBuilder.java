@@ -277,12 +277,13 @@ public final class RunConfigBuilder {
   /**
    * Sets any option of a run by its name, for options without a method here.
    *
-   * @param name without its two dashes, like {@code server}
+   * @param name as the command line takes it, like {@code server} or {@code lr}
    * @param values none for an option without a value
    */
   public RunConfigBuilder option(String name, String... values) {
-    RunOptions.check(name);
-    options = options.with(name, List.of(values));
+    String option = FileSpellings.option(name);
+    RunOptions.check(option);
+    options = options.with(option, List.of(values));
     return this;
   }
 

@@ -64,6 +64,19 @@ class RunConfigBuilderTest {
   }
 
   @Test
+  void anOptionHasAllTheNamesOfTheCommandLine() {
+    assertEquals(
+        least().learningRate("0.01").declaredByzantine(2).epochs(3).experiment("blobs").build(),
+        least()
+            .learningRate("0.5")
+            .option("lr", "0.01")
+            .option("f", "2")
+            .option("epochs", "3")
+            .option("dataset", "blobs")
+            .build());
+  }
+
+  @Test
   void theLastWordCounts() {
     assertEquals(8, least().workers(8).build().population().workers());
   }
