@@ -7,7 +7,6 @@ import dev.garrison.aggregators.Indices;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
@@ -52,14 +51,17 @@ public record PeerGraph(List<Indices> neighbours, List<Indices> slots) {
    * @throws IllegalArgumentException if it is not connected
    */
   public static PeerGraph of(int nodes, List<int[]> edges) {
-    List<TreeSet<Integer>> all = new ArrayList<>();
-    IntStream.range(0, nodes).forEach(node -> all.add(new TreeSet<>()));
+    List<BitSet> all = new ArrayList<>();
+    IntStream.range(0, nodes).forEach(node -> all.add(new BitSet()));
     for (int[] edge : edges) {
-      all.get(edge[0]).add(edge[1]);
-      all.get(edge[1]).add(edge[0]);
+      all.get(edge[0]).set(edge[1]);
+      all.get(edge[1]).set(edge[0]);
     }
     PeerGraph graph =
-        new PeerGraph(all.stream().map(Indices::copyOf).collect(ImmutableList.toImmutableList()));
+        new PeerGraph(
+            all.stream()
+                .map(ids -> Indices.copyOf(ids.stream()))
+                .collect(ImmutableList.toImmutableList()));
     BitSet everybody = new BitSet();
     everybody.set(0, nodes);
     graph.refuseParts(everybody, "the graph");

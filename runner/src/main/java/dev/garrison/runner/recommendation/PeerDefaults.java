@@ -3,6 +3,7 @@ package dev.garrison.runner.recommendation;
 import static dev.garrison.runner.options.PeerAlgorithmOption.ALGORITHM;
 import static dev.garrison.runner.options.PeerAlgorithmOption.ROBUST;
 
+import dev.garrison.aggregators.gossip.GraphMemory;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.PeerAlgorithm;
 import dev.garrison.aggregators.gossip.PeerGraph;
@@ -94,6 +95,7 @@ public final class PeerDefaults {
     PluginSpec algorithm = PluginSpec.parse(trainer.args().getOrDefault(ALGORITHM, ROBUST));
     PluginSpec topology = PluginSpec.parse(trainer.args().getOrDefault("graph", "ring"));
     Bindings bindings = Bindings.none().with(PluginRegistry.class, registry).with(Seed.class, seed);
+    GraphMemory.check(config.population().workers(), 0, 0);
     PeerGraph graph =
         registry
             .create(Topology.KIND, topology, Bindings.none())

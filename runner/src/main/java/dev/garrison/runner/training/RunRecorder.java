@@ -257,7 +257,7 @@ final class RunRecorder implements AutoCloseable {
         report.loss(),
         report.learningRate(),
         report.gradientNorm(),
-        PhaseTimes.ms(times.compute()),
+        PhaseTimes.ms(times.compute() + times.waiting()),
         PhaseTimes.ms(times.attack()),
         report.defenceRuns(),
         PhaseTimes.ms(times.aggregate()),

@@ -19,6 +19,7 @@ final class TimingReport {
   private long total;
   private long aggregate;
   private long attack;
+  private long waiting;
   private long defenceRuns;
   private TrafficCounts traffic = TrafficCounts.NONE;
   private PhaseTimes first;
@@ -35,6 +36,7 @@ final class TimingReport {
     total += step.total();
     aggregate += step.aggregate();
     attack += step.attack();
+    waiting += step.waiting();
     defenceRuns += report.defenceRuns();
     traffic = traffic.plus(report.traffic());
   }
@@ -80,6 +82,14 @@ final class TimingReport {
       double share = 100.0 * (aggregate - first.aggregate()) / (total - first.total());
       text.append(String.format(Locale.ROOT, "timing: aggregation is %.1f%% of a step%n", share));
     }
+    if (waiting > 0) {
+      text.append(
+          String.format(
+              Locale.ROOT,
+              "timing, waiting for neighbours: %.3f s, %.1f%% of the steps' time%n",
+              waiting / 1e9,
+              100.0 * waiting / total));
+    }
     if (attack > 0) {
       String searched = defenceRuns == 0 ? "" : defenceRuns + " runs of the defence, ";
       text.append(
@@ -115,8 +125,6 @@ final class TimingReport {
     if (steps == 0) {
       return text();
     }
-    String attacked =
-        attack == 0 ? "" : String.format(Locale.ROOT, ", attack %.0f%%", 100.0 * attack / total);
     return traffic()
         + String.format(
             Locale.ROOT,
@@ -124,8 +132,14 @@ final class TimingReport {
             steps,
             total / 1e9,
             100.0 * aggregate / total,
-            attacked)
+            share("attack", attack) + share("waiting for neighbours", waiting))
         + cluster.text();
+  }
+
+  private String share(String phase, long nanos) {
+    return nanos == 0
+        ? ""
+        : String.format(Locale.ROOT, ", %s %.0f%%", phase, 100.0 * nanos / total);
   }
 
   private String traffic() {

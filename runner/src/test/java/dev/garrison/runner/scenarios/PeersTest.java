@@ -90,6 +90,17 @@ class PeersTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"complete, 0", "ring, 0", "erdos-renyi, 1"})
+  void aGraphThatCannotFitIntoMemoryIsRefused(String graph, int f) {
+    // The weights of its edges take 80 GB
+    RunConfigBuilder run =
+        run("graph:" + graph, 1).workers(100_000).declaredByzantine(f).runDir(folder);
+    String message =
+        assertThrows(UserException.class, () -> Training.run(run.build())).getMessage();
+    assertTrue(message.contains("100000 peers do not fit into memory"), message);
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "algorithm:gossip, float32",
     "algorithm:gossip, bfloat16",

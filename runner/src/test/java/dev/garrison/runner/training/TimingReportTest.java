@@ -83,4 +83,13 @@ class TimingReportTest {
     assertFalse(report.text().contains("attack"), report.text());
     assertEquals(10, report.stepsPerSecond());
   }
+
+  @Test
+  void aPeersWaitIsAPhaseOfItsOwn() {
+    TimingReport report = new TimingReport();
+    report.add(step(1, new PhaseTimes(15 * MS, 0, 2 * MS, 0, 83 * MS, 100 * MS), 0));
+    assertTrue(
+        report.brief().contains("aggregation 2%, waiting for neighbours 83%"), report.brief());
+    assertTrue(report.text().contains("waiting for neighbours: 0.083 s, 83.0%"), report.text());
+  }
 }

@@ -1,5 +1,6 @@
 package dev.garrison.aggregators.gossip.graphs;
 
+import dev.garrison.aggregators.gossip.GraphMemory;
 import dev.garrison.aggregators.gossip.PeerGraph;
 import dev.garrison.aggregators.gossip.Topology;
 import dev.garrison.core.Plugin;
@@ -17,6 +18,8 @@ public final class Complete implements Topology {
 
   /** All edges among the nodes from {@code from} on, before {@code to}. */
   static List<int[]> clique(int from, int to) {
+    long size = to - from;
+    GraphMemory.check(to, size * (size - 1) / 2, 0);
     List<int[]> edges = new ArrayList<>();
     for (int i = from; i < to; i++) {
       for (int j = i + 1; j < to; j++) {

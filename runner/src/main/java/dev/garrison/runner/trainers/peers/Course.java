@@ -19,13 +19,15 @@ interface Course extends AutoCloseable {
    * @param done what those nodes did that made a local step, by id
    * @param missing nodes that were to be heard and were not
    * @param malformed nodes that sent what is no proper message
-   * @param exchanging time that exchanges took, in ns
+   * @param exchanging time in which nodes combined what they heard, in ns
+   * @param waiting time in which a node sent to its neighbours and waited for them, in ns
    */
   record Round(
       ImmutableSortedMap<Integer, LocalTraining.Done> done,
       ImmutableList<Integer> missing,
       ImmutableList<Integer> malformed,
-      long exchanging) {}
+      long exchanging,
+      long waiting) {}
 
   /**
    * Lets a node that has fallen behind skip to its neighbours' round.

@@ -166,7 +166,8 @@ final class NodeMeetings implements Course {
           ImmutableSortedMap.of(node, done),
           ImmutableList.copyOf(missing),
           talk.malformed(),
-          exchanging);
+          exchanging,
+          0);
     }
   }
 

@@ -41,6 +41,7 @@ final class NodeRounds implements Course {
   private final int[] ids;
   private final PeerTalk talk;
   private final Duration patience;
+  private final Ticker clock;
   private final RoundBarrier barrier;
   private final Ear[] ears;
 
@@ -73,6 +74,7 @@ final class NodeRounds implements Course {
     this.ids = talk.ids();
     this.talk = talk;
     this.patience = patience;
+    this.clock = clock;
     this.told = new long[ids.length];
     this.ears =
         Arrays.stream(ids).mapToObj(id -> new Ear(talk.neighbours(), id)).toArray(Ear[]::new);
@@ -117,10 +119,12 @@ final class NodeRounds implements Course {
   public Round round(long round, float[][] models, LocalTraining.Step step) {
     ImmutableSortedMap<Integer, LocalTraining.Done> done = work.steps(round, models, step);
     LocalTraining.Done own = done.get(node);
-    long start = System.nanoTime();
+    long start = clock.read();
     exchange.forgetAbsent(node, models[node]);
+    long sending = clock.read();
     tell(round, own, models[node]);
     barrier.await(round, !alone && !own.malformed(), () -> repeat(round, own, models[node]));
+    long waiting = clock.read() - sending;
     alone = ears.length > 0 && Arrays.stream(ears).noneMatch(ear -> ear.hasNews(round));
     heard = new float[models.length][];
     for (int k = 0; k < ids.length; k++) {
@@ -134,7 +138,8 @@ final class NodeRounds implements Course {
             .boxed()
             .collect(ImmutableList.toImmutableList()),
         talk.malformed(),
-        System.nanoTime() - start);
+        clock.read() - start - waiting,
+        waiting);
   }
 
   /** Sends one copy of the message to all whose lines took the previous one. */

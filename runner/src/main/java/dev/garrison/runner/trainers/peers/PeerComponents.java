@@ -16,6 +16,7 @@ import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.gossip.AgreementMethod;
 import dev.garrison.aggregators.gossip.CopyMethod;
 import dev.garrison.aggregators.gossip.DualMethod;
+import dev.garrison.aggregators.gossip.GraphMemory;
 import dev.garrison.aggregators.gossip.LossMethod;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.PeerAlgorithm;
@@ -101,13 +102,15 @@ final class PeerComponents implements AutoCloseable {
                 .with(PluginRegistry.class, registry)
                 .with(Seed.class, seed.derive("algorithm")));
     PeerAlgorithm algorithm = PreAggregatedMixing.around(named, registry, config);
+    OptionalInt only =
+        config.peers().map(peers -> OptionalInt.of(peers.node())).orElse(OptionalInt.empty());
+    long models = only.isPresent() ? 1 : population.workers() - settings.silent().size();
+    GraphMemory.check(population.workers(), 0, models * parts.replica().dimension());
     PeerGraph graph =
         registry
             .create(Topology.KIND, options.graph(), Bindings.none())
             .connect(population.workers(), seed.derive("graph"));
     rate = plan.localRate().orElse(plan.learningRate());
-    OptionalInt only =
-        config.peers().map(peers -> OptionalInt.of(peers.node())).orElse(OptionalInt.empty());
     if (only.isEmpty() && plan.delays()) {
       throw new UserException(
           "peer-to-peer: time is virtual, so an attack that answers late changes nothing; pace makes nodes"

@@ -179,7 +179,12 @@ public final class PeerToPeerTrainer extends LocalTrainer implements Degradable 
             false,
             0,
             new PhaseTimes(
-                over - start - made.exchanging(), 0, made.exchanging(), end - over, total),
+                over - start - made.exchanging() - made.waiting(),
+                0,
+                made.exchanging(),
+                end - over,
+                made.waiting(),
+                total),
             ImmutableList.of(),
             travelled()),
         () ->

@@ -100,7 +100,8 @@ final class Timetable implements Course {
         done,
         where(done, what -> !what.sends()),
         where(done, LocalTraining.Done::malformed),
-        exchanging);
+        exchanging,
+        0);
   }
 
   private static ImmutableList<Integer> where(

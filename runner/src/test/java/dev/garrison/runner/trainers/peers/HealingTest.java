@@ -145,4 +145,14 @@ class HealingTest {
   void aRoundNeedsMoreWitnessesThanThereAreLiars(int liars, long last, long expected) {
     assertEquals(expected, new Rejoining(liars, last).round(5, LongStream.of(70, 90, 60, 80)));
   }
+
+  @Test
+  void theWaitForANeighbourIsNotTheDefencesTime() {
+    VirtualRing ring = new VirtualRing(3, "gossip");
+    ring.train(atNodeOne(node -> node.end.spend(Duration.ofSeconds(5))));
+    Node neighbour = ring.nodes.get(0);
+    // Combining takes no virtual time
+    assertEquals(0, neighbour.exchanging);
+    assertTrue(neighbour.waiting >= Duration.ofSeconds(5).toNanos(), "" + neighbour.waiting);
+  }
 }

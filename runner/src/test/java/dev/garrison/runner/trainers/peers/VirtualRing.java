@@ -82,6 +82,8 @@ final class VirtualRing {
     Duration roundTime = Duration.ofMillis(250);
     ExchangeTally tally;
     long ended;
+    long exchanging;
+    long waiting;
     private final float[][] models = new float[graph.nodes()][FEATURES * graph.nodes()];
     private Exchange exchange;
     private NodeRounds course;
@@ -139,6 +141,8 @@ final class VirtualRing {
         Course.Round made =
             course.round(
                 next, models, (node, model, slope) -> exchange.descend(node, model, slope, rate));
+        exchanging += made.exchanging();
+        waiting += made.waiting();
         missing.put(next, made.missing());
         weight.put(next, models[id][0]);
         tally.note(next - round, made.missing(), course.isAlone());
