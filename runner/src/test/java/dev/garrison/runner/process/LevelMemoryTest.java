@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.garrison.testing.OwnJvm;
 import dev.garrison.testing.QuickCases;
 import dev.garrison.testing.RunningProgram;
+import java.lang.ref.Reference;
+import java.lang.ref.WeakReference;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -16,22 +18,19 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("gate")
 class LevelMemoryTest {
-  /** Drops two large arrays, and ends with 0 once the heap is rid of one. */
+  /** Takes too little of its heap for any collector to act, and ends with 0 after a collection. */
   static final class Litter extends ConsoleProgram {
-    private static final int BYTES = 160 << 20;
-
     public static void main(String[] none) {
-      Runtime runtime = Runtime.getRuntime();
-      // A collection may come while one of them is still being allocated
-      System.out.println(new byte[BYTES].length);
-      System.out.println(new byte[BYTES].length);
+      WeakReference<Object> garbage = new WeakReference<>(new Object());
+      byte[] rows = new byte[140 << 20];
       Instant limit = Instant.now().plusSeconds(120);
-      while (runtime.totalMemory() - runtime.freeMemory() > 2L * BYTES) {
+      while (!garbage.refersTo(null)) {
         if (Instant.now().isAfter(limit)) {
           System.exit(1);
         }
         LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
       }
+      Reference.reachabilityFence(rows);
     }
   }
 
