@@ -16,7 +16,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceProperties;
 import dev.garrison.runner.options.Flags;
 import java.util.ArrayList;
@@ -112,8 +111,8 @@ public final class StandardAttacks {
    *
    * @throws UserException if neither can
    */
-  public static PluginSpec strongestBackdoor(PluginRegistry registry, OptionValues run) {
-    if (obstacle(registry, BACKDOOR, RunConfig.hasOneServer(run)).isEmpty()) {
+  public static PluginSpec strongestBackdoor(PluginRegistry registry, boolean oneServer) {
+    if (obstacle(registry, BACKDOOR, oneServer).isEmpty()) {
       return PluginSpec.of(BACKDOOR).set("persist", "true");
     }
     if (!isBundled(registry, "backdoor")) {

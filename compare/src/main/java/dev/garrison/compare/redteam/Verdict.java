@@ -12,7 +12,6 @@ import dev.garrison.core.Reason;
 import dev.garrison.core.cli.Program;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.TriggerFamily;
-import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.process.Terminal;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -160,10 +159,9 @@ record Verdict(Plan plan, String command) {
             .formatted(
                 config.population().workers(),
                 config.population().declared(),
-                Flags.SITE_DATA
-                    .find(config.options())
-                    .map(sites -> sites.size() + " sites")
-                    .orElse(PythonNames.shown(config.experiment().toString())),
+                config.data().siteData().isEmpty()
+                    ? PythonNames.shown(config.experiment().toString())
+                    : config.data().siteData().size() + " sites",
                 plan.request().steps()));
   }
 }

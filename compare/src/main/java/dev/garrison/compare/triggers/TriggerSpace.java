@@ -41,7 +41,7 @@ public final class TriggerSpace {
     } else if (data.test().access() == ExampleAccess.ABSENT) {
       throw new UserException("measuring it needs --test-data");
     }
-    attack = StandardAttacks.strongestBackdoor(registry, config.options());
+    attack = StandardAttacks.strongestBackdoor(registry, config.hasOneServer());
     classes = label.names();
     dimensions =
         data instanceof PythonExperiment ? pythonDimensions() : data.train().shape().input();

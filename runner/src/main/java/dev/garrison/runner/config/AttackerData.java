@@ -1,7 +1,6 @@
 package dev.garrison.runner.config;
 
 import com.google.common.base.Ascii;
-import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.core.OptionValues;
 import dev.garrison.runner.options.AttackerDataOption;
 import dev.garrison.runner.options.Flags;
@@ -26,21 +25,9 @@ public enum AttackerData {
         .map(word -> valueOf(Ascii.toUpperCase(word)));
   }
 
-  /** Returns whether the options give this value. */
-  public boolean isAskedFor(OptionValues options) {
-    return in(options).equals(Optional.of(this));
-  }
-
   /** Returns its word on a command line. */
   public String word() {
     return Ascii.toLowerCase(name());
-  }
-
-  /** Returns the workers that hold copies. In a run without an attack, they are honest. */
-  public static ImmutableSortedSet<Integer> copying(RunConfig config) {
-    return COPIED.isAskedFor(config.options())
-        ? WorkerRoles.read(config.options(), config.numerics().seed()).byzantine()
-        : ImmutableSortedSet.of();
   }
 
   /** Returns why every worker of a run needs a part of its own; empty if copies will do. */
@@ -50,15 +37,15 @@ public enum AttackerData {
     } else if (config.isEnsemble()) {
       return Optional.of("an ensemble's models must not share examples");
     }
-    return Flags.ASSIGNMENT
-        .unusual(config.options())
-        .map(assignment -> "--assignment decides who shares examples");
+    return config.isAssigned()
+        ? Optional.of("--assignment decides who shares examples")
+        : Optional.empty();
   }
 
   /** Refuses copies in a run that cannot have them. */
   static void check(RunConfig config) {
     Optional<String> obstacle =
-        COPIED.isAskedFor(config.options()) ? obstacleToCopies(config) : Optional.empty();
+        config.data().attackersHave(COPIED) ? obstacleToCopies(config) : Optional.empty();
     if (obstacle.isPresent()) {
       throw Flags.ATTACKER_DATA.refusal("not copied, since " + obstacle.get() + "; give own");
     }

@@ -23,6 +23,8 @@ import java.util.stream.IntStream;
  * @param udp which workers send their proposals as datagrams; empty for none
  * @param resync steps after which nodes get all parameters again, although they keep them; 0 for
  *     never
+ * @param sendsData whether nodes that lack the run's table get it
+ * @param maxUnusedShare the share of the training rows that absent workers may leave unused
  */
 public record ClusterConfig(
     ClusterSpec spec,
@@ -32,7 +34,9 @@ public record ClusterConfig(
     Optional<Path> credentials,
     Optional<Path> addressBook,
     Optional<UdpOptions> udp,
-    int resync) {
+    int resync,
+    boolean sendsData,
+    Optional<Double> maxUnusedShare) {
 
   /**
    * Stands for standard input, where the program that starts this process may pass its credentials.

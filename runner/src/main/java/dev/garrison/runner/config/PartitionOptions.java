@@ -50,7 +50,7 @@ final class PartitionOptions {
           "each site draws its own batches; leave it out, and use garrison.torch.soft_balancing or balanced_sampler there");
     }
     // Sites have no partition, and get a stage instead
-    return Flags.balancesFully(options) && !spec.name().equals("sites")
+    return Balancing.read(options).isFull() && !spec.name().equals("sites")
         ? wrap(spec, ClassBalanced.class, PluginSpec.of("class-balanced"))
         : spec;
   }

@@ -14,6 +14,7 @@ import java.util.OptionalLong;
  * @param localSteps local SGD steps that a worker makes before it sends the resulting change of the
  *     parameters; 0 if it sends a gradient
  * @param localLearningRate learning-rate schedule of the local steps; empty if there are none
+ * @param localMomentum momentum of the local steps
  * @param participants number of workers drawn for each step; n for all
  * @param declared number of Byzantine workers among those drawn for a step, as the rule is told
  * @param weighted whether workers are weighted by their numbers of examples rather than equally
@@ -22,6 +23,7 @@ import java.util.OptionalLong;
 public record Rounds(
     int localSteps,
     Optional<PluginSpec> localLearningRate,
+    float localMomentum,
     int participants,
     int declared,
     boolean weighted,
@@ -52,6 +54,7 @@ public record Rounds(
     return new Rounds(
         steps,
         Flags.LOCAL_LEARNING_RATE.find(options),
+        Flags.LOCAL_MOMENTUM.get(options).floatValue(),
         participants,
         declared(options, new DrawnFaults(workers, byzantine, participants), length, remote),
         weighted,
@@ -106,6 +109,7 @@ public record Rounds(
     return new Rounds(
         localSteps,
         localLearningRate,
+        localMomentum,
         population.workers(),
         population.declared(),
         weighted,
@@ -115,7 +119,13 @@ public record Rounds(
   /** The same with as many workers in a step as an asynchronous server waits for. */
   Rounds ofWindow(int buffer, int byzantine) {
     return new Rounds(
-        localSteps, localLearningRate, buffer, Math.min(buffer, byzantine), weighted, weightCap);
+        localSteps,
+        localLearningRate,
+        localMomentum,
+        buffer,
+        Math.min(buffer, byzantine),
+        weighted,
+        weightCap);
   }
 
   /** Number of batches that a worker processes in one step of the server. */

@@ -3,19 +3,26 @@ package dev.garrison.runner.config;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.aggregators.redundancy.Copies;
+import dev.garrison.core.Bindings;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.marks.Internal;
 import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Abilities;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.PrivacyRequest;
+import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
@@ -33,7 +40,13 @@ import java.util.function.LongUnaryOperator;
  * @param localAttack what the workers with a local attack do; empty if there are none
  * @param idleAttacks attacks that no worker runs, by option: their names and arguments are still
  *     checked
+ * @param measuredAttack the targeted attack whose success is evaluated, even if nobody runs it
  * @param population the workers
+ * @param data who holds the examples
+ * @param momentum the workers'; an optimizer may set it, so {@code TrainerParts} has the final one
+ * @param balancing how workers treat classes of unequal size
+ * @param privacy the workers' differential privacy; empty for none
+ * @param selection how the run chooses among its models
  * @param rounds which workers take part in a step, and how
  * @param numerics settings that affect the bits of the result
  * @param maxSteps additional steps; non-positive for no limit
@@ -48,12 +61,14 @@ import java.util.function.LongUnaryOperator;
  * @param audit how often workers are checked by others
  * @param stateAggregator the rule for a model's running averages
  * @param trainer the way to train
+ * @param abilities what that trainer supports
  * @param transport connects the server and the workers
  * @param cluster nodes of the workers; empty if they run in this process
  * @param peers nodes of a run without a server; empty if they are in this process
+ * @param sites the server of real sites; empty if there are none
  * @param arrivals how an asynchronous server takes proposals; empty if the server waits for all
  * @param behaviour devices, waiting times and output
- * @param options all options as given
+ * @param options their text, to store, complete or repeat the run; training reads the other parts
  */
 public record RunConfig(
     PluginSpec experiment,
@@ -65,7 +80,13 @@ public record RunConfig(
     Optional<PluginSpec> attack,
     Optional<PluginSpec> localAttack,
     ImmutableMap<String, PluginSpec> idleAttacks,
+    Optional<PluginSpec> measuredAttack,
     WorkerRoles population,
+    @Internal DataOptions data,
+    @Internal Momentum momentum,
+    @Internal Balancing balancing,
+    @Internal Optional<PrivacyRequest> privacy,
+    @Internal Selection selection,
     Rounds rounds,
     ReproducibilityOptions numerics,
     long maxSteps,
@@ -80,15 +101,83 @@ public record RunConfig(
     AuditOptions audit,
     PluginSpec stateAggregator,
     PluginSpec trainer,
+    @Internal Abilities abilities,
     PluginSpec transport,
     Optional<ClusterConfig> cluster,
     Optional<PeerConfig> peers,
+    @Internal Optional<SitesConfig> sites,
     Optional<Arrivals> arrivals,
     RuntimeOptions behaviour,
     OptionValues options) {
   /** Whether a parameter server combines gradients by {@link #aggregator}. */
   public boolean isServed() {
-    return Abilities.ofTrainer(options).declares(Feature.SERVER_RULE);
+    return abilities.declares(Feature.SERVER_RULE);
+  }
+
+  /** Whether workers release only differentially private gradients. */
+  public boolean isPrivate() {
+    return privacy.isPresent();
+  }
+
+  /** Whether real or rehearsed sites hold the examples. */
+  public boolean isFederated() {
+    return data.holders() != DataOptions.Holders.RUN;
+  }
+
+  /** Whether only the sites have the model's code. */
+  @Internal
+  public boolean trainsTensors() {
+    return data.holders() == DataOptions.Holders.TENSOR_SITES;
+  }
+
+  /** Whether workers send differences of models, and not gradients. */
+  public boolean sendsDeltas() {
+    return rounds.localSteps() > 0 || (trainsTensors() && !isPrivate());
+  }
+
+  /** Whether an assignment other than the default says which worker computes which batches. */
+  @Internal
+  public boolean isAssigned() {
+    return !assignment.equals(Flags.ASSIGNMENT.get(OptionValues.none()));
+  }
+
+  /** Whether an attack replaces the updates of some real sites. */
+  @Internal
+  public boolean forgesUpdates() {
+    return sites.filter(SitesConfig::forgesUpdates).isPresent();
+  }
+
+  /** Whether this command only sends a complete run's model to some sites. */
+  @Internal
+  public boolean onlyDelivers() {
+    return sites.filter(server -> !server.deliverTo().isEmpty()).isPresent();
+  }
+
+  /** Whether an option or its arguments were named, and so may be refused or called needless. */
+  @Internal
+  public boolean isGiven(RunOption<?> option) {
+    return option.names().stream().anyMatch(options::has);
+  }
+
+  /** The stages that options add to the workers' update. */
+  @Internal
+  public List<PluginSpec> addedStages(IntSupplier batchSize) {
+    return Flags.all().flatMap(option -> option.stages(options, batchSize).stream()).toList();
+  }
+
+  /** This run with the workers' momentum that its optimizer sets, if any. */
+  @Internal
+  public RunConfig withOptimizersMomentum(PluginRegistry registry) {
+    Optimizer built =
+        Flags.OPTIMIZER.blamedFor(
+            () -> registry.create(Optimizer.KIND, optimizer, Bindings.none()));
+    return with(copy -> copy.momentum = momentum.setBy(optimizer.name(), built.workerMomentum()));
+  }
+
+  /** This run on an experiment of some class, which its options need not name. */
+  @Internal
+  public RunConfig onExperiment(Class<?> type) {
+    return with(copy -> copy.data = data.heldBy(DataOptions.Holders.of(type)));
   }
 
   /**
@@ -181,17 +270,16 @@ public record RunConfig(
   public RunConfig inStepsBy(LongUnaryOperator stepsFor) {
     long steps = epochs.last() > 0 ? stepsFor.applyAsLong(epochs.last()) : maxSteps;
     long whole = resuming.untilStep() > 0 ? resuming.untilStep() : steps;
-    return with(
-        population,
-        rounds,
-        steps,
-        epochs.total() ? resuming.until(steps) : resuming,
-        new EpochOptions(0, false, 0),
-        epochs.evaluation() > 0
-            ? new Cadence(stepsFor.applyAsLong(epochs.evaluation()), evaluation.period())
-            : evaluation.over(whole),
-        summary.over(whole),
-        outputs);
+    return with(copy -> {
+      copy.maxSteps = steps;
+      copy.resuming = epochs.total() ? resuming.until(steps) : resuming;
+      copy.epochs = new EpochOptions(0, false, 0);
+      copy.evaluation =
+          epochs.evaluation() > 0
+              ? new Cadence(stepsFor.applyAsLong(epochs.evaluation()), evaluation.period())
+              : evaluation.over(whole);
+      copy.summary = summary.over(whole);
+    });
   }
 
   /** Whether the model is evaluated during the run: by steps, by time or by epochs. */
@@ -208,15 +296,7 @@ public record RunConfig(
   public RunConfig from(long firstStep) {
     return resuming.untilStep() == 0
         ? this
-        : with(
-            population,
-            rounds,
-            resuming.untilStep() - firstStep,
-            resuming,
-            epochs,
-            evaluation,
-            summary,
-            outputs);
+        : with(copy -> copy.maxSteps = resuming.untilStep() - firstStep);
   }
 
   /**
@@ -227,15 +307,7 @@ public record RunConfig(
   public RunConfig placed(Copies copies) {
     return placement != Placement.WORST || population.byzantine().isEmpty()
         ? this
-        : with(
-            population.atWorst(copies),
-            rounds,
-            maxSteps,
-            resuming,
-            epochs,
-            evaluation,
-            summary,
-            outputs);
+        : with(copy -> copy.population = population.atWorst(copies));
   }
 
   /**
@@ -249,30 +321,39 @@ public record RunConfig(
           "a batch needs all of its workers; leave it out, or --assignment");
     }
     WorkerRoles senders = population.sending(copies);
-    return with(
-        senders, rounds.ofAll(senders), maxSteps, resuming, epochs, evaluation, summary, outputs);
+    return with(copy -> {
+      copy.population = senders;
+      copy.rounds = rounds.ofAll(senders);
+    });
   }
 
   /** This run with other outputs. */
   public RunConfig writing(Outputs elsewhere) {
-    return with(population, rounds, maxSteps, resuming, epochs, evaluation, summary, elsewhere);
+    return with(copy -> copy.outputs = elsewhere);
   }
 
   /** This run with its epochs counted from its first step, not from where it resumes. */
   public RunConfig withEpochsInAll() {
-    EpochOptions inAll = new EpochOptions(epochs.last(), true, epochs.evaluation());
-    return with(population, rounds, maxSteps, resuming, inAll, evaluation, summary, outputs);
+    return with(copy -> copy.epochs = new EpochOptions(epochs.last(), true, epochs.evaluation()));
   }
 
-  private RunConfig with(
-      WorkerRoles workers,
-      Rounds taken,
-      long steps,
-      Resuming goingOn,
-      EpochOptions counted,
-      Cadence evaluated,
-      Cadence summarized,
-      Outputs written) {
+  /** The parts that are decided after the options are read. */
+  private final class Copy {
+    WorkerRoles population = population();
+    DataOptions data = data();
+    Momentum momentum = momentum();
+    Rounds rounds = rounds();
+    long maxSteps = maxSteps();
+    EpochOptions epochs = epochs();
+    Cadence evaluation = evaluation();
+    Cadence summary = summary();
+    Resuming resuming = resuming();
+    Outputs outputs = outputs();
+  }
+
+  private RunConfig with(Consumer<Copy> change) {
+    Copy copy = new Copy();
+    change.accept(copy);
     return new RunConfig(
         experiment,
         aggregator,
@@ -283,24 +364,32 @@ public record RunConfig(
         attack,
         localAttack,
         idleAttacks,
-        workers,
-        taken,
+        measuredAttack,
+        copy.population,
+        copy.data,
+        copy.momentum,
+        balancing,
+        privacy,
+        selection,
+        copy.rounds,
         numerics,
-        steps,
-        counted,
-        evaluated,
+        copy.maxSteps,
+        copy.epochs,
+        copy.evaluation,
         checkpoint,
-        summarized,
-        goingOn,
-        written,
+        copy.summary,
+        copy.resuming,
+        copy.outputs,
         assignment,
         placement,
         audit,
         stateAggregator,
         trainer,
+        abilities,
         transport,
         cluster,
         peers,
+        sites,
         arrivals,
         behaviour,
         options);
@@ -309,7 +398,7 @@ public record RunConfig(
   /** Whether each worker trains a model alone, and the models vote. */
   @Internal
   public boolean isEnsemble() {
-    return isEnsemble(options);
+    return abilities.declares(Feature.ENSEMBLE);
   }
 
   /** Reads only that. */
@@ -320,7 +409,7 @@ public record RunConfig(
 
   /** Whether a single parameter server gets all proposals. */
   public boolean hasOneServer() {
-    return hasOneServer(options);
+    return abilities.declares(Feature.ONE_SERVER);
   }
 
   /** Reads only that. */

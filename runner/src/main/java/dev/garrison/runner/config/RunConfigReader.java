@@ -77,7 +77,13 @@ final class RunConfigReader {
             attack(options, population),
             localAttack(options, population),
             idleAttacks(options, population),
+            Flags.MEASURE_ATTACK.find(options),
             population,
+            DataOptions.read(options, experiment, numerics.seed()),
+            Momentum.read(options),
+            Balancing.read(options),
+            Flags.PRIVACY.find(options),
+            Selection.read(options),
             arrivals
                 .map(some -> rounds.ofWindow(some.buffer(), population.declared()))
                 .orElse(rounds),
@@ -102,9 +108,11 @@ final class RunConfigReader {
             AuditOptions.read(options),
             Flags.STATE_AGGREGATOR.get(options),
             Flags.TRAINER.get(options),
+            trainer,
             transport(options, cluster.isPresent() || peers.isPresent()),
             cluster,
             peers,
+            SitesConfig.read(options),
             arrivals,
             RuntimeOptions.read(options, remote),
             // With the idle arguments, so that the run can warn of them

@@ -1,6 +1,7 @@
 package dev.garrison.runner.config;
 
 import com.google.common.collect.ImmutableSet;
+import com.google.common.collect.Sets;
 import dev.garrison.core.NearestName;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
@@ -8,6 +9,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.Scope;
+import java.util.List;
 import java.util.Set;
 
 /** The names of the options that configure a run. */
@@ -71,6 +73,19 @@ public final class RunOptions {
             .without(Set.of(Flags.UNTIL_STEP.name()))
             .with(Flags.MAX_STEP.name(), options.all(Flags.UNTIL_STEP.name()))
         : options;
+  }
+
+  /** Returns the words of a run's further outputs, which its folder does not store. */
+  public static List<String> furtherOutputs(RunConfig config) {
+    Set<String> outputs =
+        Flags.names(
+            HostFlags.EXPORT_DIR,
+            HostFlags.PREDICTIONS,
+            HostFlags.SUMMARY_DIR,
+            HostFlags.EVALUATION_FILE,
+            HostFlags.CREDENTIALS);
+    OptionValues options = config.options();
+    return options.without(Sets.difference(options.given(), outputs)).words();
   }
 
   /** The command that repeats a run in a new folder. */

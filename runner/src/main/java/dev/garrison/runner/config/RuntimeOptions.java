@@ -1,5 +1,6 @@
 package dev.garrison.runner.config;
 
+import com.google.common.collect.ImmutableList;
 import dev.garrison.core.OptionValues;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
@@ -22,6 +23,8 @@ import java.util.Optional;
  * @param waitAtEnd whether the process waits for a signal when the run is over
  * @param endWithInput whether the end of standard input asks the run to stop
  * @param recording which proposals are kept; empty for none
+ * @param plugins the jars and class folders with the user's plugins
+ * @param checksPlugins whether the user's rules and attacks are searched for slips
  */
 public record RuntimeOptions(
     boolean gpu,
@@ -33,7 +36,9 @@ public record RuntimeOptions(
     boolean progress,
     boolean waitAtEnd,
     boolean endWithInput,
-    Optional<Recording> recording) {
+    Optional<Recording> recording,
+    ImmutableList<Path> plugins,
+    boolean checksPlugins) {
 
   static RuntimeOptions read(OptionValues options, boolean cluster) {
     Optional<Path> timeline =
@@ -50,6 +55,8 @@ public record RuntimeOptions(
         !HostFlags.NO_PROGRESS.isGiven(options),
         HostFlags.SERVER.isGiven(options) && !HostFlags.NO_WAIT.isGiven(options),
         HostFlags.END_WITH_STDIN.isGiven(options),
-        Recording.read(options));
+        Recording.read(options),
+        Flags.plugins(options),
+        !Flags.NO_PLUGIN_CHECKS.isGiven(options));
   }
 }

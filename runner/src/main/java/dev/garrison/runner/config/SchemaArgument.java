@@ -32,6 +32,16 @@ public final class SchemaArgument {
         .map(file -> OptionValues.path(Flags.EXPERIMENT.name(), file));
   }
 
+  /** Returns the same for a configuration. */
+  public static Optional<Path> get(RunConfig config) {
+    return get(config.options());
+  }
+
+  /** Returns whether a run reads a table, shards or a program's arrays. */
+  public static boolean appliesTo(RunConfig config) {
+    return appliesTo(config.options());
+  }
+
   /** Returns a configuration that reads its data by a file's schema. */
   public static RunConfig set(RunConfig config, Path file) {
     return withData(config, config.experiment().set(NAME, file.toString()));

@@ -80,7 +80,9 @@ final class Topology {
         HostFlags.credentials(options, environment),
         HostFlags.ADDRESS_BOOK.get(options),
         HostFlags.UDP.find(options).map(this::datagrams),
-        HostFlags.RESYNC.get(options));
+        HostFlags.RESYNC.get(options),
+        !HostFlags.NO_SEND_DATA.isGiven(options),
+        HostFlags.MAX_UNUSED_SHARE.find(options));
   }
 
   private UdpOptions datagrams(int workers) {

@@ -5,7 +5,6 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
-import dev.garrison.runner.options.ValidationOptions;
 import java.util.List;
 
 /**
@@ -34,7 +33,7 @@ public final class WithoutEffect {
     if (config.outputs().runDir().isEmpty()) {
       refuse(options, HostFlags.RECORD_PROPOSALS, "needs a run folder; leave it out");
     }
-    if (ValidationOptions.choosing(options).isEmpty()) {
+    if (!config.selection().isOn()) {
       refuse(options, Flags.VALIDATION_DELTA, "goes with --early-stopping STEPS or --keep-best");
     }
     if (config.attack().isEmpty()) {

@@ -10,7 +10,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.marks.Caution;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceProperties;
-import dev.garrison.runner.options.Flags;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -31,8 +30,7 @@ public final class Cautions {
 
   /** Returns the report's line on backdoors, for a rule that lets every row count. */
   public static Optional<String> backdoorNote(PluginRegistry registry, RunConfig config) {
-    return Flags.AGGREGATOR
-        .find(config.options())
+    return Optional.of(config.aggregator())
         .filter(rule -> has(registry, Aggregator.KIND, rule, Trait.NEEDS_FIXED_CLIPPING))
         .map(rule ->
             "the rule %s lets plain backdoors pass; winsorize with caf slows them"
@@ -54,8 +52,7 @@ public final class Cautions {
           rule
               + ": without a fixed clipping, a liar can make training diverge; add --pre-aggregators clipping,threshold:NORM with the norm of an honest proposal");
     }
-    if (Flags.WORKER_MOMENTUM.get(config.options()) > 0
-        && Flags.LOOK_AHEAD.unusual(config.options()).isEmpty()) {
+    if (config.momentum().beta() > 0 && !config.momentum().looksAhead()) {
       warnings.add(
           rule
               + ": with plain worker momentum, a liar can make training oscillate; add --look-ahead auto");

@@ -13,18 +13,14 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
-import dev.garrison.experiments.sites.Federated;
-import dev.garrison.experiments.tensors.Tensors;
 import dev.garrison.results.scores.Scores;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.optimizers.Sgd;
 import dev.garrison.runner.optimizers.Sgdw;
-import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.recommendation.ServerClipping;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.trainers.parts.RunRules;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -62,17 +58,17 @@ final class FitWarning {
     if (!config.population().faulty().isEmpty()) {
       return Optional.empty();
     }
-    boolean hasServerModel = config.isServed() && !(parts.experiment() instanceof Tensors);
+    boolean hasServerModel = config.isServed() && !parts.config().trainsTensors();
     if (hasServerModel && !test.useless().isEmpty() && isDead(model)) {
       return Optional.of(text(FitDiagnosis.DEAD));
-    } else if (trainingLoss.isEmpty() || Flags.PRIVACY.isGiven(config.options())) {
+    } else if (trainingLoss.isEmpty() || config.isPrivate()) {
       // Private losses are withheld, and a few rounds give too few of them
       return underfitsByTestAlone(model, test)
           ? Optional.of(text(FitDiagnosis.UNDERFIT))
           : Optional.empty();
     }
     // A worker's own model has a lower loss than the joint one, which would look like overfitting
-    boolean lossesCompare = hasServerModel && !RunRules.sendsDeltas(config);
+    boolean lossesCompare = hasServerModel && !config.sendsDeltas();
     return FitDiagnosis.of(trainingLoss.getAsDouble(), test)
         .filter(diagnosis -> lossesCompare || diagnosis == FitDiagnosis.UNDERFIT)
         .map(this::text);
@@ -110,14 +106,13 @@ final class FitWarning {
   }
 
   private String longerSteps() {
-    if (RunRules.sendsDeltas(config)) {
-      return parts.experiment() instanceof Tensors
+    if (config.sendsDeltas()) {
+      return parts.config().trainsTensors()
           ? "more steps or a higher learning rate at the sites"
           : "more steps or a larger --local-learning-rate";
     }
     // Only clipping makes a higher rate safe, and nets leave less room than linear models
-    return rate.filter(
-            falling -> isSgd() && ServerClipping.firstStage(config.options()).isPresent())
+    return rate.filter(falling -> isSgd() && ServerClipping.isFirstIn(config.preAggregators()))
         .map(falling ->
             "--lr %s and the defence that --f alone chooses"
                 .formatted(FallingRate.roundedText((linear ? 4 : 3) * falling.peak())))
@@ -148,9 +143,9 @@ final class FitWarning {
   private boolean isDead(Parameters model) {
     Experiment experiment = parts.experiment();
     boolean usesTest =
-        experiment instanceof Federated
+        config.isFederated()
             || experiment.train().access() == ExampleAccess.STREAMED
-            || Flags.PRIVACY.isGiven(config.options());
+            || config.isPrivate();
     Dataset data = usesTest ? experiment.test() : experiment.train();
     if (linear
         || data.access() == ExampleAccess.ABSENT

@@ -2,14 +2,11 @@ package dev.garrison.runner.diagnostics;
 
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.cluster.Assignment;
-import dev.garrison.core.Bindings;
-import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.results.scores.RareClass;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.OutlierRules;
 import dev.garrison.runner.trainers.Trainer;
@@ -62,13 +59,7 @@ public final class RareClassWarning {
             defence,
             experiment.batchSize(),
             parts.config().rounds().localSteps(),
-            momentum(parts),
+            parts.config().momentum().beta(),
             ClassBalance.isAvailable(parts));
-  }
-
-  private static float momentum(TrainerParts parts) {
-    PluginSpec spec = parts.config().optimizer();
-    Optimizer optimizer = parts.registry().create(Optimizer.KIND, spec, Bindings.none());
-    return parts.config().numerics().workerMomentum(spec.name(), optimizer.workerMomentum());
   }
 }

@@ -94,7 +94,7 @@ public final class RowOwners {
     if (SimulatedWorkers.hasDealtShards(identity) && PackedSources.of(train).isEmpty()) {
       return Optional.of(
               "a hash dealt the rows to the workers of one process, so no worker is judged")
-          .filter(note -> SimulatedWorkers.areUndisturbed(identity, config.options()));
+          .filter(note -> SimulatedWorkers.areUndisturbed(config));
     }
     PluginSpec partition = PluginSpec.of(SimulatedWorkers.partition(identity));
     boolean same = partition.isOneOf(AllExamples.class);
@@ -110,9 +110,7 @@ public final class RowOwners {
         (same
                 ? "all workers draw from the same rows, so "
                 : "the rows are dealt to the workers at random, so ")
-            + (same && SimulatedWorkers.areUndisturbed(identity, config.options())
-                ? "no worker is judged, and "
-                : "")
+            + (same && SimulatedWorkers.areUndisturbed(config) ? "no worker is judged, and " : "")
             + (same ? "" : "more than f ")
             + "bad rows are not covered"
             + sourceHint(parts.experiment().schema()).map("; "::concat).orElse(""));

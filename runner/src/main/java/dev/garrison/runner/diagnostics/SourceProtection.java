@@ -35,9 +35,10 @@ final class SourceProtection {
   SourceProtection(TrainerParts parts, Assignments assignments) {
     this.parts = parts;
     Dataset train = parts.experiment().train();
-    Flags.PRIVACY.refuseIfGiven(
-        parts.config().options(),
-        "no budget covers the findings about sources; leave --source out");
+    if (parts.config().isPrivate()) {
+      throw Flags.PRIVACY.refusal(
+          "no budget covers the findings about sources; leave --source out");
+    }
     f = parts.config().population().declared();
     audit = SourceAudit.of(train);
     names = audit.findings().stream().map(SourceFinding::name).toList();

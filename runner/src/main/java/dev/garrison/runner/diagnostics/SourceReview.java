@@ -241,7 +241,7 @@ public final class SourceReview {
     return Optional.of(
         Objects.requireNonNullElse(
                 parts.registry().provided().values().getInstance(TypedCommand.class),
-                new TypedCommand(List.of(), parts.config().options()))
+                TypedCommand.of(parts.config()))
             .excluding(audit.suspects(), remaining));
   }
 }

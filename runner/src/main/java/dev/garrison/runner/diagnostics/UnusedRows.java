@@ -2,7 +2,8 @@ package dev.garrison.runner.diagnostics;
 
 import com.google.common.base.Joiner;
 import dev.garrison.cluster.Assignment;
-import dev.garrison.core.OptionValues;
+import dev.garrison.runner.config.ClusterConfig;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.notes.Degradation;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.records.WorkerTotals;
@@ -68,9 +69,10 @@ public final class UnusedRows {
   }
 
   /** Judges a share by the user's limit, if there is one. */
-  public static Optional<Degradation> beyondLimit(OptionValues options, double share) {
-    return HostFlags.MAX_UNUSED_SHARE
-        .find(options)
+  public static Optional<Degradation> beyondLimit(RunConfig config, double share) {
+    return config
+        .cluster()
+        .flatMap(ClusterConfig::maxUnusedShare)
         .filter(limit -> share > limit)
         .map(limit ->
             new Degradation(

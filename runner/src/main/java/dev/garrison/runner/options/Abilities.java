@@ -10,6 +10,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -134,6 +135,19 @@ public final class Abilities {
         .withRemedy("leave it out: it goes with %s %s".formatted(role, others))
         // Tells a sweep that the values do not go together, so that it skips the cell
         .because(new IllegalArgumentException(name + " lacks " + feature));
+  }
+
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Abilities that
+        && role.equals(that.role)
+        && name.equals(that.name)
+        && declared.equals(that.declared);
+  }
+
+  @Override
+  public int hashCode() {
+    return Objects.hash(role, name, declared);
   }
 
   private boolean isTrainer() {

@@ -689,21 +689,6 @@ public final class Flags {
 
   private Flags() {}
 
-  /** Returns whether a run balances its classes only for training. */
-  public static boolean undoesBalancing(OptionValues options) {
-    return CLASS_WEIGHTS.get(options).equals(BALANCED_TRAINING) || balancesSoftly(options);
-  }
-
-  /** Returns whether a run balances softly, which stages do and no partition. */
-  public static boolean balancesSoftly(OptionValues options) {
-    return CLASS_WEIGHTS.get(options).equals(SOFT_BALANCING);
-  }
-
-  /** Returns whether a run's options make each worker draw its classes equally often. */
-  public static boolean balancesFully(OptionValues options) {
-    return CLASS_WEIGHTS.unusual(options).isPresent() && !balancesSoftly(options);
-  }
-
   /** In the order of the help. */
   public static List<OptionGroup> groups() {
     return List.of(

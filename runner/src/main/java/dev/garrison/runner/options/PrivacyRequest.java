@@ -149,6 +149,19 @@ public final class PrivacyRequest {
     return new Privacy(rate(), noise(), values.get("clip"), batchSize).stages();
   }
 
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof PrivacyRequest that
+        && values.equals(that.values)
+        && gradients == that.gradients
+        && namesRows == that.namesRows;
+  }
+
+  @Override
+  public int hashCode() {
+    return values.hashCode();
+  }
+
   /** The settings in force, as a run's identity has them. */
   @Override
   public String toString() {

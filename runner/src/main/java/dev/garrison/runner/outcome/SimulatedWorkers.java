@@ -7,6 +7,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.partitions.AllExamples;
 import dev.garrison.experiments.partitions.BySource;
 import dev.garrison.experiments.shards.ShardNotes;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.stored.SavedRun;
@@ -19,7 +20,15 @@ public final class SimulatedWorkers {
   private SimulatedWorkers() {}
 
   /** Returns whether all workers are in one process, and nobody attacks. */
-  public static boolean areUndisturbed(JsonObject identity, OptionValues options) {
+  public static boolean areUndisturbed(RunConfig config) {
+    return !config.isGiven(HostFlags.SERVER)
+        && config.transport().name().matches("in-process|rehearsal")
+        && config.attack().isEmpty()
+        && config.localAttack().isEmpty()
+        && !config.experiment().name().equals("mnistAttack");
+  }
+
+  private static boolean areUndisturbed(JsonObject identity, OptionValues options) {
     return !Flags.anyGiven(
             options, HostFlags.SERVER, HostFlags.PEERS, HostFlags.SITES, HostFlags.MPI)
         && HostFlags.TRANSPORT.get(options).name().equals("in-process")

@@ -9,7 +9,6 @@ import com.google.gson.JsonPrimitive;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.TrustedGradient;
 import dev.garrison.aggregators.python.PythonNeeds;
-import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -21,14 +20,12 @@ import dev.garrison.runner.config.ReproducibilityOptions;
 import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
-import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Abilities;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.PluginTree;
 import dev.garrison.runner.options.ResolvedOptions;
 import dev.garrison.runner.options.RunOption;
-import dev.garrison.runner.stored.OneDnnSetting;
 import dev.garrison.runner.trainers.Trainer;
 import java.util.Collection;
 import java.util.Comparator;
@@ -83,7 +80,7 @@ record RunIdentity(PluginRegistry registry, RunConfig config, Optional<String> i
   /** Copies are recorded with their holders, which a run without an attack names nowhere else. */
   private String recorded(AttackerData data) {
     return data == AttackerData.COPIED
-        ? data.word() + " to " + AttackerData.copying(config)
+        ? data.word() + " to " + config.data().copying()
         : data.word();
   }
 
@@ -92,8 +89,7 @@ record RunIdentity(PluginRegistry registry, RunConfig config, Optional<String> i
     WorkerRoles roles = config.population();
     Rounds rounds = config.rounds();
     ReproducibilityOptions numerics = config.numerics();
-    Optimizer optimizer = registry.create(Optimizer.KIND, config.optimizer(), Bindings.none());
-    float momentum = numerics.workerMomentum(config.optimizer().name(), optimizer.workerMomentum());
+    float momentum = config.withOptimizersMomentum(registry).momentum().beta();
     PluginDescription rule = registry.describe(Aggregator.KIND, config.aggregator().name());
     PluginDescription trainer = registry.describe(Trainer.KIND, config.trainer().name());
     boolean trusts =
@@ -102,7 +98,7 @@ record RunIdentity(PluginRegistry registry, RunConfig config, Optional<String> i
     Object byzantine = anew ? roles.byzantine().size() + " anew" : roles.byzantine();
     Optional<Integer> drawn = Optional.of(rounds.participants()).filter(m -> m < roles.workers());
     int worstCase = Math.min(roles.declared(), rounds.participants());
-    OneDnn oneDnn = OneDnnSetting.of(config.options());
+
     return new ResolvedOptions(config.options(), Abilities.of(Flags.TRAINER, trainer))
         .with(Flags.EXPERIMENT, Optional.of(config.experiment()))
         .with(Flags.AGGREGATOR, Optional.of(config.aggregator()))
@@ -115,7 +111,7 @@ record RunIdentity(PluginRegistry registry, RunConfig config, Optional<String> i
         .with(Flags.SEED, Optional.of(numerics.seed().value()))
         .with(Flags.ATTACK, config.attack())
         .with(Flags.BYZANTINE_IDS, Optional.of(byzantine))
-        .with(Flags.ATTACKER_DATA, AttackerData.in(config.options()).map(this::recorded))
+        .with(Flags.ATTACKER_DATA, config.data().attackers().map(this::recorded))
         .with(Flags.LOCAL_ATTACK, config.localAttack())
         .with(Flags.LOCAL_ATTACK_IDS, config.localAttack().map(attack -> roles.local()))
         .with(Flags.TRUSTED_WORKERS, Optional.of(roles.trusted()))
@@ -128,7 +124,8 @@ record RunIdentity(PluginRegistry registry, RunConfig config, Optional<String> i
         .with(Flags.WORKER_CLIP, Optional.of(numerics.workerClip()).filter(norm -> norm > 0))
         .with(Flags.L1_REGULARIZE, Optional.of(numerics.l1()))
         .with(Flags.L2_REGULARIZE, Optional.of(numerics.l2()))
-        .with(Flags.ONEDNN, Optional.of(oneDnn).filter(kernels -> kernels != OneDnn.AUTO))
+        .with(
+            Flags.ONEDNN, Optional.of(numerics.oneDnn()).filter(kernels -> kernels != OneDnn.AUTO))
         .with(HostFlags.USE_GPU, Optional.of(config.behaviour().gpu()))
         .with(HostFlags.INIT_FROM, initialWeights);
   }

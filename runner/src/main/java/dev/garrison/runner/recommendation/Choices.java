@@ -21,13 +21,11 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.optimizers.Sgd;
 import dev.garrison.runner.optimizers.Sgdw;
-import dev.garrison.runner.options.Abilities;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.trainers.parts.RunRules;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
 import dev.garrison.runner.transport.Transport;
 import java.util.ArrayList;
@@ -78,8 +76,7 @@ final class Choices {
 
   /** Whether the trainer takes an option, and the user has said nothing about it. */
   boolean isOpen(RunOption<?> option) {
-    return option.names().stream().noneMatch(given::has)
-        && option.feature().map(Abilities.ofTrainer(given)::allows).orElse(true);
+    return !config.isGiven(option) && option.feature().map(config.abilities()::allows).orElse(true);
   }
 
   void choose(RunOption<?> option, Object value) {
@@ -167,12 +164,12 @@ final class Choices {
   }
 
   boolean isPrivate() {
-    return Flags.PRIVACY.isGiven(given);
+    return config.isPrivate();
   }
 
   /** Whether workers send differences of models, and not gradients. */
   boolean sendsDeltas() {
-    return RunRules.sendsDeltas(config);
+    return config.sendsDeltas();
   }
 
   /** Whether the training examples are with the workers, whose claims about them must not count. */

@@ -22,6 +22,7 @@ import dev.garrison.experiments.partitions.ValidationSplit;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.experiments.tensors.Tensors;
 import dev.garrison.experiments.traits.Graphless;
+import dev.garrison.runner.config.Balancing;
 import dev.garrison.runner.options.Flags;
 import java.util.List;
 import java.util.Optional;
@@ -81,7 +82,7 @@ final class ClassChoice {
           suitsSoftBalancing(run) ? Flags.SOFT_BALANCING : Flags.BALANCED_TRAINING);
       warnOfWorkersWithFewClasses(run);
       run.notes.add(
-          run.isOpen(Flags.CLASS_WEIGHTS) || Flags.undoesBalancing(run.given)
+          run.isOpen(Flags.CLASS_WEIGHTS) || Balancing.read(run.given).isUndone()
               ? "the workers' data may differ, so their classes are balanced in training, and the probabilities are corrected to the true class shares; --class-weights balanced favours rare classes in predictions too, and none turns balancing off"
               : "with --class-weights balanced, predicted probabilities are those of equally common classes; soft corrects them");
     } else if (order != BatchOrder.BALANCED) {

@@ -16,8 +16,8 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Weight;
+import dev.garrison.runner.config.Balancing;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trials.TrialRun;
 import dev.garrison.runner.weights.StartingPoint;
@@ -89,7 +89,7 @@ final class GradientProbe implements AutoCloseable {
     List<int[]> kept =
         all.stream().map(share -> select(share, row -> row % HOLD_OUT_EVERY != 1)).toList();
     // Soft balancing comes with the trial's options
-    boolean soft = Flags.balancesSoftly(run.given.with(run.chosen()));
+    boolean soft = Balancing.read(run.given.with(run.chosen())).isSoft();
     training = new TrialData(start.experiment(), data, kept, soft ? BatchOrder.SHUFFLED : order);
     batch = new Batch(data.shape(), start.experiment().batchSize());
     computer = start.replica().lane(batch.size());

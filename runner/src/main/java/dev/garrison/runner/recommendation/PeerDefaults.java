@@ -16,7 +16,6 @@ import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
-import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.PeerAlgorithmOption;
 import dev.garrison.runner.stored.SavedRun;
 import java.util.IntSummaryStatistics;
@@ -67,8 +66,7 @@ public final class PeerDefaults {
   /** Returns whether the run is that of one peer, whose file the others need not have. */
   static boolean mayHoldOwnData(RunConfig config) {
     Set<String> arguments = config.experiment().args().keySet();
-    return HostFlags.PEERS.isGiven(config.options())
-        && (arguments.contains("file") || arguments.contains("path"));
+    return config.peers().isPresent() && (arguments.contains("file") || arguments.contains("path"));
   }
 
   /** Peers may hold copies of one file, and a privacy budget would be spent once for each. */

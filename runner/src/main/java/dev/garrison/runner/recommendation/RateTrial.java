@@ -5,6 +5,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.recommendation.GradientProbe.Measurement;
@@ -149,7 +150,8 @@ final class RateTrial {
     }
     TrialRun trial = trial(rung);
     // Momentum makes too high a rate oscillate, and without it the steady push does more harm
-    String attack = Flags.WORKER_MOMENTUM.get(trial.options()) > 0 ? "resonance" : "ascent";
+    RunConfig tried = RunConfig.of(trial.options()).withOptimizersMomentum(run.registry);
+    String attack = tried.momentum().beta() > 0 ? "resonance" : "ascent";
     TrialRun attacked = trial.attackedBy(PluginSpec.parse(attack + CHEAP_SEARCH));
     Score score = train(attacked, model -> score(model, probe.score(model, scoredBatches).loss()));
     return logged(rung, attack, score);

@@ -1,8 +1,11 @@
 package dev.garrison.runner.recommendation;
 
+import com.google.common.primitives.Doubles;
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.optimizers.Sgdw;
 import dev.garrison.runner.options.Flags;
+import java.util.List;
 import java.util.Optional;
 
 /** Lets other rules be compared with the recommended defence, whose high rate needs clipping. */
@@ -34,6 +37,13 @@ public final class ServerClipping {
     return options.all(Flags.PRE_AGGREGATORS.name()).stream()
         .findFirst()
         .filter(stage -> stage.matches(PREFIX + "\\d+(\\.\\d+)?"));
+  }
+
+  /** Returns whether the first of some pre-aggregators clips at a given threshold. */
+  public static boolean isFirstIn(List<PluginSpec> stages) {
+    return !stages.isEmpty()
+        && stages.getFirst().name().equals("clipping")
+        && Doubles.tryParse(stages.getFirst().args().getOrDefault("threshold", "")) != null;
   }
 
   /**

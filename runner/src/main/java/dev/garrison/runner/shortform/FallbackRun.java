@@ -17,7 +17,6 @@ import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.ConfigFile;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.process.Quietly;
 import dev.garrison.runner.sources.SourceInput;
 import dev.garrison.runner.stored.FallbackFile;
@@ -58,7 +57,7 @@ public record FallbackRun(Optional<ShortForm> form, List<String> words, StopSign
     if ((!SourceInput.hasTextAndOtherInputs(full.train(), full.schema())
             && SourceInput.columnOf(full.train()).isEmpty())
         || finished.outcome().degradation().isPresent()
-        || Flags.PRIVACY.isGiven(config.options())
+        || config.isPrivate()
         || config.peers().isPresent()) {
       return;
     }

@@ -4,6 +4,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.ShellWords;
 import dev.garrison.data.sources.SourceList;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.options.Flags;
 import java.util.ArrayList;
@@ -16,6 +17,11 @@ import java.util.Set;
  * @param operands the short form's file, or nothing
  */
 public record TypedCommand(List<String> operands, OptionValues options) {
+  /** Returns the full form's command of a run. */
+  public static TypedCommand of(RunConfig config) {
+    return new TypedCommand(List.of(), config.options());
+  }
+
   /** Returns the command for a new run without some sources, with no more workers than remain. */
   public String excluding(List<String> sources, int remaining) {
     OptionValues next = RunOptions.anew(RunOptions.repeatable(options));

@@ -79,8 +79,8 @@ public final class PrivacyClaim {
    *
    * @param last its last step; not positive if it has no end
    */
-  public void checkLimit(OptionValues options, long last) {
-    Optional<Double> limit = Flags.PRIVACY.get(options).limit();
+  public void checkLimit(PrivacyRequest request, long last) {
+    Optional<Double> limit = request.limit();
     if (limit.isPresent() && (last <= 0 || exact(last) > limit.get())) {
       throw Flags.PRIVACY.refusal(
           "at noise %s, %s, which is above epsilon:%s; end earlier with --until-step, or raise epsilon"
@@ -93,13 +93,13 @@ public final class PrivacyClaim {
     }
   }
 
-  /** Refuses to simulate an ε for rows on tables that show persons, unless the user means rows. */
-  public void checkUnit(PluginRegistry registry, PluginSpec experiment, OptionValues options) {
-    if (!simulated || Flags.PRIVACY.get(options).namesRows()) {
+  /** Refuses to simulate an ε for rows on tables that show persons. */
+  public void checkUnit(PluginRegistry registry, PluginSpec experiment, List<String> siteData) {
+    if (!simulated) {
       return;
     }
     List<PluginSpec> sources = new ArrayList<>(List.of(experiment));
-    for (String site : Flags.SITE_DATA.find(options).orElse(List.of())) {
+    for (String site : siteData) {
       sources.add(PluginSpec.parse(site));
     }
     for (PluginSpec source : sources) {

@@ -64,11 +64,7 @@ final class AttackTracker {
         first.or(
             () -> config.localAttack().flatMap(spec -> targeted(parts, Flags.LOCAL_ATTACK, spec)));
     attackers = first.isPresent() ? config.population().byzantine() : config.population().local();
-    measured =
-        Flags.MEASURE_ATTACK
-            .find(config.options())
-            .map(spec -> asked(parts, spec))
-            .or(() -> acting);
+    measured = config.measuredAttack().map(spec -> asked(parts, spec)).or(() -> acting);
     participation =
         acting
             .filter(attack -> config.isServed() && config.arrivals().isEmpty())

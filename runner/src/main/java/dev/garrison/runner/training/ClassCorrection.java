@@ -2,7 +2,6 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.Assignment;
-import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ExampleAccess;
@@ -24,6 +23,7 @@ import dev.garrison.experiments.sites.ClassCounts;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.experiments.validation.ServerValidation;
 import dev.garrison.results.votes.PackedModels;
+import dev.garrison.runner.config.Balancing;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Trainer;
@@ -102,7 +102,7 @@ final class ClassCorrection {
 
   /** Finds a run's correction, and describes it in the run's notes. */
   static ClassCorrection of(TrainerParts parts, Trainer trainer) {
-    if (!Flags.undoesBalancing(parts.config().options())) {
+    if (!parts.config().balancing().isUndone()) {
       return uncorrected(ClassBalance.inModel(parts));
     }
     Optional<OutputBias> bias = OutputBias.find(parts.experiment(), parts.replica());
@@ -121,7 +121,7 @@ final class ClassCorrection {
     int liars = isDealt(parts) ? 0 : parts.config().population().declared();
     return corrected(
         parts,
-        bias.get().shift(ClassBalance.priorShift(parts.config().options(), counts, liars)),
+        bias.get().shift(parts.config().balancing().priorShift(counts, liars)),
         "corrected to the class shares of the workers' training examples");
   }
 
@@ -167,9 +167,7 @@ final class ClassCorrection {
               new OutputBias(PackedModels.start(id, values) + bias.start(), bias.size());
           byStart.putAll(
               packed
-                  .shift(
-                      ClassBalance.priorShift(
-                          parts.config().options(), List.of(counts(parts, own)), 0))
+                  .shift(parts.config().balancing().priorShift(List.of(counts(parts, own)), 0))
                   .byStart());
         });
     return corrected(
@@ -193,7 +191,7 @@ final class ClassCorrection {
    */
   private static boolean isDealt(TrainerParts parts) {
     return parts.experiment().train().access() != ExampleAccess.STREAMED
-        && !(parts.experiment() instanceof Federated)
+        && !parts.config().isFederated()
         && parts.experiment().train().rowSources().isEmpty()
         && isDealt(
             PluginSpec.parse(
@@ -218,22 +216,22 @@ final class ClassCorrection {
       OutputBias bias,
       int classes,
       int liars,
-      OptionValues options) {
+      Balancing balancing) {
 
     /** Counts the examples of rehearsed sites, and has real ones tell their counts as they join. */
     static SiteShares of(TrainerParts parts, Federated sites, OutputBias bias) {
       int classes = sites.schema().shape().classes();
       int liars = parts.config().population().declared();
-      OptionValues options = parts.config().options();
+      Balancing balancing = parts.config().balancing();
       if (parts.transport() instanceof SiteTransport real) {
         real.requireClassCounts();
-        return new SiteShares(real::classCounts, bias, classes, liars, options);
+        return new SiteShares(real::classCounts, bias, classes, liars, balancing);
       }
       List<Optional<int[]>> counts =
           sites.rehearsed().stream()
               .map(site -> Optional.of(ClassCounts.of(site.train()).toArray()))
               .toList();
-      return new SiteShares(() -> counts, bias, classes, liars, options);
+      return new SiteShares(() -> counts, bias, classes, liars, balancing);
     }
 
     /**
@@ -245,7 +243,7 @@ final class ClassCorrection {
       if (counts.isEmpty() || (!earlier.isEmpty() && all.stream().anyMatch(Optional::isEmpty))) {
         return earlier;
       }
-      return bias.shift(ClassBalance.priorShift(options, counts, liars));
+      return bias.shift(balancing.priorShift(counts, liars));
     }
 
     private boolean isPossible(int[] counts) {

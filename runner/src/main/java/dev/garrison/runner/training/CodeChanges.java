@@ -2,7 +2,6 @@ package dev.garrison.runner.training;
 
 import dev.garrison.core.bytecode.UserCode;
 import dev.garrison.experiments.CodeIdentity;
-import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.provenance.Provenance;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -74,7 +73,7 @@ record CodeChanges(Map<String, String> now, Map<String, String> stored) {
     String line =
         "%s: changed since the steps before: %s%s"
             .formatted(
-                Flags.PLUGINS.isGiven(parts.config().options()) ? "--plugins" : "the program",
+                parts.config().behaviour().plugins().isEmpty() ? "the program" : "--plugins",
                 String.join(", ", changed),
                 finished
                     ? "; the earlier code trained this result, and --overwrite trains again"

@@ -22,7 +22,7 @@ record CompletedRun(PreparedRun run) {
    * cluster is not woken for that.
    */
   boolean wasKilledAtItsEnd() {
-    return !run.span.onlyDelivers()
+    return !run.config.onlyDelivers()
         && run.config.cluster().isEmpty()
         && run.config.peers().isEmpty()
         && run.config.outputs().exportDir().isEmpty()
@@ -36,7 +36,7 @@ record CompletedRun(PreparedRun run) {
 
   /** Scores the model again, and writes only missing outputs. */
   RunResult result(ResultModel chosen, Conclusion conclusion) {
-    if (run.span.onlyDelivers()) {
+    if (run.config.onlyDelivers()) {
       deliver(chosen);
     }
     run.further.endsAt(chosen.step());
@@ -72,7 +72,7 @@ record CompletedRun(PreparedRun run) {
   }
 
   private String summary(ResultModel chosen) {
-    if (run.span.onlyDelivers()) {
+    if (run.config.onlyDelivers()) {
       return "delivered the model of step " + chosen.step() + "\n";
     }
     return run.selection.stopsAt(run.firstStep)

@@ -2,14 +2,13 @@ package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Sets;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.aggregators.python.PythonCaller;
-import dev.garrison.core.OptionValues;
 import dev.garrison.core.ShellWords;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.diagnostics.RowOwners;
 import dev.garrison.runner.diagnostics.UnusedRows;
 import dev.garrison.runner.notes.AttackNotes;
@@ -31,7 +30,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.function.BiConsumer;
 
 /**
@@ -96,8 +94,7 @@ final class Conclusion {
     if (timing.isEmpty()) {
       facts.inherit();
       if (degradation.isEmpty()) {
-        UnusedRows.beyondLimit(run.config.options(), facts.unusedShare())
-            .ifPresent(facts::degraded);
+        UnusedRows.beyondLimit(run.config, facts.unusedShare()).ifPresent(facts::degraded);
       }
     }
     outcome = Optional.of(facts.build());
@@ -125,17 +122,9 @@ final class Conclusion {
               Flags.UNTIL_STEP,
               run.span.lastStep());
     }
-    // The folder does not store where further outputs go
-    Set<String> outputs =
-        Flags.names(
-            HostFlags.EXPORT_DIR,
-            HostFlags.PREDICTIONS,
-            HostFlags.SUMMARY_DIR,
-            HostFlags.EVALUATION_FILE,
-            HostFlags.CREDENTIALS);
-    OptionValues options = run.config.options();
+
     List<String> words = new ArrayList<>(List.of(folder.toString()));
-    words.addAll(options.without(Sets.difference(options.given(), outputs)).words());
+    words.addAll(RunOptions.furtherOutputs(run.config));
     // The deployer takes the cluster down with it
     String command = canBeDeployed ? "garrison deploy " : "garrison resume ";
     return command + ShellWords.join(words);
@@ -145,7 +134,7 @@ final class Conclusion {
   private boolean mayHaveLiars() {
     return run.config.population().workers() > 1
         && !run.config.isEnsemble()
-        && !SimulatedWorkers.areUndisturbed(run.identity, run.config.options());
+        && !SimulatedWorkers.areUndisturbed(run.config);
   }
 
   private long skipped() {

@@ -88,8 +88,7 @@ final class EmbeddedRun {
   }
 
   private <T> T train(Function<Training, T> action) {
-    try (PluginRegistry registry =
-        PluginRegistry.load(Kinds.ALL, RunConfig.plugins(config.options()))) {
+    try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, config.behaviour().plugins())) {
       PartsFactory factory =
           new PartsFactory(registry.providing(objects), config, experiment).watchingInput();
       boolean prints = config.behaviour().progress() && observer.isEmpty();

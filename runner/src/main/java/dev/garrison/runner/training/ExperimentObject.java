@@ -12,6 +12,7 @@ import dev.garrison.experiments.Partition;
 import dev.garrison.experiments.RebatchedExperiment;
 import dev.garrison.experiments.partitions.ClassBalanced;
 import dev.garrison.experiments.partitions.ValidationSplit;
+import dev.garrison.runner.config.Balancing;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunOptions;
 import dev.garrison.runner.options.Flags;
@@ -65,7 +66,7 @@ public final class ExperimentObject implements Experiment {
             .unusual(options)
             .map(share -> ValidationSplit.around(own, share))
             .orElse(own);
-    Partition partition = Flags.balancesFully(options) ? ClassBalanced.around(split) : split;
+    Partition partition = Balancing.read(options).isFull() ? ClassBalanced.around(split) : split;
     return partition.equals(own)
         ? experiment
         : new RebatchedExperiment(experiment, experiment.batchSize(), partition);

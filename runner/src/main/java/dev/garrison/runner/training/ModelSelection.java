@@ -1,8 +1,7 @@
 package dev.garrison.runner.training;
 
-import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.Parameters;
-import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.config.Selection;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.validation.Validation;
@@ -28,10 +27,10 @@ final class ModelSelection {
 
   private Optional<BestModel> best = Optional.empty();
 
-  ModelSelection(OptionValues options, Optional<Validation> validation) {
-    this.patience = Flags.EARLY_STOPPING.get(options);
-    this.delta = Flags.VALIDATION_DELTA.get(options);
-    this.keepsBest = Flags.KEEP_BEST.isGiven(options);
+  ModelSelection(Selection selection, Optional<Validation> validation) {
+    this.patience = selection.patience();
+    this.delta = selection.delta();
+    this.keepsBest = selection.keepsBest();
     this.validation = validation;
   }
 

@@ -51,14 +51,14 @@ final class PersonalModels {
 
   /** Whether a run asks for them; refuses a run that cannot have any. */
   static boolean areWanted(TrainerParts parts) {
-    if (!(parts.experiment() instanceof Federated)) {
-      Flags.PERSONAL.refuseIfGiven(
-          parts.config().options(),
+    if (!parts.config().data().personal()) {
+      return false;
+    } else if (!parts.config().isFederated()) {
+      throw Flags.PERSONAL.refusal(
           "only sites have test examples of their own; give --site-data, or leave it out");
     } else if (ModelWithGradient.lacksOutputs(parts.experiment().model())) {
-      Flags.PERSONAL.refuseIfGiven(
-          parts.config().options(), "this model gives no predictions to compare; leave it out");
+      throw Flags.PERSONAL.refusal("this model gives no predictions to compare; leave it out");
     }
-    return Flags.PERSONAL.isGiven(parts.config().options());
+    return true;
   }
 }

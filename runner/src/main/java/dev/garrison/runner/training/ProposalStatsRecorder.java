@@ -6,7 +6,6 @@ import dev.garrison.results.records.ProposalStatsFile;
 import dev.garrison.results.records.StepMetrics;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.trainers.StepReport;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.parts.MeasuringTrainer;
@@ -42,7 +41,7 @@ final class ProposalStatsRecorder {
     int rows = Participation.of(config).at(0).map(Set::size).orElse(config.population().workers());
     this.steps =
         new MeasuredSteps(config.numerics().seed(), (long) rows * trainer.parameters().dimension());
-    this.sites = HostFlags.SITES.isGiven(config.options());
+    this.sites = config.sites().isPresent();
     if (sites) {
       // Seats may have changed hands since the last row began
       file.endRows();

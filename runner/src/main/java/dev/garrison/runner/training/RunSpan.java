@@ -1,7 +1,6 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.transport.sites.SiteTransport;
 
@@ -20,11 +19,7 @@ record RunSpan(
 
   /** Whether the run had all its steps before this command. */
   boolean isDone() {
-    return onlyDelivers() || hasReachedItsEnd();
-  }
-
-  boolean onlyDelivers() {
-    return HostFlags.DELIVER_TO.isGiven(config.options());
+    return config.onlyDelivers() || hasReachedItsEnd();
   }
 
   boolean hasReachedItsEnd() {

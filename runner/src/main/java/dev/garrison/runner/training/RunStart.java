@@ -4,6 +4,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
@@ -60,7 +61,7 @@ final class RunStart {
    * What {@link #initialize} returned for a run that resumes. Its source need not exist any more.
    */
   static Optional<String> recorded(Checkpoint checkpoint, RunConfig config) {
-    if (config.options().has(InitialWeights.OPTION)) {
+    if (config.isGiven(HostFlags.INIT_FROM)) {
       LOG.info(
           "--init-from is ignored: the run resumes from its own checkpoint of step {}",
           checkpoint.step());

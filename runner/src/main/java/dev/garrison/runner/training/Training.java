@@ -10,15 +10,13 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.marks.Internal;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelFailure;
-import dev.garrison.results.records.EvaluationFile;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.scores.Scorecard;
-import dev.garrison.runner.config.OutputChecks;
+import dev.garrison.runner.config.OptionChecks;
 import dev.garrison.runner.config.Outputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.notes.Degradation;
-import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.outcome.RunOutcome;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
@@ -162,7 +160,7 @@ public final class Training implements AutoCloseable {
     RunFolder folder = new RunFolder(parts.config().outputs());
     Optional<Trainer> trainer = Optional.empty();
     try {
-      checkOutputs(parts.config());
+      OptionChecks.refuseReplacing(parts.config());
       parts.transport().reportTo(parts.notes());
       trainer = Optional.of(RunPlugins.trainer(parts));
       return new Training(new PreparedRun(observer, parts, trainer.get(), folder), terminalWidth);
@@ -172,14 +170,6 @@ public final class Training implements AutoCloseable {
       parts.close();
       throw e;
     }
-  }
-
-  private static void checkOutputs(RunConfig config) {
-    OutputChecks.check(config.options());
-    HostFlags.EVALUATION_FILE
-        .get(config.options())
-        .ifPresent(
-            file -> EvaluationFile.refuseOtherContent(HostFlags.EVALUATION_FILE.name(), file));
   }
 
   /**
@@ -215,7 +205,7 @@ public final class Training implements AutoCloseable {
 
   private Outputs openFolder() {
     Outputs outputs = run.folder.open();
-    if (HostFlags.SITES.isGiven(run.config.options())) {
+    if (run.config.sites().isPresent()) {
       outputs.runDir().ifPresent(RunFolder::makePrivate);
     }
     return outputs;

@@ -5,7 +5,6 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.Abilities;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.provenance.Build;
@@ -114,7 +113,7 @@ final class UpgradedRun {
     Map<String, List<PluginSpec>> plugins = new LinkedHashMap<>();
     plugins.put(Flags.EXPERIMENT.name(), List.of(config.experiment()));
 
-    if (Abilities.ofTrainer(config.options()).allows(Feature.SERVER_RULE)) {
+    if (config.abilities().allows(Feature.SERVER_RULE)) {
       plugins.put(Flags.AGGREGATOR.name(), List.of(config.aggregator()));
       plugins.put(Flags.OPTIMIZER.name(), List.of(config.optimizer()));
     }

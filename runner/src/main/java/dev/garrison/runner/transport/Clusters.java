@@ -14,8 +14,6 @@ import dev.garrison.experiments.traits.SendsFiles;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.notes.RunNotes;
-import dev.garrison.runner.options.HostFlags;
-import dev.garrison.runner.stored.OneDnnSetting;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -46,7 +44,7 @@ final class Clusters {
 
   /** The files that the run's nodes may get. */
   static DataOffer offer(RunConfig config, TransportRun run, RunNotes notes) {
-    if (HostFlags.NO_SEND_DATA.isGiven(config.options())
+    if (!config.cluster().orElseThrow().sendsData()
         || !(run.experiment() instanceof SendsFiles files)) {
       return DataOffer.none();
     }
@@ -84,7 +82,7 @@ final class Clusters {
         config
             .arrivals()
             .map(some -> new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight)),
-        OneDnnSetting.of(config.options()),
+        config.numerics().oneDnn(),
         config.audit().isOn()
             || !run.setup().workers().batches().isEmpty()
             || !run.setup().workers().code().isEmpty(),

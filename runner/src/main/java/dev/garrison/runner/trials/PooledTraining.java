@@ -11,9 +11,9 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.partitions.AllExamples;
 import dev.garrison.experiments.partitions.ClassBalanced;
 import dev.garrison.experiments.partitions.Unsuspected;
+import dev.garrison.runner.config.Balancing;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
-import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.process.Quietly;
 import dev.garrison.runner.sources.SourceInput;
 import dev.garrison.runner.trainers.DivergedException;
@@ -83,7 +83,7 @@ public final class PooledTraining {
   public static Experiment control(TrainerParts run) {
     Experiment data = withSourceInput(run).orElse(run.experiment());
     Dataset rows = MajorityLabels.undo(data.train());
-    boolean balanced = Flags.CLASS_WEIGHTS.get(run.config().options()).equals("balanced");
+    boolean balanced = run.config().balancing().weights() == Balancing.ClassWeights.BALANCED;
     return Experiment.of(
         rows,
         data.test(),
@@ -98,7 +98,7 @@ public final class PooledTraining {
     try {
       // The file may have changed during the run
       return SourceInput.addTo(config.experiment(), own.train())
-          .filter(table -> !HostFlags.INIT_FROM.isGiven(config.options()))
+          .filter(table -> config.resuming().initFrom().isEmpty())
           .map(table ->
               Quietly.get(() -> Experiment.create(run.registry(), table, config.numerics().seed())))
           .filter(read -> SourceInput.haveSameLabels(read.train(), own.train()))

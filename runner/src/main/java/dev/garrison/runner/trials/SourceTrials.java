@@ -22,6 +22,7 @@ import dev.garrison.experiments.partitions.Unsuspected;
 import dev.garrison.experiments.validation.Answers;
 import dev.garrison.experiments.validation.Answers.Answer;
 import dev.garrison.experiments.validation.Folds;
+import dev.garrison.runner.config.Balancing;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.process.Quietly;
@@ -163,7 +164,7 @@ public final class SourceTrials {
   /** Leaves out any partition for validation, since the trial holds its own rows out. */
   private static Partition partition(Task task) {
     Partition rows = task.pooled() ? new Unsuspected() : new BySource(false, task.checked());
-    return Flags.balancesFully(task.run().options()) ? ClassBalanced.around(rows) : rows;
+    return Balancing.read(task.run().options()).isFull() ? ClassBalanced.around(rows) : rows;
   }
 
   private Answers answers(Task task, Experiment whole) {

@@ -31,7 +31,6 @@ import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
-import dev.garrison.runner.trainers.parts.ClassBalance;
 import dev.garrison.runner.trainers.server.AsynchronousTrainer;
 import dev.garrison.runner.trainers.server.ParameterServerTrainer;
 import dev.garrison.runner.transport.InProcess;
@@ -319,7 +318,7 @@ public record TrialRun(OptionValues options) {
 
   /** Returns the shift with which a whole run undoes its balancing. */
   private static BiasShift correction(TrainerParts parts, Trainer trainer) {
-    if (!Flags.undoesBalancing(parts.config().options())) {
+    if (!parts.config().balancing().isUndone()) {
       return BiasShift.NONE;
     }
     Dataset train = parts.experiment().train();
@@ -328,7 +327,7 @@ public record TrialRun(OptionValues options) {
             .map(own -> new ClassCounts(train, IntStream.of(own.shard())).toArray())
             .toList();
     int f = parts.config().population().declared();
-    double[] logits = ClassBalance.priorShift(parts.config().options(), counts, f);
+    double[] logits = parts.config().balancing().priorShift(counts, f);
     return OutputBias.find(parts.experiment(), parts.replica())
         .map(bias -> bias.shift(logits))
         .orElse(BiasShift.NONE);

@@ -1,7 +1,6 @@
 package dev.garrison.runner.validation;
 
 import com.google.common.collect.Streams;
-import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.data.sources.SourceAudit;
 import dev.garrison.data.sources.SourceFinding;
@@ -13,9 +12,7 @@ import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.experiments.validation.ServerValidation;
 import dev.garrison.experiments.validation.ValidationSet;
-import dev.garrison.runner.options.Flags;
-import dev.garrison.runner.options.RunOption;
-import dev.garrison.runner.options.ValidationOptions;
+import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.ClassBalance;
@@ -33,8 +30,9 @@ public final class Validations {
 
   /** Empty if the run chooses no model. Refuses the options if it has no validation examples. */
   public static Optional<Validation> of(TrainerParts parts, Trainer trainer) {
-    OptionValues options = parts.config().options();
-    if (ValidationOptions.sitesValidate(options, parts.experiment())) {
+    if (!parts.config().selection().isOn()) {
+      return Optional.empty();
+    } else if (areAtSites(parts.config(), parts.experiment())) {
       return Optional.of(
           new MedianChange(
               parts.transport() instanceof SiteTransport real
@@ -44,8 +42,7 @@ public final class Validations {
               parts.notes(),
               "sites"));
     }
-    if (ValidationOptions.choosing(options).isPresent()
-        && SourceAudit.appliesTo(parts.experiment().train())) {
+    if (SourceAudit.appliesTo(parts.experiment().train())) {
       Optional<Dataset> held =
           parts.experiment().partition().holdsOut()
               ? trainer.assignments().unused(parts.experiment().train())
@@ -55,26 +52,38 @@ public final class Validations {
         return Optional.of(bySource(parts, held.get()));
       }
     }
-    return ValidationOptions.choosing(options)
-        .map(option -> ValidationLoss.of(parts, trainer).orElseThrow(() -> lack(option, parts)))
-        .map(loss -> new LowestLoss(loss, loss.description(), loss.warning()));
+    ValidationLoss loss = ValidationLoss.of(parts, trainer).orElseThrow(() -> lack(parts));
+    return Optional.of(new LowestLoss(loss, loss.description(), loss.warning()));
+  }
+
+  /** Returns whether sites are to supply the validation losses. */
+  public static boolean areAtSites(RunConfig config, Experiment experiment) {
+    return config.selection().isOn()
+        && !config.isPrivate()
+        && experiment instanceof Federated sites
+        && (sites.recipe().isEmpty() || sites.validationShare() > 0);
   }
 
   /** Refuses a run that chooses a model and has no source of validation examples. */
   public static void check(TrainerParts parts) {
-    OptionValues options = parts.config().options();
+
     Experiment data = parts.experiment();
-    Optional<? extends RunOption<?>> choosing = ValidationOptions.choosing(options);
-    if (choosing.isPresent()
-        && !ValidationOptions.sitesValidate(options, data)
+
+    if (parts.config().selection().isOn()
+        && !areAtSites(parts.config(), data)
         && !data.partition().holdsOut()
         && ServerValidation.of(data).isEmpty()) {
-      throw lack(choosing.get(), parts);
+      throw lack(parts);
     }
   }
 
-  private static UserException lack(RunOption<?> option, TrainerParts parts) {
-    return option.refusal("needs validation examples").withRemedy(remedy(parts));
+  private static UserException lack(TrainerParts parts) {
+    return parts
+        .config()
+        .selection()
+        .option()
+        .refusal("needs validation examples")
+        .withRemedy(remedy(parts));
   }
 
   /** Packs the validation rows like the training rows, so that f sources have at most f votes. */
@@ -117,7 +126,7 @@ public final class Validations {
       return parts.experiment().train().access() == ExampleAccess.STREAMED
           ? "give shards the argument validation-file:FILE"
           : "give --validation-share 0.1";
-    } else if (Flags.PRIVACY.isGiven(parts.config().options())) {
+    } else if (parts.config().isPrivate()) {
       return "the sites of a private run send no scores, so "
           + (sites.recipe().isPresent() ? "give the server --validation-data" : "leave it out");
     }

@@ -34,8 +34,8 @@ public record InitialWeights(Path dir, StoredModel stored) {
     int threads = config.numerics().workerThreads();
     return HostFlags.INIT_FROM.blamedFor(() ->
         config
-            .options()
-            .path(OPTION)
+            .resuming()
+            .initFrom()
             .map(dir -> new InitialWeights(dir, StoredModel.read(dir, threads))));
   }
 

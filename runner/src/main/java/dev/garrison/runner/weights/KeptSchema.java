@@ -52,10 +52,10 @@ public final class KeptSchema {
    */
   public static TrainerParts parts(
       RunConfig config, TrainerParts own, Function<RunConfig, TrainerParts> build) {
-    if (!SchemaArgument.appliesTo(config.options())) {
+    if (!SchemaArgument.appliesTo(config)) {
       return own;
     }
-    Optional<Path> named = SchemaArgument.get(config.options());
+    Optional<Path> named = SchemaArgument.get(config);
     if (named.isEmpty()) {
       return new KeptSchema(config, own, build).choose(named);
     } else if (!repeatsRunThatLearnt(named.get(), config)) {
@@ -92,7 +92,7 @@ public final class KeptSchema {
 
   /** Returns whether a run with the same table and initial weights learnt a file's schema. */
   private static boolean repeatsRunThatLearnt(Path file, RunConfig config) {
-    Optional<Path> model = HostFlags.INIT_FROM.get(config.options());
+    Optional<Path> model = config.resuming().initFrom();
     Optional<OptionValues> stored =
         model.flatMap(dir -> SchemaArgument.runOf(file)).map(SavedRun::options);
     if (stored.isEmpty()
@@ -116,7 +116,7 @@ public final class KeptSchema {
     if (resumed.isPresent()) {
       return schemaIn(resumed).or(() -> repeated).map(this::asInRun).orElse(own);
     }
-    Optional<Path> model = schemaIn(HostFlags.INIT_FROM.get(config.options()));
+    Optional<Path> model = schemaIn(config.resuming().initFrom());
     // The initial weights may have been trained again since the repeated run
     return repeated
         .filter(file -> model.isEmpty() || haveSameLayout(model.get(), file))
@@ -161,7 +161,7 @@ public final class KeptSchema {
   private TrainerParts readAsModel(Path file) {
     SchemaAnnotations annotations = annotationsOf(file);
     if (annotations.treatment().equals(SchemaAnnotations.read(file).treatment())
-        || HostFlags.NO_SEND_DATA.isGiven(config.options())) {
+        || config.cluster().filter(nodes -> !nodes.sendsData()).isPresent()) {
       return readBy(file, file);
     }
     return readByCopy(annotations.toJson(Schema.read(file)), file);
@@ -188,9 +188,9 @@ public final class KeptSchema {
 
   private TrainerParts rescaled(Path file, Rescaling rescaling) {
     String columns = Escape.oneLine(String.join(", ", rescaling.columns()));
-    boolean sendsNoFile = HostFlags.NO_SEND_DATA.isGiven(config.options());
+    boolean sendsNoFile = config.cluster().filter(nodes -> !nodes.sendsData()).isPresent();
     // A private model must not carry the moments of its data
-    boolean isPrivate = Flags.PRIVACY.isGiven(config.options());
+    boolean isPrivate = config.isPrivate();
     if (isPrivate
         || (sendsNoFile && changesFrom(rescaling.schema()).reach(SchemaChanges.Harm.LAYOUT))) {
       LOG.warn(

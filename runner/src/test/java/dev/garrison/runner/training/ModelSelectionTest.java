@@ -4,14 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.config.Selection;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.validation.LowestLoss;
 import dev.garrison.runner.weights.BestModel;
 import dev.garrison.runner.weights.StoredModel;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -24,10 +23,7 @@ class ModelSelectionTest {
   private static ModelSelection selection(int patience, int delta) {
     ToDoubleFunction<Parameters> loss = model -> StoredModel.flatten(model)[0];
     return new ModelSelection(
-        OptionValues.none()
-            .with("early-stopping", patience)
-            .with("validation-delta", delta)
-            .with("keep-best", List.of()),
+        new Selection(patience, delta, true),
         Optional.of(new LowestLoss(loss, "the loss", Optional.empty())));
   }
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.runner.config.Selection;
 import dev.garrison.runner.notes.RunNotes;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.DivergedException;
@@ -60,7 +61,9 @@ class SiteSelectionTest {
               .toList();
         };
     Supplier<ModelSelection> fresh =
-        () -> new ModelSelection(options, Optional.of(new MedianChange(sites, f, notes, "sites")));
+        () ->
+            new ModelSelection(
+                Selection.read(options), Optional.of(new MedianChange(sites, f, notes, "sites")));
     ModelSelection selection = fresh.get();
     long step = 0;
     while (step < 40 && !selection.stopsAt(step)) {

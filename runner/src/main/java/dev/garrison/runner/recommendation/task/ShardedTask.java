@@ -8,10 +8,10 @@ import dev.garrison.core.Seed;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.Selection;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
-import dev.garrison.runner.options.ValidationOptions;
 import dev.garrison.runner.recommendation.Recommendation;
 import java.util.ArrayList;
 import java.util.IntSummaryStatistics;
@@ -60,7 +60,7 @@ public final class ShardedTask {
   /** Returns the share of the rows that the maker of the shards has to hold out for validation. */
   public double validationShare() {
     boolean needed =
-        ValidationOptions.choosing(given).isPresent()
+        Selection.read(given).isOn()
             || resumed()
                 .map(run -> run.data().args().containsKey(VALIDATION_FILE))
                 .orElseGet(this::stopsEarly);

@@ -47,7 +47,7 @@ final class EnsembleConditions {
           "an ensemble scales each worker's rows, and shards are only streamed; train on a single table");
     } else if (experiment.train().access() == ExampleAccess.ABSENT) {
       throw Flags.SITE_DATA.refusal("missing; an ensemble needs each site's examples here");
-    } else if (experiment instanceof Federated || experiment.train().rowSources().isPresent()) {
+    } else if (parts.config().isFederated() || experiment.train().rowSources().isPresent()) {
       refuseEpochs(parts);
     }
   }
@@ -55,7 +55,9 @@ final class EnsembleConditions {
   private static void refuseEpochs(TrainerParts parts) {
     String why =
         "an epoch's length depends on all sites or sources, so a liar could change the others' models; count in steps";
-    Flags.MAX_EPOCH.refuseIfGiven(parts.config().options(), why);
+    if (parts.config().epochs().last() > 0) {
+      throw Flags.MAX_EPOCH.refusal(why);
+    }
     if (parts
         .registry()
         .describe(LearningRate.KIND, parts.config().learningRate().name())

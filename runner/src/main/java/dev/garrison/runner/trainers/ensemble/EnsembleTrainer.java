@@ -73,9 +73,12 @@ public final class EnsembleTrainer extends LocalTrainer {
    */
   public EnsembleTrainer(TrainerParts parts) {
     this.parts = parts;
-    Flags.NB_DECL_BYZ_WORKERS.required(
-        parts.config().options(),
-        "say how many workers may be hostile, like --f 2; an ensemble's certificates depend on it");
+    if (!parts.config().isGiven(Flags.NB_DECL_BYZ_WORKERS)) {
+      throw Flags.NB_DECL_BYZ_WORKERS
+          .refusal("missing")
+          .withRemedy(
+              "say how many workers may be hostile, like --f 2; an ensemble's certificates depend on it");
+    }
     roles = parts.config().population();
     Experiment experiment = parts.experiment();
     VoteSize.check(roles.workers(), roles.declared(), experiment.schema().label())

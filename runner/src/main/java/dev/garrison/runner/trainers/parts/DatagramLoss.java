@@ -1,9 +1,10 @@
 package dev.garrison.runner.trainers.parts;
 
 import dev.garrison.cluster.WorkerCounts;
+import dev.garrison.cluster.udp.MissingValues;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.HostFlags;
 import java.util.List;
 import java.util.Optional;
 
@@ -51,7 +52,10 @@ public final class DatagramLoss {
   }
 
   private static boolean fillsWithNan(RunConfig config) {
-    return HostFlags.UDP.isGiven(config.options())
-        && HostFlags.UDP_FILL.get(config.options()).equals("nan");
+    return config
+        .cluster()
+        .flatMap(ClusterConfig::udp)
+        .filter(udp -> udp.fill() == MissingValues.NAN)
+        .isPresent();
   }
 }

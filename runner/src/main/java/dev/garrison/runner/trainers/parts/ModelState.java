@@ -82,11 +82,11 @@ public final class ModelState implements Stateful {
     Replica replica = parts.replica();
     if (replica.stateSize() == 0) {
       if (parts.experiment().model() instanceof NamedTensors model && model.hasFrozenMarks()) {
-        if (Flags.STATE_AGGREGATOR.isGiven(config.options())) {
+        if (config.isGiven(Flags.STATE_AGGREGATOR)) {
           // A mistake in the rule shows now, not when the tensors become state
           of(parts, cohort, weights, new float[0]);
         }
-      } else if (Flags.STATE_AGGREGATOR.isGiven(config.options())) {
+      } else if (config.isGiven(Flags.STATE_AGGREGATOR)) {
         throw UserException.option(
             OPTION,
             "the model has no running averages, as those with batch normalization have; leave it"
@@ -116,7 +116,7 @@ public final class ModelState implements Stateful {
     }
     double decay = StrictMath.pow(parts.replica().stateDecay(), config.rounds().batches());
     // Private sites only echo the averages, so any change would be a liar's
-    return new ModelState(rule, first, decay, Flags.PRIVACY.isGiven(config.options()));
+    return new ModelState(rule, first, decay, config.isPrivate());
   }
 
   /** Builds the rule for the reports. */

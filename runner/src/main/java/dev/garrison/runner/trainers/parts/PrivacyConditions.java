@@ -12,7 +12,6 @@ import dev.garrison.experiments.tensors.NamedTensors;
 import dev.garrison.experiments.traits.Graphless;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
-import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.PrivacyRequest;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.BitSet;
@@ -37,16 +36,15 @@ final class PrivacyConditions {
     if (experiment.partition().order() != BatchOrder.SHUFFLED) {
       throw PrivacyRequest.uncovered(Flags.PARTITION, "this one has its own way to draw batches");
     }
-    if (!(experiment instanceof Federated)
+    if (!config.isFederated()
         && config.isServed()
         && RunRules.asks(parts.registry(), config.aggregator(), TrustedGradient.class)) {
       throw PrivacyRequest.uncovered(
           Flags.AGGREGATOR, config.aggregator().name() + " uses training examples without noise");
     }
     checkModel(parts);
-    if (!HostFlags.SITES.isGiven(config.options())) {
-      checkShards(
-          assignments.get(), Flags.PRIVACY.get(config.options()).rate(), experiment.batchSize());
+    if (config.sites().isEmpty()) {
+      checkShards(assignments.get(), config.privacy().orElseThrow().rate(), experiment.batchSize());
     } else if (experiment instanceof Federated sites && sites.serverData().isEmpty()) {
       LOG.info(
           "--privacy: sites send no loss or score, so this run has none{}",
@@ -65,7 +63,7 @@ final class PrivacyConditions {
     } else if (replica.stateSize() > 0 && parts.experiment().model() instanceof NamedTensors) {
       LOG.warn(
           "--privacy: the model's running statistics and other buffers keep their initial values{}; sites must call eval() on batch normalization",
-          Flags.STATE_AGGREGATOR.isGiven(parts.config().options())
+          parts.config().isGiven(Flags.STATE_AGGREGATOR)
               ? ", so --state-aggregator is ignored"
               : "");
     } else if (replica.stateSize() > 0) {

@@ -14,7 +14,6 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.tensors.Tensors;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.defence.DefenceProperties;
@@ -29,13 +28,6 @@ public final class RunRules {
   private static final double LONG = 60;
 
   private RunRules() {}
-
-  /** Returns whether workers send differences of models, and not gradients. */
-  public static boolean sendsDeltas(RunConfig config) {
-    return config.rounds().localSteps() > 0
-        || (config.experiment().name().equals(Tensors.NAME)
-            && !Flags.PRIVACY.isGiven(config.options()));
-  }
 
   /** The context that follows from the configuration alone. */
   public static RuleContext context(PluginRegistry registry, RunConfig config, Cohort cohort) {
@@ -107,7 +99,7 @@ public final class RunRules {
    */
   private static String roundFHint(RunConfig config, PluginDescription rule, Cohort step) {
     Requirement requirement = Requirement.of(rule.type());
-    if (!Flags.PARTICIPATION.isGiven(config.options())
+    if (!config.isGiven(Flags.PARTICIPATION)
         || requirement.holds(step.n(), step.f())
         || !requirement.holds(step.n(), 1)) {
       return "";

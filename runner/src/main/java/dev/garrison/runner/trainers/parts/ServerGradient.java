@@ -97,7 +97,7 @@ public final class ServerGradient implements TrustedGradient, AutoCloseable {
               balances ? BatchOrder.BALANCED : BatchOrder.SHUFFLED,
               ComputedInPython.hasClient(parts.experiment().model())));
     }
-    if (Flags.TRUSTED_EXAMPLES.isGiven(config.options())) {
+    if (config.isGiven(Flags.TRUSTED_EXAMPLES)) {
       LogManager.getLogger()
           .warn(
               "--trusted-examples: ignored: --aggregator {} makes no use of them, fltrust and zeno do; leave it out",

@@ -8,7 +8,7 @@ import dev.garrison.cluster.Assignments;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.data.sources.PackedSources;
 import dev.garrison.experiments.ShardedDataset;
-import dev.garrison.runner.options.Circumstance;
+import dev.garrison.runner.config.OptionChecks;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public final class ShardConditions {
     Optional<ShardedDataset> sharded = ShardedDataset.of(parts.experiment().train());
     if (sharded.isPresent()) {
       ShardedDataset data = sharded.get();
-      Circumstance.SHARDS.check(parts.config().options());
+      OptionChecks.refuseForShards(parts.config());
       if (!parts.config().isServed()) {
         throw Flags.TRAINER.refusal(
             "peers evaluate on their training rows, and shards are only streamed; train with a server");
@@ -84,8 +84,7 @@ public final class ShardConditions {
                 .formatted(worker, data.names(own), rows, cap));
       }
     });
-    if (sizes.getMax() / UNEQUAL >= sizes.getMin()
-        && Flags.WEIGHTS.unusual(parts.config().options()).isEmpty()) {
+    if (sizes.getMax() / UNEQUAL >= sizes.getMin() && !parts.config().rounds().weighted()) {
       warnings.add(
           "shards: workers have from %d to %d rows, but count the same; give each worker the same number of equally long files%s"
               .formatted(

@@ -31,7 +31,6 @@ import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ShardedDataset;
-import dev.garrison.experiments.tensors.Tensors;
 import dev.garrison.runner.config.AttackerData;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.Placement;
@@ -42,7 +41,6 @@ import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.notes.AttackNotes;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Flags;
-import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
@@ -95,12 +93,8 @@ public final class WorkerPlan implements StepsPerEpoch {
             .rounds()
             .localLearningRate()
             .map(spec -> schedule(Flags.LOCAL_LEARNING_RATE.name(), spec));
-    optimizer =
-        RunRules.inOption(
-            Flags.OPTIMIZER.name(),
-            () -> parts.registry().create(Optimizer.KIND, config.optimizer(), Bindings.none()));
-    float momentum =
-        config.numerics().workerMomentum(config.optimizer().name(), optimizer.workerMomentum());
+    optimizer = parts.registry().create(Optimizer.KIND, config.optimizer(), Bindings.none());
+    float momentum = config.momentum().beta();
     WorkerRoles roles = config.population();
     roles.trusted().forEach(this::refuseAttackedTrust);
     Optional<Attack> attack = config.attack().map(spec -> attack(Flags.ATTACK.name(), spec));
@@ -123,7 +117,7 @@ public final class WorkerPlan implements StepsPerEpoch {
             forging.isPresent()
                     && config.placement() != Placement.ANEW
                     && !config.isEnsemble()
-                    && !HostFlags.FORGE_UPDATES.isGiven(config.options())
+                    && !config.forgesUpdates()
                 ? roles.byzantine()
                 : ImmutableSet.of(),
             attackIsLocal ? roles.byzantine() : roles.local(),
@@ -133,11 +127,11 @@ public final class WorkerPlan implements StepsPerEpoch {
             batches(parts.copies(), momentum),
             ImmutableDoubleArray.copyOf(parts.copies().code()),
             config.numerics().workerClip(),
-            AttackerData.copying(config),
-            AttackerData.OWN.isAskedFor(config.options()));
+            config.data().copying(),
+            config.data().attackersHave(AttackerData.OWN));
     ShardConditions.check(parts);
     refuseRoundStartAmongPeers();
-    update = updateOfOptions();
+    update = configuredUpdate();
     refuseWhatNoClientDoes();
     update.checkClasses(parts.experiment().train().shape(), parts.experiment().model());
     if (update.privacy().isPresent()) {
@@ -171,35 +165,33 @@ public final class WorkerPlan implements StepsPerEpoch {
     }
   }
 
-  private UpdateSpec updateOfOptions() {
+  private UpdateSpec configuredUpdate() {
     UpdateSpec plain = UpdateSpec.of(settings.clip(), settings.momentum(), config.codec());
-    boolean flush = Flags.FLUSH_MOMENTUM.isGiven(config.options());
+    boolean flush = config.momentum().flushes();
     if (flush && settings.momentum() == 0) {
       LOG.warn("{} is ignored, since workers keep no momentum", Flags.FLUSH_MOMENTUM);
     }
-    boolean looksAhead = Flags.LOOK_AHEAD.unusual(config.options()).isPresent();
+    boolean looksAhead = config.momentum().looksAhead();
     if (looksAhead && settings.momentum() == 0) {
       LOG.warn("{} is ignored, since workers keep no momentum", Flags.LOOK_AHEAD);
     }
     UpdateSpec flushed = flush ? plain.withFlushedMomentum() : plain;
     return (looksAhead ? flushed.withLookAhead() : flushed)
         .with(ClassBalance.stages(parts))
-        .with(
-            Flags.all()
-                .flatMap(option -> option.stages(config.options(), this::batchSize).stream())
-                .toList());
+        .with(config.addedStages(this::batchSize));
   }
 
   private int batchSize() {
-    if (!(parts.experiment() instanceof Tensors)) {
+    if (!parts.config().trainsTensors()) {
       return parts.experiment().batchSize();
     }
-    if (Flags.PRIVACY.isGiven(config.options())) {
-      Flags.BATCH_SIZE.required(
-          config.options(),
-          "with --privacy, sites divide their sums by it; give the rate times a typical site's rows");
+    if (config.isPrivate() && config.data().tensorBatchSize().isEmpty()) {
+      throw Flags.BATCH_SIZE
+          .refusal("missing")
+          .withRemedy(
+              "with --privacy, sites divide their sums by it; give the rate times a typical site's rows");
     }
-    return config.options().integer(Flags.BATCH_SIZE.name(), 1, 1);
+    return config.data().tensorBatchSize().orElse(1);
   }
 
   /** The stages of every worker's update, in any process. */

@@ -141,14 +141,13 @@ final class PeerComponents implements AutoCloseable {
           "algorithm: %s exchanges several times between two steps, which it does in one process and without --local-steps"
               .formatted(options.algorithm().name()));
     }
-    if (algorithm instanceof LossMethod) {
-      Flags.PRIVACY.refuseIfGiven(
-          config.options(),
+    if (config.isPrivate() && algorithm instanceof LossMethod) {
+      throw Flags.PRIVACY.refusal(
           "does not cover %s, which compares losses without noise; take another algorithm"
               .formatted(options.algorithm().name()));
-    } else if (options.replay().isPresent()) {
-      Flags.PRIVACY.refuseIfGiven(
-          config.options(), "does not cover replay, which repeats samples and noise; leave it out");
+    } else if (config.isPrivate() && options.replay().isPresent()) {
+      throw Flags.PRIVACY.refusal(
+          "does not cover replay, which repeats samples and noise; leave it out");
     }
     codec = PeerCodec.of(parts, options.algorithm(), named, network);
     // Last, since they have threads

@@ -96,7 +96,7 @@ public final class PeerToPeerTrainer extends LocalTrainer implements Degradable 
 
   @Override
   public void initialize(float[] parameters) {
-    if (options.torchSeed().isPresent() && HostFlags.INIT_FROM.isGiven(run.config().options())) {
+    if (options.torchSeed().isPresent() && run.config().resuming().initFrom().isPresent()) {
       throw HostFlags.INIT_FROM.refusal(
           "torch-seed draws other initial weights; leave one of the two out");
     }

@@ -4,9 +4,8 @@ import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Weights;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.pools.SeatedPool;
-import dev.garrison.experiments.Experiment;
-import dev.garrison.experiments.sites.Federated;
 import dev.garrison.runner.config.Rounds;
+import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.RowCounts;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
 import java.util.Arrays;
@@ -24,8 +23,8 @@ final class ClaimedWeights {
   private ClaimedWeights() {}
 
   /** Returns the workers' weights at the first step of a weighted run. */
-  static Weights first(Experiment experiment, WorkerPlan plan, Rounds rounds, Cohort cohort) {
-    if (experiment instanceof Federated && rounds.weightCap().isPresent()) {
+  static Weights first(TrainerParts parts, WorkerPlan plan, Rounds rounds, Cohort cohort) {
+    if (parts.config().isFederated() && rounds.weightCap().isPresent()) {
       return Weights.of(
           of(
               plan.assignments().weights(),
@@ -34,7 +33,7 @@ final class ClaimedWeights {
               IntStream.range(0, plan.settings().count()).toArray()));
     }
     Assignments assignments = plan.assignments();
-    RowCounts counts = new RowCounts(experiment.train(), assignments, cohort.f());
+    RowCounts counts = new RowCounts(parts.experiment().train(), assignments, cohort.f());
     if (counts.areClaims()) {
       return Weights.of(
           ofShards(

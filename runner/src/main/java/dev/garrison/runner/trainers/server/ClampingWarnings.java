@@ -39,7 +39,7 @@ final class ClampingWarnings {
   }
 
   private boolean sendsDeltas() {
-    return RunRules.sendsDeltas(run.config());
+    return run.config().sendsDeltas();
   }
 
   private void measure(PluginSpec stage, Proposals proposals) {

@@ -10,7 +10,6 @@ import dev.garrison.cluster.pools.RestoringPool;
 import dev.garrison.cluster.update.SiteTraining;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
-import dev.garrison.runner.options.SiteTrainingOption;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
 import dev.garrison.runner.transport.TransportRun;
@@ -30,8 +29,7 @@ record ConnectedServer(TransportRun run, WorkerPool pool) {
     TransportRun run =
         new TransportRun(
             SiteTraining.provide(
-                SiteTrainingOption.read(parts.sending().options(), plan.settings().count()),
-                plan.update().providedBy(parts.registry())),
+                parts.config().data().siteTraining(), plan.update().providedBy(parts.registry())),
             parts.experiment(),
             parts.replica(),
             setup,

@@ -30,6 +30,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceProperties;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.trainers.parts.RunRules;
 import java.util.HashMap;
 import java.util.List;
@@ -152,11 +153,10 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
       throw Flags.PRE_AGGREGATORS.refusal(
           "kardam compares what workers sent, so it must come first");
     }
-    for (String option :
-        Flags.names(Flags.MAX_STALENESS, Flags.STALENESS_POWER, Flags.PARTICIPATION)) {
-      if (config.options().has(option)) {
-        throw UserException.option(
-            option,
+    for (RunOption<?> option :
+        List.of(Flags.PARTICIPATION, Flags.MAX_STALENESS, Flags.STALENESS_POWER)) {
+      if (config.isGiven(option)) {
+        throw option.refusal(
             "does not go with kardam, which weighs and drops gradients itself; leave it out");
       }
     }

@@ -13,7 +13,6 @@ import dev.garrison.cluster.pools.SeatedPool;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
-import dev.garrison.experiments.sites.Federated;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.Rounds;
 import dev.garrison.runner.config.RunConfig;
@@ -104,9 +103,7 @@ final class ServerComponents implements AutoCloseable {
     Audit.checkConditions(
         config, parts.copies(), plan.forgingAttack().isPresent(), settings.momentum());
     Weights weights =
-        rounds.weighted()
-            ? ClaimedWeights.first(experiment, plan, rounds, cohort)
-            : Weights.equal();
+        rounds.weighted() ? ClaimedWeights.first(parts, plan, rounds, cohort) : Weights.equal();
     weightsInUse = weights;
     Supplier<Defence> newDefence = () -> CheckedServer.defence(parts, view, cohort, weights);
     defence = checked.unweighted().orElseGet(newDefence);
@@ -125,8 +122,7 @@ final class ServerComponents implements AutoCloseable {
         codec.codec() instanceof SparseCodec some
             ? Optional.of(new SparseRows(some, parts, defence))
             : Optional.empty();
-    state =
-        ModelState.of(parts, cohort, experiment instanceof Federated ? Weights.equal() : weights);
+    state = ModelState.of(parts, cohort, parts.config().isFederated() ? Weights.equal() : weights);
     memoryWarning = MemoryNeed.of(parts, plan, codec.codec(), defence.pipeline()).check();
     serverGradient = ServerGradient.of(parts);
 

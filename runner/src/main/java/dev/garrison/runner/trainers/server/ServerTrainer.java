@@ -16,7 +16,6 @@ import dev.garrison.results.records.ProposalStats;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.optimizers.Snapshot;
-import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.records.RecordedStep;
 import dev.garrison.runner.schedules.StepsPerEpoch;
@@ -112,7 +111,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
                 parts.participation,
                 parts.rounds.localSteps(),
                 parts.plan.localRate(),
-                Flags.LOCAL_MOMENTUM.get(config.options()).floatValue()),
+                parts.rounds.localMomentum()),
             parts.audit,
             () ->
                 damping

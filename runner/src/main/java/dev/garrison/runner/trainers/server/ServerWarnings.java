@@ -84,7 +84,7 @@ final class ServerWarnings {
       warnings.add(
           "--local-steps: workers send differences of models, of which the server's rate 0.001 applies next to nothing; give --lr 1");
     }
-    if (HostFlags.RESYNC.isGiven(config.options()) && !sendsVotes(parts)) {
+    if (config.isGiven(HostFlags.RESYNC) && !sendsVotes(parts)) {
       warnings.add(
           "--resync: ignored: the parameters are sent in full at every step, unless with --codec sign, a"
               + " rule that votes and an optimizer that moves by signs; leave it out");

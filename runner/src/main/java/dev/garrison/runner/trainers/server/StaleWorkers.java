@@ -19,7 +19,6 @@ import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.VirtualWorkers;
 import dev.garrison.runner.config.Windows;
-import dev.garrison.runner.options.HostFlags;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -58,9 +57,7 @@ final class StaleWorkers implements WorkerPool {
 
   /** A pool in virtual time, if a run needs that; it closes the one given. */
   static WorkerPool around(WorkerPool workers, RunConfig config) {
-    return config.arrivals().isPresent()
-            && config.cluster().isEmpty()
-            && !HostFlags.SITES.isGiven(config.options())
+    return config.arrivals().isPresent() && config.cluster().isEmpty() && config.sites().isEmpty()
         ? new StaleWorkers(workers, config)
         : workers;
   }

@@ -12,7 +12,6 @@ import dev.garrison.core.text.Escape;
 import dev.garrison.experiments.tensors.NamedTensors;
 import dev.garrison.experiments.traits.KeptTensor;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.ModelState;
@@ -105,7 +104,7 @@ final class Unfreezing {
     RunConfig config = run.config();
     if (changes.size() < needed) {
       return Optional.of("too few sites did");
-    } else if (Flags.PRIVACY.isGiven(config.options())) {
+    } else if (config.isPrivate()) {
       return Optional.of("--privacy would not cover them");
     } else if (!model.hasFrozenMarks() || config.experiment().args().containsKey("marks")) {
       return Optional.of("the arguments of --experiment freeze them");

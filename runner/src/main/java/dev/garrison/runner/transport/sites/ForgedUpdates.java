@@ -17,7 +17,7 @@ public final class ForgedUpdates {
 
   /** Refuses a run with {@code --forge-updates} whose attack the server cannot carry out. */
   static void check(PluginRegistry registry, RunConfig config) {
-    if (!HostFlags.FORGE_UPDATES.isGiven(config.options())) {
+    if (!config.forgesUpdates()) {
       return;
     }
     PluginSpec attack =

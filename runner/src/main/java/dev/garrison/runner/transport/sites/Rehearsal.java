@@ -6,7 +6,6 @@ import dev.garrison.experiments.sites.Federated;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.notes.RunNotes;
 import dev.garrison.runner.options.Feature;
-import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.Supports;
 import dev.garrison.runner.transport.Evaluator;
@@ -34,7 +33,7 @@ public final class Rehearsal implements Transport {
       throw HostFlags.SITES.refusal(
           "missing; name the federation's folder, or rehearse with --schema and --site-data");
     }
-    if (!Flags.PRIVACY.isGiven(config.options())) {
+    if (!config.isPrivate()) {
       SiteSizes.note(
           sites.rehearsed().stream().mapToLong(site -> site.train().size()),
           SiteSizes.overruled(run.registry(), config),

@@ -7,7 +7,6 @@ import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.experiments.calibration.OutputBias;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.options.Flags;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -25,9 +24,7 @@ public final class RehearsedBiases {
     this.sites = sites;
     this.replica = replica;
     Optional<OutputBias> bias =
-        Flags.undoesBalancing(config.options())
-                && !config.isEnsemble()
-                && !sites.rehearsed().isEmpty()
+        config.balancing().isUndone() && !config.isEnsemble() && !sites.rehearsed().isEmpty()
             ? OutputBias.find(sites, replica)
             : Optional.empty();
     fits =

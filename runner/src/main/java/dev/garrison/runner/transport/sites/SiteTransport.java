@@ -7,7 +7,6 @@ import dev.garrison.cluster.ArrivalWindow;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.pools.RunUpdates;
-import dev.garrison.core.OptionValues;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Reason;
@@ -22,20 +21,20 @@ import dev.garrison.experiments.sites.Federated;
 import dev.garrison.experiments.sites.SiteRecipe;
 import dev.garrison.results.records.RunStatus;
 import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.config.SitesConfig;
 import dev.garrison.runner.notes.RunNotes;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.options.Supports;
-import dev.garrison.runner.options.ValidationOptions;
 import dev.garrison.runner.schedules.LearningRate;
 import dev.garrison.runner.schedules.StepsPerEpoch;
-import dev.garrison.runner.stored.OneDnnSetting;
 import dev.garrison.runner.stored.PrivacyClaim;
 import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.Transport;
 import dev.garrison.runner.transport.TransportRun;
+import dev.garrison.runner.validation.Validations;
 import dev.garrison.sites.federation.Federation;
 import dev.garrison.sites.federation.SiteLoss;
 import dev.garrison.sites.federation.SiteMethods;
@@ -72,7 +71,7 @@ public final class SiteTransport implements Transport {
   private final Federation federation;
   private final InetSocketAddress address;
   private final int least;
-  private final Map<String, String> settings;
+  private final SitesConfig server;
   private SitePool pool;
   private RunNotes notes = new RunNotes();
   private Optional<Heartbeat> heartbeat = Optional.empty();
@@ -85,24 +84,30 @@ public final class SiteTransport implements Transport {
   /** Opens the federation's folder. */
   public SiteTransport(RunConfig config) {
     this.config = config;
-    OptionValues options = config.options();
     Path dir =
-        HostFlags.SITES
-            .get(options)
+        config
+            .sites()
+            .flatMap(SitesConfig::folder)
             .orElseThrow(() -> HostFlags.SITES.refusal("missing; name the federation's folder"));
+    server = config.sites().orElseThrow();
     address =
         address(
-            HostFlags.LISTEN.required(
-                options, "say where the sites reach this process, like --listen 0.0.0.0:7443"));
-    if (HostFlags.FORGE_UPDATES.isGiven(options) && !address.getAddress().isLoopbackAddress()) {
+            server
+                .address()
+                .orElseThrow(() ->
+                    HostFlags.LISTEN
+                        .refusal("missing")
+                        .withRemedy(
+                            "say where the sites reach this process, like --listen 0.0.0.0:7443")));
+    if (server.forgesUpdates() && !address.getAddress().isLoopbackAddress()) {
       throw HostFlags.FORGE_UPDATES.refusal(
           "is only for a rehearsal on this machine; leave it out, or listen at 127.0.0.1");
     }
-    if (OneDnnSetting.of(options) == OneDnn.LARGE_TILES) {
+    if (config.numerics().oneDnn() == OneDnn.LARGE_TILES) {
       throw Flags.ONEDNN.refusal("sites do not take large-tiles; give always");
     }
-    settings = HostFlags.SITE_SETTINGS.find(options).orElse(Map.of());
-    least = HostFlags.MIN_SITES.find(options).orElse(1);
+
+    least = server.minSites().orElse(1);
     if (config.population().workers() > SiteMethods.MAX_SEATS) {
       throw Flags.NB_WORKERS.refusal(
           "a federation has at most %d seats; give fewer".formatted(SiteMethods.MAX_SEATS));
@@ -146,23 +151,16 @@ public final class SiteTransport implements Transport {
         .recipe()
         .flatMap(SiteRecipe::objective)
         .ifPresent(spec -> SiteMethods.checked(run.registry(), Objective.KIND, spec));
-    for (RunOption<PluginSpec> rate : List.of(Flags.LEARNING_RATE, Flags.LOCAL_LEARNING_RATE)) {
-      if (rate.find(config.options())
-          .filter(spec ->
-              run.registry()
-                  .describe(LearningRate.KIND, spec.name())
-                  .provided()
-                  .contains(StepsPerEpoch.class))
-          .isPresent()) {
-        throw rate.refusal(
-            "counts epochs, and the server does not know the sites' sizes; take a schedule in steps");
-      }
-    }
-    boolean sitesValidate = ValidationOptions.sitesValidate(config.options(), experiment);
-    boolean metrics = HostFlags.SITE_METRICS.isGiven(config.options());
+    refuseEpochs(run, Flags.LEARNING_RATE, config.learningRate());
+    config
+        .rounds()
+        .localLearningRate()
+        .ifPresent(rate -> refuseEpochs(run, Flags.LOCAL_LEARNING_RATE, rate));
+    boolean sitesValidate = Validations.areAtSites(config, experiment);
+    boolean metrics = server.metrics();
     if (experiment.validationShare() > 0 && !sitesValidate) {
       throw Flags.VALIDATION_SHARE.refusal(
-          Flags.PRIVACY.isGiven(config.options())
+          config.isPrivate()
               ? "the sites of a private run send no scores; give the server --validation-data instead"
               : "real sites validate only for --keep-best or --early-stopping; add one of these");
     } else if (metrics && !experiment.schema().shape().isClassification()) {
@@ -179,7 +177,7 @@ public final class SiteTransport implements Transport {
               run.setup(),
               RunUpdates.of(run.registry(), run.setup()),
               experiment,
-              OneDnnSetting.of(config.options()),
+              config.numerics().oneDnn(),
               new SitePool.Patience(
                   config.behaviour().stepWait().timeout(),
                   Math.max(run.needed(), Math.min(least, config.rounds().participants())),
@@ -192,26 +190,36 @@ public final class SiteTransport implements Transport {
                           new ArrivalWindow(some.buffer(), some.beforeTheRule(config)::weight))));
       overruled = SiteSizes.overruled(run.registry(), config);
       pool.remarksTo(this::noteRemark);
-      pool.offerSettings(settings);
+      pool.offerSettings(server.settings());
       if (sitesValidate) {
         pool.offerValidation(experiment.validationShare());
       }
       if (metrics) {
         pool.offerMetrics();
       }
-      if (Flags.undoesBalancing(config.options())) {
+      if (config.balancing().isUndone()) {
         pool.offerOwnBias();
       }
       if (Flags.LOOK_AHEAD.get(config.options()).equals("auto")) {
         pool.admitPlainMomentum();
       }
-      if (!HostFlags.MIN_SITES.isGiven(config.options())) {
+      if (server.minSites().isEmpty()) {
         pool.skipDeclinedSteps();
       }
       pool.tolerate(config.population().declared());
       return pool;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
+    }
+  }
+
+  private static void refuseEpochs(TransportRun run, RunOption<?> option, PluginSpec rate) {
+    if (run.registry()
+        .describe(LearningRate.KIND, rate.name())
+        .provided()
+        .contains(StepsPerEpoch.class)) {
+      throw option.refusal(
+          "counts epochs, and the server does not know the sites' sizes; take a schedule in steps");
     }
   }
 
@@ -244,7 +252,7 @@ public final class SiteTransport implements Transport {
 
   /** See {@link SitePool#requireClassCounts}. A late delivery needs none. */
   public void requireClassCounts() {
-    if (!HostFlags.DELIVER_TO.isGiven(config.options())) {
+    if (!config.onlyDelivers()) {
       pool.requireClassCounts();
     }
   }
@@ -278,7 +286,7 @@ public final class SiteTransport implements Transport {
    * @param made the run's steps, of which the model may be of an earlier one
    */
   public void deliverLate(long made, long step, Parameters model) {
-    Set<String> names = new TreeSet<>(HostFlags.DELIVER_TO.get(config.options()));
+    Set<String> names = new TreeSet<>(server.deliverTo());
     try {
       Set<String> unknown = new TreeSet<>(names);
       federation.members().stream()
