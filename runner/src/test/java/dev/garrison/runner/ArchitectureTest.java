@@ -1,12 +1,20 @@
 package dev.garrison.runner;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.Architectures.layeredArchitecture;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import dev.garrison.cluster.tls.CertificateAuthority;
+import dev.garrison.core.OptionValues;
 import dev.garrison.experiments.graphs.EmptyGraph;
+import dev.garrison.runner.config.RunConfig;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.testing.Architecture;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tensorflow.Graph;
@@ -115,6 +123,64 @@ class ArchitectureTest {
         .resideInAnyPackage(
             "dev.garrison.runner.cli..", "dev.garrison.core.cli..", "org.apache.commons.cli..")
         .check(CLASSES);
+  }
+
+  /** Two spellings of one run then behave alike. */
+  @Test
+  void onlyWhoCompletesOrStoresOptionsReadsTheirText() {
+    noClasses()
+        .that(
+            not(
+                resideInAnyPackage(
+                        "..runner.config..",
+                        "..runner.provenance..",
+                        "..runner.recommendation..",
+                        "..runner.shortform..")
+                    .or(
+                        simpleNameIn(
+                            "EarlyCheck",
+                            "ExperimentObject",
+                            "PartsFactory",
+                            "TrialRun",
+                            "TypedCommand",
+                            "UpgradedRun"))))
+        .should()
+        .callMethod(RunConfig.class, "options")
+        .check(CLASSES);
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "..runner.diagnostics..",
+            "..runner.trainers..",
+            "..runner.transport..",
+            "..runner.validation..")
+        .should()
+        .dependOnClassesThat()
+        .belongToAnyOf(OptionValues.class)
+        .check(CLASSES);
+  }
+
+  @Test
+  void onlyWhoMigratesOrPrintsAWholeIdentitySeesItsTree() {
+    noClasses()
+        .that(
+            not(
+                resideInAnyPackage("..runner.stored..", "..runner.provenance..")
+                    .or(
+                        simpleNameIn(
+                            "RepeatedRun",
+                            "Resumption",
+                            "RetiredStage",
+                            "SettingsSection",
+                            "UpgradedRun"))))
+        .should()
+        .callMethod(Identity.class, "json")
+        .check(CLASSES);
+  }
+
+  private static DescribedPredicate<JavaClass> simpleNameIn(String... names) {
+    return DescribedPredicate.describe(
+        String.join(", ", names), type -> List.of(names).contains(type.getSimpleName()));
   }
 
   @Test

@@ -1,10 +1,5 @@
 package dev.garrison.results.scores;
 
-import com.google.common.collect.ImmutableMap;
-import com.google.common.collect.Maps;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import dev.garrison.core.PluginSpec;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -19,15 +14,9 @@ public final class DataNames {
   private DataNames() {}
 
   /** The name of a run's data, and of its label if the user named one. */
-  public static String of(JsonObject identity) {
-    JsonObject experiment = identity.getAsJsonObject("experiment");
-    ImmutableMap<String, String> args =
-        ImmutableMap.copyOf(
-            Maps.transformValues(
-                experiment.getAsJsonObject("args").asMap(), JsonElement::getAsString));
-    String label = args.getOrDefault("label", UNSET);
-    return of(new PluginSpec(experiment.get("name").getAsString(), args))
-        + (label.equals(UNSET) ? "" : " (label " + label + ")");
+  public static String withLabel(PluginSpec data) {
+    String label = data.args().getOrDefault("label", UNSET);
+    return of(data) + (label.equals(UNSET) ? "" : " (label " + label + ")");
   }
 
   /** The name of the user's file or folder, or else of the data set. */
@@ -40,13 +29,6 @@ public final class DataNames {
       }
     }
     return data.name();
-  }
-
-  /** Whether a run has no test examples of its own, so that it records its sites' median scores. */
-  public static boolean areOnlyAtSites(JsonObject identity) {
-    return identity.get("data") instanceof JsonObject data
-        && data.get("test") instanceof JsonObject test
-        && new JsonPrimitive(0).equals(test.get("examples"));
   }
 
   /** A distinct name for each of an experiment's rehearsed sites, like {@code 2 (zurich.csv)}. */

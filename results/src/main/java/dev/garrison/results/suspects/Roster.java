@@ -7,8 +7,6 @@ import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Multimaps;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Ints;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.results.records.MetricsFile;
 import dev.garrison.results.records.ProposalStats;
@@ -49,7 +47,8 @@ public final class Roster {
   private int steps;
 
   /** Reads a folder that has {@code workers.csv}. */
-  Roster(Path dir, JsonObject identity, List<Scorecard.Site> scored) throws IOException {
+  Roster(Path dir, Optional<PluginSpec> experiment, List<Scorecard.Site> scored)
+      throws IOException {
     this.scored = scored;
     MetricsFile.read(dir.resolve("metrics.csv"), this::add);
     seats = WorkerRow.read(dir.resolve("workers.csv"));
@@ -57,10 +56,9 @@ public final class Roster {
     statsBySeat = Multimaps.index(stats, ProposalStats::worker);
     sites = SitesFile.JSON.find(dir.resolve(SitesFile.NAME));
     Optional<String> data =
-        Optional.ofNullable(identity.getAsJsonObject("experiment"))
-            .filter(experiment -> experiment.get("name").getAsString().equals("sites"))
-            .map(experiment -> experiment.getAsJsonObject("args").get("site-data"))
-            .map(JsonElement::getAsString)
+        experiment
+            .filter(spec -> spec.name().equals("sites"))
+            .map(spec -> spec.args().get("site-data"))
             .filter(text -> !text.equals("unset"));
     rehearsed = data.isPresent();
     participants = sites.isPresent() ? sites(sites.get().sites()) : workers(data);

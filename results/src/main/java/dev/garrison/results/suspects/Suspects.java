@@ -3,7 +3,7 @@ package dev.garrison.results.suspects;
 import com.google.common.base.CaseFormat;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.ListMultimap;
-import com.google.gson.JsonObject;
+import dev.garrison.core.PluginSpec;
 import dev.garrison.core.text.Phrases;
 import dev.garrison.results.records.ProposalStats;
 import dev.garrison.results.records.ProposalStatsFile;
@@ -55,7 +55,7 @@ public final class Suspects {
    */
   public static Optional<Suspects> read(
       Path dir,
-      JsonObject identity,
+      Optional<PluginSpec> experiment,
       List<Scorecard.Site> rehearsed,
       Inequality inequality,
       boolean judged,
@@ -65,7 +65,7 @@ public final class Suspects {
     return Files.exists(dir.resolve("workers.csv")) && Files.exists(dir.resolve("metrics.csv"))
         ? Optional.of(
             new Suspects(
-                new Roster(dir, identity, rehearsed), dir, inequality, judged, holdings, nodes))
+                new Roster(dir, experiment, rehearsed), dir, inequality, judged, holdings, nodes))
         : Optional.empty();
   }
 

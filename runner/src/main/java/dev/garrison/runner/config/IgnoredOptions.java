@@ -69,7 +69,7 @@ final class IgnoredOptions {
         && HostFlags.CHECKPOINT_DIR
             .get(given)
             .flatMap(SavedRun::findIntact)
-            .filter(run -> !run.identity().has(Flags.ATTACK.key()))
+            .filter(run -> !run.identity().has(Flags.ATTACK))
             .isPresent();
   }
 

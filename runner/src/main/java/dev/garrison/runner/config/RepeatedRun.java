@@ -34,7 +34,7 @@ final class RepeatedRun {
     try (PluginRegistry registry = Abilities.pluginsAtHand(replaced ? given : run.options())) {
       // A resumed run says this itself
       if (!isResumed(run, given)) {
-        run.get(json -> Corrections.since(registry, run.format(), run.identity()))
+        run.get(json -> Corrections.since(registry, run.format(), run.identity().json()))
             .forEach(text -> LOG.warn("since that run: {}", text));
       }
       OptionValues upgraded = RetiredStage.replacedIn(run.options(registry), run);

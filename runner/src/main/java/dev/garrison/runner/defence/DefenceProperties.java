@@ -1,7 +1,5 @@
 package dev.garrison.runner.defence;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.FillsRows;
 import dev.garrison.aggregators.KeepsWeights;
@@ -16,7 +14,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.OutlierRules;
-import dev.garrison.runner.options.PluginTree;
+import dev.garrison.runner.stored.Identity;
 import java.lang.annotation.Annotation;
 import java.util.List;
 import java.util.Map;
@@ -90,19 +88,19 @@ public record DefenceProperties(
   /**
    * Whether a stage of a stored run has a trait. Reading a folder loads none of the user's jars.
    */
-  public static boolean has(JsonObject identity, Trait trait) {
+  public static boolean has(Identity identity, Trait trait) {
     try (PluginRegistry bundled =
         PluginRegistry.load(List.of(PreAggregator.KIND, Aggregator.KIND), List.of())) {
-      return has(bundled, PreAggregator.KIND, identity.get(Flags.PRE_AGGREGATORS.key()), trait)
-          || has(bundled, Aggregator.KIND, identity.get(Flags.AGGREGATOR.key()), trait);
+      return has(bundled, PreAggregator.KIND, identity.stages(Flags.PRE_AGGREGATORS), trait)
+          || has(bundled, Aggregator.KIND, identity.stages(Flags.AGGREGATOR), trait);
     }
   }
 
   private static boolean has(
-      PluginRegistry bundled, PluginKind<?> kind, JsonElement stages, Trait trait) {
-    for (JsonObject stage : stages == null ? List.<JsonObject>of() : PluginTree.plugins(stages)) {
+      PluginRegistry bundled, PluginKind<?> kind, List<PluginSpec> stages, Trait trait) {
+    for (PluginSpec stage : stages) {
       // A user's stage has no traits, whatever its name
-      String name = stage.get(stage.has("class") ? "class" : "name").getAsString();
+      String name = stage.name();
       if (Retired.isAutoWinsorize(name)) {
         name = "winsorize";
       }
@@ -113,8 +111,8 @@ public record DefenceProperties(
     return false;
   }
 
-  private static boolean clamps(JsonObject stage) {
-    return !"false".equalsIgnoreCase(PluginTree.spec(stage).args().get("clamp"));
+  private static boolean clamps(PluginSpec stage) {
+    return !"false".equalsIgnoreCase(stage.args().get("clamp"));
   }
 
   private Class<?> ruleType() {

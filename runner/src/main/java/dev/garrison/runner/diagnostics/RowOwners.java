@@ -1,6 +1,5 @@
 package dev.garrison.runner.diagnostics;
 
-import com.google.gson.JsonObject;
 import dev.garrison.cluster.Assignment;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.ShellWords;
@@ -19,6 +18,7 @@ import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.outcome.SimulatedWorkers;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.util.Comparator;
@@ -88,7 +88,7 @@ public final class RowOwners {
   /**
    * Returns a clause for a run that mixes the user's rows, since its defence cannot cover bad ones.
    */
-  public static Optional<String> mixedRowsNote(TrainerParts parts, JsonObject identity) {
+  public static Optional<String> mixedRowsNote(TrainerParts parts, Identity identity) {
     RunConfig config = parts.config();
     Dataset train = parts.experiment().train();
     if (SimulatedWorkers.hasDealtShards(identity) && PackedSources.of(train).isEmpty()) {

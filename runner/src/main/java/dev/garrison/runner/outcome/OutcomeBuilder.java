@@ -1,7 +1,6 @@
 package dev.garrison.runner.outcome;
 
 import com.google.common.collect.Iterables;
-import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
 import dev.garrison.results.records.EvaluationFile;
 import dev.garrison.results.records.EvaluationLine;
@@ -14,7 +13,9 @@ import dev.garrison.results.suspects.Suspects;
 import dev.garrison.runner.defence.SkippedSteps;
 import dev.garrison.runner.notes.AttackNotes;
 import dev.garrison.runner.notes.Degradation;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.sources.SourceReport;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.stored.SavedRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -33,7 +34,7 @@ import java.util.stream.Stream;
  */
 public final class OutcomeBuilder {
   private final Optional<Path> dir;
-  final JsonObject identity;
+  final Identity identity;
   final Map<String, String> notes = new LinkedHashMap<>();
   final List<String> problems = new ArrayList<>();
   long step;
@@ -54,7 +55,7 @@ public final class OutcomeBuilder {
    *
    * @param skipped its steps without an update; a folder's records take precedence
    */
-  public OutcomeBuilder(JsonObject identity, Optional<Path> dir, long step, long skipped)
+  public OutcomeBuilder(Identity identity, Optional<Path> dir, long step, long skipped)
       throws IOException {
     this.identity = identity;
     this.dir = dir;
@@ -62,7 +63,7 @@ public final class OutcomeBuilder {
     this.skipped = dir.isPresent() ? count(dir.get(), step).skipped : skipped;
   }
 
-  private OutcomeBuilder(JsonObject identity, Path dir, Steps steps) {
+  private OutcomeBuilder(Identity identity, Path dir, Steps steps) {
     this.identity = identity;
     this.dir = Optional.of(dir);
     this.step = steps.last;
@@ -228,7 +229,13 @@ public final class OutcomeBuilder {
   private Optional<Suspects> suspects(Path folder) throws IOException {
     boolean judged = !SimulatedWorkers.areNotJudged(folder, identity, sources.isPresent());
     return Suspects.read(
-        folder, identity, card.sites(), Inequalities.of(identity), judged, holdings, nodes);
+        folder,
+        identity.plugin(Flags.EXPERIMENT),
+        card.sites(),
+        Inequalities.of(identity),
+        judged,
+        holdings,
+        nodes);
   }
 
   private void takeLatestScores(Path folder) throws IOException {

@@ -1,7 +1,5 @@
 package dev.garrison.runner.outcome;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.experiments.partitions.AllExamples;
@@ -10,6 +8,7 @@ import dev.garrison.experiments.shards.ShardNotes;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
 
@@ -28,43 +27,35 @@ public final class SimulatedWorkers {
         && !config.experiment().name().equals("mnistAttack");
   }
 
-  private static boolean areUndisturbed(JsonObject identity, OptionValues options) {
+  private static boolean areUndisturbed(Identity identity, OptionValues options) {
     return !Flags.anyGiven(
             options, HostFlags.SERVER, HostFlags.PEERS, HostFlags.SITES, HostFlags.MPI)
         && HostFlags.TRANSPORT.get(options).name().equals("in-process")
-        && !identity.has(Flags.ATTACK.key())
-        && !identity.has(Flags.LOCAL_ATTACK.key())
-        && !(identity.get("experiment") instanceof JsonObject experiment
-            && new JsonPrimitive("mnistAttack").equals(experiment.get("name")));
+        && !identity.isAttacked()
+        && !identity.names(Flags.EXPERIMENT, "mnistAttack");
   }
 
   /** Returns the name of the partition within any layers, or an empty string if it is unknown. */
-  public static String partition(JsonObject identity) {
-    return argument(identity, "partition", "")
+  public static String partition(Identity identity) {
+    return identity
+        .argument("partition")
+        .orElse("")
         .replaceFirst("^.*,of:\\(?", "")
         .replaceFirst("[,)].*", "");
   }
 
   /** Returns whether Spark's estimator has dealt the shards, and they are not a user's files. */
-  public static boolean hasDealtShards(JsonObject identity) {
-    return !argument(identity, ShardNotes.ARGUMENT, "unset").equals("unset");
+  public static boolean hasDealtShards(Identity identity) {
+    return identity.argument(ShardNotes.ARGUMENT).isPresent();
   }
 
   /** Returns whether such workers have the same rows, rows that Spark dealt, or whole sources. */
-  public static boolean areNotJudged(Path dir, JsonObject identity, boolean hasSources) {
+  public static boolean areNotJudged(Path dir, Identity identity, boolean hasSources) {
     boolean alike =
         hasSources || PluginSpec.of(partition(identity)).isOneOf(AllExamples.class, BySource.class);
     return (alike || hasDealtShards(identity))
         && SavedRun.findIntact(dir)
             .filter(run -> areUndisturbed(identity, run.options()))
             .isPresent();
-  }
-
-  private static String argument(JsonObject identity, String name, String otherwise) {
-    return identity.get("experiment") instanceof JsonObject experiment
-            && experiment.get("args") instanceof JsonObject args
-            && args.get(name) instanceof JsonPrimitive text
-        ? text.getAsString()
-        : otherwise;
   }
 }

@@ -6,6 +6,7 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.runner.provenance.Changes;
+import dev.garrison.runner.stored.Identity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -18,13 +19,16 @@ final class SettingsSection {
 
   private SettingsSection() {}
 
-  static void add(Html page, JsonObject identity) {
+  static void add(Html page, Identity identity) {
     List<List<Html.Part>> rows = new ArrayList<>();
-    for (String name : identity.keySet()) {
-      JsonElement value = identity.get(name);
+    JsonObject all = identity.json();
+    for (String name : all.keySet()) {
+      JsonElement value = all.get(name);
       if (applies(name, value)) {
         String text =
-            name.equals("data") ? data(value) : Changes.text(withoutUnset(value.deepCopy()));
+            name.equals("data")
+                ? data(identity.data().orElseThrow())
+                : Changes.text(withoutUnset(value));
         rows.add(List.of(Html.text(name), Html.code(text)));
       }
     }
@@ -47,8 +51,7 @@ final class SettingsSection {
     return value;
   }
 
-  private static String data(JsonElement json) {
-    DataFingerprint data = DataFingerprint.of(json);
+  private static String data(DataFingerprint data) {
     // The server of a federation has none
     String counts =
         data.train().examples() == 0

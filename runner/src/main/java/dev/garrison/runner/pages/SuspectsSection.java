@@ -2,7 +2,6 @@ package dev.garrison.runner.pages;
 
 import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
-import com.google.gson.JsonObject;
 import dev.garrison.results.records.ProposalStats;
 import dev.garrison.results.records.ProposalStatsFile;
 import dev.garrison.results.suspects.Concern;
@@ -12,6 +11,7 @@ import dev.garrison.results.suspects.Roster;
 import dev.garrison.results.suspects.Suspects;
 import dev.garrison.results.votes.EnsembleFile;
 import dev.garrison.runner.stored.CertificateCondition;
+import dev.garrison.runner.stored.Identity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -31,7 +31,7 @@ final class SuspectsSection {
   private final boolean ensemble;
   private final String proviso;
 
-  SuspectsSection(Suspects suspects, Path dir, JsonObject identity) {
+  SuspectsSection(Suspects suspects, Path dir, Identity identity) {
     this.suspects = suspects;
     roster = suspects.roster();
     workers = new WorkersSection(roster, identity);

@@ -1,14 +1,13 @@
 package dev.garrison.runner.pages;
 
-import com.google.gson.JsonObject;
 import dev.garrison.results.records.EvaluationLine;
-import dev.garrison.results.scores.DataNames;
 import dev.garrison.results.scores.Metric;
 import dev.garrison.results.scores.ScoreLines;
 import dev.garrison.results.scores.Scorecard;
 import dev.garrison.results.scores.Scores;
 import dev.garrison.results.votes.VoteScores;
 import dev.garrison.runner.outcome.RunOutcome;
+import dev.garrison.runner.stored.Identity;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -23,10 +22,10 @@ final class VerdictSection {
   private final Optional<String> condition;
   private final Map<String, Double> values;
 
-  VerdictSection(RunOutcome outcome, JsonObject identity, Optional<String> condition) {
+  VerdictSection(RunOutcome outcome, Identity identity, Optional<String> condition) {
     this.condition = condition;
     this.outcome = outcome;
-    ofMedians = DataNames.areOnlyAtSites(identity);
+    ofMedians = identity.isScoredAtSites();
     card = outcome.scorecard();
     values = outcome.scores();
   }

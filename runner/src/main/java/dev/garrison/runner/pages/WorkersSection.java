@@ -1,11 +1,11 @@
 package dev.garrison.runner.pages;
 
 import com.google.common.base.Joiner;
-import com.google.gson.JsonArray;
-import com.google.gson.JsonObject;
 import dev.garrison.results.suspects.Participant;
 import dev.garrison.results.suspects.Roster;
 import dev.garrison.results.suspects.WorkerRow;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.stored.Identity;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -26,18 +26,15 @@ final class WorkersSection {
   private final Map<Integer, BitSet> excluded = new HashMap<>();
   private final int steps;
 
-  WorkersSection(Roster roster, JsonObject identity) {
+  WorkersSection(Roster roster, Identity identity) {
     this.workers = roster.participants().stream().map(Participant::counts).toList();
-    this.attackersChange = !identity.get("byzantine-ids").isJsonArray();
+    this.attackersChange = identity.workers(Flags.BYZANTINE_IDS).isEmpty();
     this.steps = roster.steps();
     roster.participants().stream()
         .filter(one -> !one.excluded().isEmpty())
         .forEach(one -> excluded.put(one.counts().id(), one.excluded()));
-    for (String key : List.of("byzantine-ids", "local-attack-ids")) {
-      if (identity.get(key) instanceof JsonArray ids) {
-        ids.forEach(id -> attackers.add(id.getAsInt()));
-      }
-    }
+    identity.workers(Flags.BYZANTINE_IDS).ifPresent(attackers::addAll);
+    identity.workers(Flags.LOCAL_ATTACK_IDS).ifPresent(attackers::addAll);
   }
 
   /** A sentence on where the attack is simulated; empty if nowhere. */

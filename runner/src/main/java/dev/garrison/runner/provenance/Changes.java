@@ -11,6 +11,7 @@ import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.stored.AddedArguments;
 import dev.garrison.runner.stored.DataPlaces;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.stored.OneDnnSetting;
 import dev.garrison.runner.stored.StoredData;
 import dev.garrison.runner.stored.StoredTable;
@@ -54,7 +55,7 @@ public final class Changes {
   }
 
   /** Whether an identity includes the data's fingerprint. */
-  public static boolean knowsData(JsonObject identity) {
+  private static boolean knowsData(JsonObject identity) {
     return identity.has(DATA);
   }
 
@@ -83,7 +84,10 @@ public final class Changes {
       if (key.equals(DATA)) {
         lines.addAll(data(first, second));
       } else if (key.equals(Flags.ONEDNN.name())) {
-        line(option(key), OneDnnSetting.of(first).toString(), OneDnnSetting.of(second).toString())
+        line(
+                option(key),
+                OneDnnSetting.of(new Identity(first)).toString(),
+                OneDnnSetting.of(new Identity(second)).toString())
             .ifPresent(lines::add);
       } else if (isPlugin(first.get(key)) && isPlugin(second.get(key))) {
         Predicate<String> differs =

@@ -5,12 +5,11 @@ import com.google.common.base.Splitter;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.Doubles;
-import com.google.gson.JsonObject;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.options.Flags;
-import dev.garrison.runner.options.PluginTree;
 import dev.garrison.runner.schedules.Polynomial;
 import dev.garrison.runner.schedules.WarmRestarts;
+import dev.garrison.runner.stored.Identity;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.List;
@@ -47,10 +46,8 @@ public record FallingRate(double peak, double power, List<Long> ends) {
   }
 
   /** That of a run's identity. */
-  public static Optional<FallingRate> of(JsonObject identity) {
-    return identity.get(Flags.LEARNING_RATE.key()) instanceof JsonObject schedule
-        ? of(PluginTree.spec(schedule))
-        : Optional.empty();
+  public static Optional<FallingRate> of(Identity identity) {
+    return identity.plugin(Flags.LEARNING_RATE).flatMap(FallingRate::of);
   }
 
   /** The step from which the rate stays zero. */

@@ -43,7 +43,7 @@ public final class RetiredStage {
     if (place < 0 || !run.hasIdentity()) {
       return options;
     }
-    JsonObject identity = run.identity();
+    JsonObject identity = run.identity().json();
     if (place(identity) < 0 && run.parts().stream().noneMatch(RetiredStage::hadStage)) {
       return options;
     }

@@ -102,7 +102,7 @@ public final class AddedArguments {
           }
           return whole;
         };
-    run.get(json -> tree.rewrite(run.identity(), collect));
+    run.get(json -> tree.rewrite(run.identity().json(), collect));
     return inherited;
   }
 

@@ -34,7 +34,7 @@ public final class EarlierDefaults {
     PluginTree tree = new PluginTree(registry);
     OptionValues current = options;
     for (String option : OPTIONS) {
-      if (!(run.identity().get(option) instanceof JsonObject used)) {
+      if (!(run.identity().json().get(option) instanceof JsonObject used)) {
         continue;
       }
       PluginSpec stored = run.get(json -> PluginTree.spec(used));

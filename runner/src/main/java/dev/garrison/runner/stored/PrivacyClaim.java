@@ -1,8 +1,6 @@
 package dev.garrison.runner.stored;
 
 import com.google.common.math.LongMath;
-import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -18,7 +16,6 @@ import dev.garrison.runner.options.RunOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 
 /** The ε of a private run, from its identity. It counts every worker at every step. Immutable. */
@@ -36,22 +33,19 @@ public final class PrivacyClaim {
   private final int localSteps;
   private final boolean simulated;
 
-  private PrivacyClaim(JsonObject identity) {
-    settings = PrivacyRequest.stored(identity.get(Flags.PRIVACY.name()).getAsString());
-    JsonElement local = identity.get(Flags.LOCAL_STEPS.name());
-    localSteps = local == null ? 1 : local.getAsInt();
-    simulated = !identity.has(HostFlags.SITES.name());
+  private PrivacyClaim(Identity identity) {
+    settings = PrivacyRequest.stored(identity.text(Flags.PRIVACY).orElseThrow());
+    localSteps = identity.number(Flags.LOCAL_STEPS, 1);
+    simulated = !identity.has(HostFlags.SITES);
   }
 
   /** That of a run; empty if it is not private. */
-  public static Optional<PrivacyClaim> of(JsonObject identity) {
-    return identity.has(Flags.PRIVACY.name())
-        ? Optional.of(new PrivacyClaim(identity))
-        : Optional.empty();
+  public static Optional<PrivacyClaim> of(Identity identity) {
+    return identity.has(Flags.PRIVACY) ? Optional.of(new PrivacyClaim(identity)) : Optional.empty();
   }
 
   /** Options that keep the noise which a stored run has solved for, whatever their length. */
-  public static OptionValues inherit(OptionValues options, JsonObject identity) {
+  public static OptionValues inherit(OptionValues options, Identity identity) {
     String name = Flags.PRIVACY.name();
     Optional<PrivacyClaim> stored = of(identity);
     if (stored.isEmpty()
@@ -63,10 +57,9 @@ public final class PrivacyClaim {
   }
 
   /** Refuses to go on privately from steps that were made in another way. */
-  public static void checkResume(JsonObject before, JsonObject now) {
+  public static void checkResume(Identity before, Identity now) {
     for (RunOption<?> option : List.of(Flags.PRIVACY, Flags.LOCAL_STEPS, HostFlags.SITES)) {
-      if (of(now).isPresent()
-          && !Objects.equals(before.get(option.name()), now.get(option.name()))) {
+      if (of(now).isPresent() && !before.text(option).equals(now.text(option))) {
         throw Flags.PRIVACY.refusal(
             "the earlier steps differ in %s, so this run's epsilon would not hold for them; keep their settings, or begin a new run"
                 .formatted(option));

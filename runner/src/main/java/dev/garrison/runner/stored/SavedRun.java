@@ -15,6 +15,7 @@ import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.runner.options.AttackerDataOption;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.MissingF;
 import dev.garrison.runner.options.PeerAlgorithmOption;
 import dev.garrison.runner.options.PluginTree;
@@ -129,8 +130,8 @@ public final class SavedRun {
   }
 
   /** The settings that decide the run's numbers, with the arguments that plugins had then. */
-  public JsonObject identity() {
-    return get(run -> run.getAsJsonObject("identity").deepCopy());
+  public Identity identity() {
+    return get(run -> new Identity(run.getAsJsonObject("identity")));
   }
 
   /** The run's options as stored. To build its plugins, use {@link #options(PluginRegistry)}. */
@@ -147,10 +148,10 @@ public final class SavedRun {
    */
   public OptionValues options(PluginRegistry registry) {
     return get(run -> {
-      JsonObject identity = identity();
+      Identity identity = identity();
       OptionValues options = PrivacyClaim.inherit(options(), identity);
       options = ServerRate.asIn(identity, OneDnnSetting.inherit(options, identity));
-      options = new AddedArguments(registry).complete(options, identity);
+      options = new AddedArguments(registry).complete(options, identity.json());
       options = new RetiredForms(registry).removedFrom(options);
       options = ServerRate.namedIn(EarlierDefaults.namedIn(options, this, registry));
       options = PeerAlgorithmOption.namedIn(MissingF.answered(registry, options));
@@ -203,8 +204,7 @@ public final class SavedRun {
       if (run.has(INHERITED)) {
         run.getAsJsonArray(INHERITED).forEach(name -> names.add(name.getAsString()));
       }
-      if (!(identity().get("aggregator") instanceof JsonObject rule
-          && rule.get("name").getAsString().equals("geometric-median"))) {
+      if (!identity().names(Flags.AGGREGATOR, "geometric-median")) {
         names.remove(RFA);
       } else if (format == 1) {
         names.add(RFA);
@@ -229,7 +229,7 @@ public final class SavedRun {
 
   /** Returns the experiment of its identity, with all arguments. */
   public PluginSpec experiment() {
-    return get(run -> PluginTree.spec(identity().getAsJsonObject("experiment")));
+    return get(run -> identity().plugin(Flags.EXPERIMENT).orElseThrow(() -> damaged(file)));
   }
 
   /** The number d of the model's parameters. */

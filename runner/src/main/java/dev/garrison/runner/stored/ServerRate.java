@@ -1,13 +1,11 @@
 package dev.garrison.runner.stored;
 
-import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.runner.options.Abilities;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.PeerAlgorithmOption;
-import dev.garrison.runner.options.PluginTree;
 
 /**
  * The rate of a run that gives none. Under local steps, workers send differences of models, which
@@ -53,12 +51,12 @@ public final class ServerRate {
   /**
    * Options that state the rate for gradients, if a stored run has that instead of the implied one.
    */
-  public static OptionValues asIn(JsonObject identity, OptionValues options) {
+  public static OptionValues asIn(Identity identity, OptionValues options) {
     String option = Flags.LEARNING_RATE.name();
-    if (!identity.has(Flags.LOCAL_STEPS.name()) || !isImplied(options)) {
+    if (!identity.has(Flags.LOCAL_STEPS) || !isImplied(options)) {
       return options;
     }
-    PluginSpec then = PluginTree.spec(identity.getAsJsonObject(option));
+    PluginSpec then = identity.plugin(Flags.LEARNING_RATE).orElseThrow();
     return then.name().equals("fixed")
             && Double.parseDouble(then.args().get("initial-rate")) == OF_GRADIENTS
         ? options.with(option, then)

@@ -48,13 +48,14 @@ public final class StoredTable {
       return data;
     }
     PluginSpec table = withEncoding(data);
-    JsonElement then = new AddedArguments(registry).complete(run.identity()).get("experiment");
+    JsonElement then =
+        new AddedArguments(registry).complete(run.identity().json()).get("experiment");
     PluginSpec stored = PluginTree.withoutUnset(PluginTree.spec(then.getAsJsonObject()));
     Path schema = run.folder().resolve(Schema.FILE_NAME);
     if (!stored.isOneOf(Csv.class) || table.args().containsKey("schema") || !Files.exists(schema)) {
       return table;
     }
-    JsonElement examples = run.identity().get("data");
+    JsonElement examples = run.identity().json().get("data");
     Optional<JsonElement> today = fingerprint(registry, stored, table);
     if (today.isPresent() && today.get().equals(examples)) {
       return table;

@@ -1,6 +1,5 @@
 package dev.garrison.runner.training;
 
-import com.google.gson.JsonObject;
 import dev.garrison.core.Reason;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.MetricsFile;
@@ -9,6 +8,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.SkippedSteps;
 import dev.garrison.runner.notes.Degradation;
 import dev.garrison.runner.notes.Degradation.Kind;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.Trainer;
@@ -71,7 +71,7 @@ final class Degradations {
   }
 
   /** Judges a run that had all its steps before this command, also one of an earlier release. */
-  static Optional<Degradation> stored(JsonObject identity, Path dir, long step) {
+  static Optional<Degradation> stored(Identity identity, Path dir, long step) {
     return SavedRun.findIntact(dir)
         // A longer run may have ended badly after this checkpoint, or for reasons outside its model
         .filter(run ->
@@ -84,7 +84,7 @@ final class Degradations {
         .or(() -> ofRecords(identity, dir, step));
   }
 
-  private static Optional<Degradation> ofRecords(JsonObject identity, Path dir, long step) {
+  private static Optional<Degradation> ofRecords(Identity identity, Path dir, long step) {
     Path file = dir.resolve(RunRecorder.METRICS);
     LongSummaryStatistics skips = new LongSummaryStatistics();
     if (Files.exists(file)) {

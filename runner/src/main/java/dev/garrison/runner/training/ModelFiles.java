@@ -6,7 +6,6 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.experiments.ComputedInPython;
-import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
 import dev.garrison.experiments.ModelExport;
@@ -189,8 +188,8 @@ final class ModelFiles {
       Experiment experiment =
           Experiment.create(registry, RunConfig.experiment(options), RunConfig.seed(options));
       Optional<String> difference =
-          Optional.ofNullable(run.identity().get("data"))
-              .map(DataFingerprint::of)
+          run.identity()
+              .data()
               .flatMap(then -> experiment.fingerprint().difference(then, "now", "in the run"));
       if (difference.isPresent()) {
         throw new UserException(difference.get());

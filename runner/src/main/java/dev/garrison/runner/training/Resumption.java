@@ -1,11 +1,8 @@
 package dev.garrison.runner.training;
 
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
-import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
@@ -16,6 +13,7 @@ import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.state.RetiredStage;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.stored.PrivacyClaim;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.weights.SchemaChanges;
@@ -47,18 +45,18 @@ record Resumption(PluginRegistry registry, RunConfig config, Trainer trainer) {
 
   /** Refuses the checkpoint of a run with another identity, unless changes are allowed. */
   void restore(
-      Checkpoint checkpoint, JsonObject identity, Schema schema, RunSpan span, boolean quietly) {
-    JsonObject before = JsonParser.parseString(checkpoint.run()).getAsJsonObject();
+      Checkpoint checkpoint, Identity identity, Schema schema, RunSpan span, boolean quietly) {
+    Identity before = Identity.parse(checkpoint.run());
     // A finished run's result must not pass for that of a model which may be another one
     if (!span.isDone()) {
-      acceptOtherPython(before, identity);
+      before = acceptingOtherPython(before, identity);
     }
     List<String> changes =
         new Changes(
                 new ResolvedArguments(registry),
                 "in the checkpoint of step " + checkpoint.step(),
                 "now")
-            .between(extended(before, identity, checkpoint.step()), identity);
+            .between(extended(before, identity, checkpoint.step()).json(), identity.json());
     if (!changes.isEmpty()) {
       changes = withThoseOf(schema, changes);
     }
@@ -69,41 +67,36 @@ record Resumption(PluginRegistry registry, RunConfig config, Trainer trainer) {
                   + " --resume-with-changes");
     }
     PrivacyClaim.checkResume(before, identity);
-    restore(RetiredStage.removedFrom(checkpoint, identity), !changes.isEmpty());
+    restore(RetiredStage.removedFrom(checkpoint, identity.json()), !changes.isEmpty());
     if (!quietly) {
       LOG.info("resuming from the checkpoint of step {}", checkpoint.step());
     }
     UpgradedRun.announce(
         registry, config, before, !checkpoint.under(Checkpoint.MODEL_STATE).isEmpty());
     changes.forEach(change -> LOG.warn("changed: {}", change));
-    if (!Changes.knowsData(before)) {
+    if (before.data().isEmpty()) {
       LOG.warn(
           "the checkpoint does not say which data it was made with: see that they are the same");
     }
   }
 
   /** Gives a stored simulation today's hash of the model, if the two cannot be compared. */
-  private static void acceptOtherPython(JsonObject before, JsonObject now) {
-    if (!Changes.knowsData(before)) {
-      return;
-    }
-    DataFingerprint current = DataFingerprint.of(now.get("data"));
-    if (current.isOfOtherPython(DataFingerprint.of(before.get("data")))) {
-      before.getAsJsonObject("data").addProperty("model", current.model());
+  private static Identity acceptingOtherPython(Identity before, Identity now) {
+    Optional<Identity> accepted = before.withModelOf(now);
+    if (accepted.isPresent()) {
       LOG.warn(
           "the checkpoint is of another Python or an earlier Garrison: see that your model and functions are the same");
     }
+    return accepted.orElse(before);
   }
 
   /** An extended schedule is no change, since it would have led to the same checkpoint. */
-  private static JsonObject extended(JsonObject before, JsonObject now, long step) {
-    JsonObject same = before.deepCopy();
-    if (FallingRate.of(before)
-        .flatMap(earlier -> FallingRate.of(now).filter(rate -> rate.continues(earlier, step)))
-        .isPresent()) {
-      same.add(Flags.LEARNING_RATE.key(), now.get(Flags.LEARNING_RATE.key()));
-    }
-    return same;
+  private static Identity extended(Identity before, Identity now, long step) {
+    boolean continues =
+        FallingRate.of(before)
+            .flatMap(earlier -> FallingRate.of(now).filter(rate -> rate.continues(earlier, step)))
+            .isPresent();
+    return continues ? before.with(Flags.LEARNING_RATE, now) : before;
   }
 
   /** Puts the schema's changes first. No option allows those that spoil the weights. */

@@ -6,7 +6,6 @@ import dev.garrison.core.UserException;
 import dev.garrison.results.records.Plots;
 import dev.garrison.results.records.RunChange;
 import dev.garrison.results.records.RunCurves;
-import dev.garrison.results.scores.DataNames;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.WorkerRoles;
 import dev.garrison.runner.stored.SavedRun;
@@ -41,7 +40,7 @@ final class RunPlots {
     Plots plots =
         new Plots(folder(dir), title(config) + since(changes), changes)
             .withAttackSuccess(evaluations)
-            .ofSiteMedians(DataNames.areOnlyAtSites(saved.identity()));
+            .ofSiteMedians(saved.identity().isScoredAtSites());
     try {
       plots.draw(RunCurves.read(dir.resolve(RunRecorder.METRICS), evaluations));
       if (nodes.isPresent()) {

@@ -1,11 +1,10 @@
 package dev.garrison.runner.training;
 
-import com.google.gson.JsonElement;
-import com.google.gson.JsonParser;
 import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.weights.InitialWeights;
@@ -66,8 +65,6 @@ final class RunStart {
           "--init-from is ignored: the run resumes from its own checkpoint of step {}",
           checkpoint.step());
     }
-    return Optional.ofNullable(
-            JsonParser.parseString(checkpoint.run()).getAsJsonObject().get(InitialWeights.OPTION))
-        .map(JsonElement::getAsString);
+    return Identity.parse(checkpoint.run()).text(HostFlags.INIT_FROM);
   }
 }

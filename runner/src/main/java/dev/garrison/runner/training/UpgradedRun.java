@@ -1,6 +1,5 @@
 package dev.garrison.runner.training;
 
-import com.google.gson.JsonObject;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
@@ -8,11 +7,11 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.provenance.Build;
-import dev.garrison.runner.provenance.Changes;
 import dev.garrison.runner.state.RetiredStage;
 import dev.garrison.runner.stored.AddedArguments;
 import dev.garrison.runner.stored.Corrections;
 import dev.garrison.runner.stored.EarlierDefaults;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.stored.OneDnnSetting;
 import dev.garrison.runner.stored.PrivacyClaim;
 import dev.garrison.runner.stored.RetiredForms;
@@ -93,7 +92,7 @@ final class UpgradedRun {
    * @param hasAverages whether its model has running averages
    */
   static void announce(
-      PluginRegistry registry, RunConfig config, JsonObject identity, boolean hasAverages) {
+      PluginRegistry registry, RunConfig config, Identity identity, boolean hasAverages) {
     Optional<SavedRun> saved = config.resumed();
     Build build = Build.read();
     saved
@@ -102,10 +101,12 @@ final class UpgradedRun {
         .ifPresent(then -> LOG.info("the earlier steps were made by Garrison {}", then));
     // A resume that was killed leaves an old checkpoint beside a new run.json
     int format =
-        Changes.knowsData(identity) ? saved.map(SavedRun::format).orElse(SavedRun.USUAL_FORMAT) : 1;
+        identity.data().isPresent() ? saved.map(SavedRun::format).orElse(SavedRun.USUAL_FORMAT) : 1;
     Stream.concat(
-            Corrections.since(registry, format, identity).stream(),
-            Corrections.ofRunningAverages(format, identity).filter(text -> hasAverages).stream())
+            Corrections.since(registry, format, identity.json()).stream(),
+            Corrections.ofRunningAverages(format, identity.json())
+                .filter(text -> hasAverages)
+                .stream())
         .forEach(text -> LOG.warn("since this checkpoint: {}", text));
   }
 

@@ -265,8 +265,7 @@ public final class KeptSchema {
 
   private static boolean hasSameData(Path file, Experiment experiment) {
     return SchemaArgument.runOf(file)
-        .map(run -> run.identity().get("data"))
-        .filter(experiment.fingerprint().toJson()::equals)
+        .filter(run -> run.identity().hasData(experiment.fingerprint()))
         .isPresent();
   }
 }

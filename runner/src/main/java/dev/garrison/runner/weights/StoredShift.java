@@ -2,16 +2,15 @@ package dev.garrison.runner.weights;
 
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
-import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.state.Checkpoint;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.stored.SavedRun;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * Keeps the shift that undoes class balancing in a checkpoint. It lies beside the parameters, which
@@ -19,10 +18,6 @@ import java.util.regex.Pattern;
  */
 public final class StoredShift {
   private static final String PREFIX = "bias-shift";
-
-  /** Matches an experiment's argument in JSON. Other partitions may wrap the balanced one. */
-  private static final Pattern BALANCED_PARTITION =
-      Pattern.compile("\"partition\":\"[^\"]*class-balanced");
 
   private StoredShift() {}
 
@@ -54,12 +49,12 @@ public final class StoredShift {
 
   /** Returns whether a run balanced its classes, and its checkpoint does not undo that. */
   static boolean isMissing(SavedRun run, Checkpoint checkpoint) {
-    JsonObject identity = run.identity();
+    Identity identity = run.identity();
     return in(checkpoint).isEmpty()
-        && (identity.has(Flags.CLASS_WEIGHTS.key())
-            || identity.has(Flags.LOGIT_OFFSET.key())
-            || BALANCED_PARTITION
-                .matcher(String.valueOf(identity.get(Flags.EXPERIMENT.key())))
-                .find());
+        && (identity.has(Flags.CLASS_WEIGHTS)
+            || identity.has(Flags.LOGIT_OFFSET)
+            ||
+            // Other partitions may wrap the balanced one
+            identity.argument(Flags.PARTITION.name()).orElse("").contains("class-balanced"));
   }
 }

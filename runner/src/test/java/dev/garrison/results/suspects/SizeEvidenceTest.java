@@ -3,10 +3,10 @@ package dev.garrison.results.suspects;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.google.gson.JsonParser;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.results.records.ProposalStats;
 import dev.garrison.runner.outcome.Inequalities;
+import dev.garrison.runner.stored.Identity;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -42,10 +42,7 @@ class SizeEvidenceTest {
   }
 
   private Optional<Concern> concern(String identity) {
-    return MeasuredRun.findings(
-            rows, Inequalities.of(JsonParser.parseString(identity).getAsJsonObject()))
-        .get(0)
-        .stream()
+    return MeasuredRun.findings(rows, Inequalities.of(Identity.parse(identity))).get(0).stream()
         .map(Finding::concern)
         .min(Comparator.naturalOrder());
   }

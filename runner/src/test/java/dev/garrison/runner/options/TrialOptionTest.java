@@ -45,7 +45,7 @@ class TrialOptionTest {
 
       assertSays("result: step=1", dir, "--dataset blobs --seed 7 --seedlings 3");
 
-      assertEquals(new JsonPrimitive(3), SavedRun.read(dir).identity().get("seedlings"));
+      assertEquals(new JsonPrimitive(3), SavedRun.read(dir).identity().json().get("seedlings"));
       assertSays(
           "--seedlings: 3 in the checkpoint of step 1, none now", dir, "--dataset blobs --seed 7");
     }

@@ -27,6 +27,7 @@ import dev.garrison.runner.notes.RunNotes;
 import dev.garrison.runner.pages.RunPage;
 import dev.garrison.runner.scenarios.RunFiles;
 import dev.garrison.runner.scenarios.Runs;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.StopSignal;
@@ -280,7 +281,7 @@ public class RunOutcomeTest {
                 1,
                 List.of(
                     new ClassScores.Score("a", 30, 40, 30), new ClassScores.Score("b", 10, 0, 0))));
-    OutcomeBuilder facts = new OutcomeBuilder(new JsonObject(), Optional.empty(), 1, 0);
+    OutcomeBuilder facts = new OutcomeBuilder(Identity.NONE, Optional.empty(), 1, 0);
     facts.scorecard(Scorecard.of(1, Optional.of(scores), Optional.empty()));
     facts.scores(1, scores.named());
     assertEquals(RunOutcome.Verdict.USELESS, facts.build().verdict());
@@ -294,7 +295,7 @@ public class RunOutcomeTest {
 
   @Test
   void aScoreThatIsNotFiniteIsNullInJson() throws IOException {
-    OutcomeBuilder facts = new OutcomeBuilder(new JsonObject(), Optional.empty(), 1, 0);
+    OutcomeBuilder facts = new OutcomeBuilder(Identity.NONE, Optional.empty(), 1, 0);
     facts.scores(1, Map.of("loss", Double.NaN, "r2", Double.NEGATIVE_INFINITY));
     assertEquals(
         JsonParser.parseString("{loss: null, r2: null}"),

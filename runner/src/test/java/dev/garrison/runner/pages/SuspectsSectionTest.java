@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
-import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.results.records.MetricsFile;
 import dev.garrison.results.records.ProposalStats;
@@ -16,6 +14,7 @@ import dev.garrison.results.records.StepMetrics;
 import dev.garrison.results.suspects.Finding;
 import dev.garrison.results.suspects.Suspects;
 import dev.garrison.runner.outcome.Inequalities;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.sites.federation.SitesFile;
 import dev.garrison.sites.federation.Tenure;
 import java.io.IOException;
@@ -101,10 +100,16 @@ class SuspectsSectionTest {
 
   /** The simulation's list names an innocent seat, and must not matter. */
   private SuspectsSection section() throws IOException {
-    JsonObject identity = JsonParser.parseString("{\"byzantine-ids\": [1]}").getAsJsonObject();
+    Identity identity = Identity.parse("{\"byzantine-ids\": [1]}");
     return new SuspectsSection(
         Suspects.read(
-                folder, identity, List.of(), Inequalities.of(identity), true, Map.of(), Map.of())
+                folder,
+                Optional.empty(),
+                List.of(),
+                Inequalities.of(identity),
+                true,
+                Map.of(),
+                Map.of())
             .orElseThrow(),
         folder,
         identity);

@@ -81,8 +81,8 @@ class OwnPartsTest {
             Stepper.REGISTRY,
             Experiment.create(Stepper.REGISTRY, RunConfig.experiment(run), new Seed(0))
                 .fingerprint());
-    JsonObject before = provenance.identity(RunConfig.of(run));
-    JsonObject now = provenance.identity(RunConfig.of(run.with(option, value)));
+    JsonObject before = provenance.identity(RunConfig.of(run)).json();
+    JsonObject now = provenance.identity(RunConfig.of(run.with(option, value))).json();
     Changes changes = new Changes(new ResolvedArguments(Stepper.REGISTRY), "then", "now");
     assertTrue(
         Iterables.getOnlyElement(changes.between(before, now)).startsWith("--" + option + ": "));

@@ -91,6 +91,7 @@ class PeerSchemasTest {
         "all-examples",
         stored
             .identity()
+            .json()
             .getAsJsonObject("experiment")
             .getAsJsonObject("args")
             .get("partition")

@@ -34,7 +34,7 @@ class SpeedOptionsTest {
   }
 
   private JsonObject identity(String dir) {
-    return SavedRun.read(folder.resolve(dir)).identity();
+    return SavedRun.read(folder.resolve(dir)).identity().json();
   }
 
   @Test

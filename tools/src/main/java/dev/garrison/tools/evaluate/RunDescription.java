@@ -2,6 +2,7 @@ package dev.garrison.tools.evaluate;
 
 import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -17,7 +18,7 @@ import java.util.Optional;
  */
 record RunDescription(
     SavedRun saved,
-    JsonObject identity,
+    Identity identity,
     long firstStep,
     Optional<Long> checkpointDelta,
     boolean hasEnded) {

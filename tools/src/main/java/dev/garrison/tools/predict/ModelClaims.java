@@ -1,17 +1,17 @@
 package dev.garrison.tools.predict;
 
 import com.google.common.collect.Sets;
-import com.google.gson.JsonObject;
 import dev.garrison.data.tables.reading.DatePart;
-import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
+import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
+import dev.garrison.runner.stored.Identity;
 import dev.garrison.runner.stored.SavedRun;
-import dev.garrison.runner.weights.InitialWeights;
 import dev.garrison.runner.weights.StoredModel;
 import dev.garrison.sites.member.HomeModels;
 import java.nio.file.Path;
@@ -55,18 +55,14 @@ record ModelClaims(
       Objects.requireNonNull(data);
     }
 
-    private static boolean isJoint(JsonObject identity) {
-      return names(identity, "trainer", "peer-to-peer")
-          || (names(identity, "experiment", "sites") && identity.get("nb-workers").getAsInt() > 1);
-    }
-
-    private static boolean names(JsonObject identity, String option, String name) {
-      return identity.get(option) instanceof JsonObject plugin
-          && plugin.get("name").getAsString().equals(name);
+    private static boolean isJoint(Identity identity) {
+      return identity.names(Flags.TRAINER, "peer-to-peer")
+          || (identity.names(Flags.EXPERIMENT, "sites")
+              && identity.number(Flags.NB_WORKERS, 0) > 1);
     }
 
     static Origin of(Path dir, Schema schema) {
-      JsonObject identity = SavedRun.find(dir).map(SavedRun::identity).orElseGet(JsonObject::new);
+      Identity identity = SavedRun.find(dir).map(SavedRun::identity).orElse(Identity.NONE);
       boolean scaled =
           schema.inputs() instanceof TableInputs table
               && table.columns().stream()
@@ -75,10 +71,8 @@ record ModelClaims(
                           && !numeric.scaling().equals(Scaling.NONE));
       return new Origin(
           StoredModel.read(dir, 1).hash(),
-          identity.has("data") ? DataFingerprint.of(identity.get("data")).train().contents() : "",
-          identity.has(InitialWeights.OPTION)
-              ? identity.get(InitialWeights.OPTION).getAsString()
-              : "",
+          identity.data().map(data -> data.train().contents()).orElse(""),
+          identity.text(HostFlags.INIT_FROM).orElse(""),
           scaled ? schema.digest() : "",
           HomeModels.isJoint(dir) || isJoint(identity));
     }

@@ -190,8 +190,7 @@ final class StudyRun {
     Optional<DataFingerprint> stored =
         SavedRun.findIntact(request.folder())
             .filter(SavedRun::hasIdentity)
-            .map(run -> run.identity().get("data"))
-            .map(DataFingerprint::of);
+            .flatMap(run -> run.identity().data());
     if (stored.isEmpty()) {
       return false;
     }

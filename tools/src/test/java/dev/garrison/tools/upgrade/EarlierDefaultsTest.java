@@ -30,8 +30,8 @@ class EarlierDefaultsTest {
     assertEquals(List.of(), SavedRun.read(run.dir()).get(RunChange::all));
     for (String option : List.of("aggregator", "optimizer", "trainer")) {
       assertEquals(
-          SavedRun.read(run.dir()).identity().get(option),
-          SavedRun.read(repeated).identity().get(option));
+          SavedRun.read(run.dir()).identity().json().get(option),
+          SavedRun.read(repeated).identity().json().get(option));
     }
   }
 }

@@ -54,10 +54,10 @@ class RetiredArgumentsTest {
     assertTrue(refusal.contains(old + " is retired; leave the argument out"), refusal);
 
     train(0, options.formatted("," + today), dir);
-    JsonObject identity = SavedRun.read(dir).identity();
+    JsonObject identity = SavedRun.read(dir).identity().json();
     train(2, options.formatted("," + old), dir);
     train(0, options.formatted(""), dir);
-    assertEquals(identity, SavedRun.read(dir).identity());
+    assertEquals(identity, SavedRun.read(dir).identity().json());
   }
 
   @Test

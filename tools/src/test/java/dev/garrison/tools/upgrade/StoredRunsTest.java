@@ -76,7 +76,7 @@ class StoredRunsTest {
     assertEquals(StoredFormat.RUN.current(), saved.format());
     assertEquals(List.of(), saved.get(RunChange::all));
     assertEquals(
-        SavedRun.read(run.original()).identity(),
+        SavedRun.read(run.original()).identity().json(),
         saved.json().getAsJsonArray("history").get(0).getAsJsonObject().get("identity"));
   }
 

@@ -332,7 +332,8 @@ public final class Manifests implements AutoCloseable {
             .of(
                 new Provenance(registry, source.fingerprint())
                     .startingFrom(InitialWeights.of(config).map(InitialWeights::hash))
-                    .identity(config.placed(TrainerParts.copies(registry, config))));
+                    .identity(config.placed(TrainerParts.copies(registry, config)))
+                    .json());
     Map<String, String> ingredients =
         new TreeMap<>(
             Map.of(
