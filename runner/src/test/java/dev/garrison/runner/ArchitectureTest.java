@@ -141,7 +141,7 @@ class ArchitectureTest {
                             "EarlyCheck",
                             "ExperimentObject",
                             "PartsFactory",
-                            "TrialRun",
+                            "TrialOptions",
                             "TypedCommand",
                             "UpgradedRun"))))
         .should()

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.tls.TaskId;
+import dev.garrison.cluster.udp.MissingValues;
 import dev.garrison.cluster.udp.UdpOptions;
 import dev.garrison.core.ClusterSpec;
 import java.nio.file.Path;
@@ -42,6 +43,11 @@ public record ClusterConfig(
    * Stands for standard input, where the program that starts this process may pass its credentials.
    */
   public static final Path STANDARD_INPUT = Path.of("-");
+
+  /** Whether a lost datagram leaves NaN in a proposal. */
+  public boolean fillsLossesWithNan() {
+    return udp.filter(datagrams -> datagrams.fill() == MissingValues.NAN).isPresent();
+  }
 
   /** The task of this process. */
   public TaskId server() {

@@ -22,7 +22,7 @@ import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trials.PooledTraining;
-import dev.garrison.runner.trials.TrialRun;
+import dev.garrison.runner.trials.TrialOptions;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -124,7 +124,7 @@ public final class SourceReview {
     List<Dataset> tests =
         Stream.concat(Stream.of(control.test()), unsuspected(audit, control.test()).stream())
             .toList();
-    return TrialRun.controlOf(parts.config(), steps).scores(parts, control, tests, newTrainer);
+    return TrialOptions.controlOf(parts.config(), steps).scores(parts, control, tests, newTrainer);
   }
 
   private void warnOfCost(SourceReport.Score score) {

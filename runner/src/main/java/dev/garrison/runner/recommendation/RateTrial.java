@@ -11,6 +11,7 @@ import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.recommendation.GradientProbe.Measurement;
 import dev.garrison.runner.recommendation.RateLadder.Score;
 import dev.garrison.runner.trainers.DivergedException;
+import dev.garrison.runner.trials.TrialOptions;
 import dev.garrison.runner.trials.TrialRun;
 import java.math.RoundingMode;
 import java.util.Optional;
@@ -175,7 +176,7 @@ final class RateTrial {
     }
     // A user's schedule still has the length of the run
     long length = falling.isPresent() ? steps : runSteps;
-    return probe.affordable(TrialRun.of(run.registry, options, length, steps));
+    return probe.affordable(TrialOptions.of(run.registry, options, length, steps));
   }
 
   private Score train(TrialRun trial, Function<Parameters, Score> score) {

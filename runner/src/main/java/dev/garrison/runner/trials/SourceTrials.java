@@ -154,7 +154,7 @@ public final class SourceTrials {
     PluginSpec table = run.experiment();
     String batchSize = table.args().get(Flags.BATCH_SIZE.name());
     return new Task(
-        TrialRun.of(registry, run.options(), length, MAX_STEPS),
+        TrialOptions.of(registry, run, length, MAX_STEPS),
         batchSize == null ? candidate.data().batchSize() : Integer.parseInt(batchSize),
         PooledTraining.isUsedBy(table),
         BySource.isChecked(table.args().getOrDefault(Flags.PARTITION.name(), "")),

@@ -23,7 +23,7 @@ class TrialRunTest {
 
   private static TrialRun trial(String more) {
     try (PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of())) {
-      return TrialRun.of(registry, options(RUN + more), 10, 10);
+      return TrialOptions.of(registry, options(RUN + more), 10, 10);
     }
   }
 
@@ -59,7 +59,7 @@ class TrialRunTest {
     RunConfig run = RunConfig.of(options(kept + dropped));
     assertEquals(
         options("--nb-workers 1 --aggregator average" + kept + SHORT),
-        TrialRun.controlOf(run, 10).options());
+        TrialOptions.controlOf(run, 10).options());
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.garrison.runner.trainers.parts;
 
 import dev.garrison.cluster.WorkerCounts;
-import dev.garrison.cluster.udp.MissingValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.runner.config.ClusterConfig;
 import dev.garrison.runner.config.RunConfig;
@@ -52,10 +51,6 @@ public final class DatagramLoss {
   }
 
   private static boolean fillsWithNan(RunConfig config) {
-    return config
-        .cluster()
-        .flatMap(ClusterConfig::udp)
-        .filter(udp -> udp.fill() == MissingValues.NAN)
-        .isPresent();
+    return config.cluster().filter(ClusterConfig::fillsLossesWithNan).isPresent();
   }
 }
