@@ -8,7 +8,7 @@ import pytest
 import transformers as T
 from test_exports import in_own_folder, real, shift  # noqa: F401
 from test_pipelines import classifier, generator, image_classifier, recognizer
-from tiny_models import WORDS
+from tiny_models import SIZES, WORDS
 
 from garrison import GarrisonError
 from garrison.torch import export, save
@@ -126,7 +126,7 @@ def test_another_models_export_replaces_the_whole_exported_tokenizer(is_given):
     assert tokens("tea good") == ["tea", "[UNK]"]
 
 
-def test_saved_generation_settings_stay_unless_the_model_has_its_own(caplog):
+def test_saved_generation_settings_stay_and_only_an_exports_are_replaced(caplog):
     def exported_beams(model):
         export(model, "own")
         return T.GenerationConfig.from_pretrained("own").num_beams or 1
@@ -134,7 +134,10 @@ def test_saved_generation_settings_stay_unless_the_model_has_its_own(caplog):
     _, changed, _ = generator()
     unchanged = T.AutoModelForCausalLM.from_pretrained("gpt2")
     T.GenerationConfig(num_beams=5).save_pretrained("own")
-    assert [exported_beams(model) for model in (unchanged, changed, unchanged)] == [5, 2, 1]
+    assert exported_beams(unchanged) == 5
+    assert_refused(changed, "generation_config.json")
+    Path("own/generation_config.json").unlink()
+    assert [exported_beams(model) for model in (changed, unchanged)] == [2, 1]
     assert caplog.text.count("keeps its own generation_config.json") == 1
 
 
@@ -155,3 +158,45 @@ def test_an_export_has_the_same_bytes_each_time_and_starts_a_run(real):  # noqa:
     with real.run():
         shift(real.site(model))
     assert contents("out")["tokenizer.json"] == contents("own")["tokenizer.json"]
+
+
+def as_adapter(model):
+    return peft.get_peft_model(model, peft.LoraConfig(task_type="SEQ_CLS"))
+
+
+def assert_refused(model, cause, **options):
+    before = contents("own")
+    with pytest.raises(GarrisonError, match=f"no export wrote its .*{cause}"):
+        export(model, "own", **options)
+    assert contents("own") == before
+
+
+@pytest.mark.parametrize("kind", ["whole", "shards", "adapter", "adapter_over_whole"])
+@pytest.mark.parametrize("has_earlier_export", [False, True])
+def test_another_saved_model_is_not_replaced(kind, has_earlier_export):
+    _, model, _ = classifier()
+    if kind == "adapter":
+        model = as_adapter(model)
+    if has_earlier_export:
+        export(model, "own")
+    model.save_pretrained("own", **({"max_shard_size": "2KB"} if kind == "shards" else {}))
+    assert_refused(as_adapter(model) if kind == "adapter_over_whole" else model, "safetensors")
+
+
+@pytest.mark.parametrize("name", ["config.json", "model.safetensors", "labels.json"])
+def test_a_users_file_with_the_name_of_an_exports_is_not_replaced(name):
+    _, model, _ = classifier()
+    Path("own").mkdir()
+    Path("own", name).write_text("mine")
+    assert_refused(model, name, labels=[f"class {k}" for k in range(model.config.num_labels)])
+
+
+def test_an_export_without_a_tokenizer_replaces_itself_and_keeps_the_users_labels():
+    config = T.BertConfig(vocab_size=6, max_position_embeddings=32, **SIZES)
+    model = T.BertForSequenceClassification(config)
+    export(model, "own", labels=["no", "yes"])
+    export(model, "own")
+    assert "labels.json" not in contents("own")
+    Path("own/labels.json").write_text("mine")
+    export(model, "own")
+    assert contents("own")["labels.json"] == b"mine"

@@ -99,8 +99,8 @@ def export(
 
     Args:
         model: A model of PEFT or Transformers, which may be wrapped.
-        folder: Where to write it. An earlier export there is replaced, but not the pretrained
-            files that the model was loaded from.
+        folder: Where to write it. An earlier export there is replaced. A folder with another
+            model, or with a file of yours that would be replaced, is refused.
         labels: The classes' names for `labels.json`; by default, those of `config.id2label`.
         processor: The tokenizer or processor, or a list of them. By default, one that you have
             saved in `folder` stays, and otherwise the export gets the same one as in `save`.

@@ -8,15 +8,13 @@ from typing import Any
 from safetensors import SafetensorError
 
 from garrison._errors import GarrisonError
-from garrison._exports.companions import processors_of
-from garrison._exports.existing_files import ExistingFiles, is_export
+from garrison._exports.companions import processors_of, write
+from garrison._exports.existing_files import LABELS, ExistingFiles, is_export
 from garrison._exports.export import BASE, Export, check_include_base, has_loader
 from garrison._exports.loaders import LoadFailed, source_folders
 from garrison._paths import refuse_replacing
 from garrison._sites.model.labels import Labels
 from garrison._sites.storage.files import accessing, sync, sync_folder
-
-_LABELS = "labels.json"
 
 
 def write_export(
@@ -31,9 +29,11 @@ def write_export(
     if hasattr(module, "get_base_model") or not is_export(folder):
         refuse_replacing("folder", folder, source_folders(module))
     processors = processors_of(processor)
+    text = json.dumps(labels.names, ensure_ascii=False) + "\n"
+    label_files = {LABELS: text.encode()} if labels.names else {}
     with accessing(folder):
         folder.mkdir(parents=True, exist_ok=True)
-        existing = ExistingFiles(folder)
+        existing = ExistingFiles(folder, label_files)
         with tempfile.TemporaryDirectory(prefix=".new-", dir=folder) as draft:
             try:
                 export = Export(module, labels, processors, (), existing, include_base)
@@ -46,21 +46,19 @@ def write_export(
                 raise GarrisonError(f"{folder}: has an adapter, which would load too; name another")
             for name in existing.kept:
                 Path(draft, name).unlink()
-            for name in existing.outdated:
-                (folder / name).unlink()
-            _publish(Path(draft), folder, labels)
+            write(label_files, Path(draft))
+            removed = set(existing.outdated)
+            if (folder / BASE).exists() and not Path(draft, BASE).exists():
+                # Loaders would take an earlier adapter's base model for this one's
+                removed |= {"config.json", BASE}
+            existing.refuse_losses(Path(draft), removed)
+            for name in removed:
+                (folder / name).unlink(missing_ok=True)
+            _publish(Path(draft), folder)
     export.announce_base()
 
 
-def _publish(draft: Path, folder: Path, labels: Labels) -> None:
-    if labels.names:
-        (draft / _LABELS).write_text(json.dumps(labels.names, ensure_ascii=False) + "\n", "utf-8")
-    else:
-        (folder / _LABELS).unlink(missing_ok=True)
-    if (folder / BASE).exists() and not (draft / BASE).exists():
-        # Loaders would take an earlier adapter's base model for this one's
-        for name in "config.json", BASE:
-            (folder / name).unlink(missing_ok=True)
+def _publish(draft: Path, folder: Path) -> None:
     for file in sorted(filter(Path.is_file, draft.rglob("*"))):
         with file.open("r+b") as stream:
             sync(stream.fileno())
