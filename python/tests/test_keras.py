@@ -261,6 +261,42 @@ def test_only_the_exported_model_takes_the_weights(train, tmp_path):
             load_weights(model, tmp_path / folder)
 
 
+def test_an_export_replaces_only_an_earlier_one(tmp_path):
+    model = compiled(seq((4,), L.Dense(3, activation="softmax")), "sparse_categorical_crossentropy")
+    other = tf.Module()
+    other.weight = tf.Variable(7.0)
+    double = tf.function(lambda x: 2 * x).get_concrete_function(tf.TensorSpec([]))
+    tf.saved_model.save(other, str(tmp_path / "other"), {"double": double})
+    tf.train.Checkpoint(other).write(str(tmp_path / "weights/variables/variables"))
+    for folder in "other", "weights":
+        with pytest.raises(GarrisonError, match="already holds"):
+            export(model, tmp_path / folder)
+    for _ in range(2):
+        export(model, tmp_path / "own")
+
+
+def test_a_damaged_run_gives_no_other_weights(train, tmp_path):
+    model = compiled(seq((4,), L.Dense(3, activation="softmax")), "sparse_categorical_crossentropy")
+    export(model, tmp_path / "model", raw_inputs=True)
+    table = tmp_path / "table.csv"
+    table.write_text(
+        "a,b,c,d,y\n" + "".join(f"{k},{k % 7},{k % 5},{k % 4},c{k % 3}\n" for k in range(60))
+    )
+    train(tmp_path / "model", f"csv,file:{table},label:y", tmp_path)
+    run = tmp_path / "run"
+    load_weights(model, run)
+
+    schema = (run / "schema.json").read_text()
+    (run / "schema.json").write_text(schema.replace('"c1"', '"c3"'))
+    with pytest.raises(GarrisonError, match=r"schema\.json: is damaged"):
+        load_weights(model, run)
+    (run / "schema.json").write_text(schema)
+    for name in "model.ckpt-1.index", "checkpoint":
+        (run / name).unlink()
+        with pytest.raises(GarrisonError, match="model.ckpt-1, is missing"):
+            load_weights(model, run)
+
+
 def functional(body, inputs=1):
     x = [keras.Input((4,)) for _ in range(inputs)]
     return keras.Model(x if inputs > 1 else x[0], body(*x))

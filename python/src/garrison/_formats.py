@@ -8,6 +8,7 @@ from garrison._errors import GarrisonError
 RUN = 8
 SCHEMA = 6
 OUTCOME = 4
+DIGESTS = 1
 HOME = 4
 HOME_RECORDS = 1
 PRIVACY_LEDGER = 3

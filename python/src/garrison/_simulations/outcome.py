@@ -8,6 +8,7 @@ from pathlib import Path
 from typing import Any, Literal
 
 from garrison import _formats
+from garrison._digests import check_digests
 from garrison._errors import GarrisonError
 
 
@@ -64,7 +65,9 @@ class Outcome:
                 f"{folder}: has no current outcome.json, since its run has not ended or an earlier"
                 " release made it; garrison watch shows such a run"
             )
-        return read_outcome(file)
+        outcome = read_outcome(file)
+        check_digests(Path(folder), file.name)
+        return outcome
 
 
 def read_outcome(file: Path) -> Outcome:

@@ -12,7 +12,7 @@ from garrison._errors import GarrisonError
 from garrison._paths import local_path
 from garrison.keras._checks import check_model, check_step, preserved, reference_step
 from garrison.keras._task import Inputs, Objective, Targets
-from garrison.keras._weights import Layout, join, size, split
+from garrison.keras._weights import MARK, Layout, join, size, split
 
 
 def export(
@@ -71,9 +71,13 @@ def _check_folder(folder: Path) -> None:
     """An earlier export may be replaced, but not a trained model or other files."""
     graph = folder / "saved_model.pb"
     if graph.is_file():
-        free = b"serving_default" not in graph.read_bytes()
+        contents = graph.read_bytes()
+        free = bool(MARK.search(contents)) and b"serving_default" not in contents
     else:
-        free = not folder.exists() or (folder.is_dir() and not (folder / "run.json").exists())
+        taken = "run.json", "saved_model.pbtxt", "fingerprint.pb", "variables"
+        free = not folder.exists() or (
+            folder.is_dir() and not any((folder / name).exists() for name in taken)
+        )
     if not free:
         raise GarrisonError(f"{folder}: already holds something else; name a new folder")
 

@@ -2,6 +2,7 @@
 
 import json
 import re
+import warnings
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -10,9 +11,11 @@ import tensorflow as tf
 from numpy.typing import NDArray
 
 from garrison import _formats
+from garrison._digests import check_digests
 from garrison._errors import GarrisonError
 
 _INDEX = re.compile(r"model\.ckpt-(\d+)(?:-(\d+))?\.index")
+_RECORDED = re.compile(rb'model_checkpoint_path: "model\.ckpt-(\d+)[-"]')
 _SHIFT = "bias-shift/"
 
 
@@ -33,9 +36,11 @@ def read_model(folder: Path) -> StoredModel:
         graph, prefix, statistics = "saved_model.pb", folder / "variables/variables", "state"
     else:
         # Refuses a later run, whose checkpoints may hold more than is applied here
-        _read_json(folder / "run.json", _formats.RUN)
-        graph, prefix, statistics = "model.pb", _latest_checkpoint(folder), "model-state/averages"
+        run = _read_json(folder / "run.json", _formats.RUN)
+        prefix = _scored_checkpoint(folder, run)
+        graph, statistics = "model.pb", "model-state/averages"
     schema = _read_json(folder / "schema.json", _formats.SCHEMA)
+    check_digests(folder, graph, "schema.json", "ensemble-models.json")
     try:
         file = tf.train.load_checkpoint(str(prefix))
         parameters = "parameters"
@@ -55,8 +60,52 @@ def read_model(folder: Path) -> StoredModel:
         raise GarrisonError(f"{prefix}: damaged; copy the whole folder again") from error
 
 
-def _latest_checkpoint(folder: Path) -> Path:
-    """Returns its files' prefix. A second number counts the checkpoints of one step."""
+def _scored_checkpoint(folder: Path, run: dict[str, Any]) -> Path:
+    """Returns its files' prefix, as ScoredCheckpoint.java chooses it."""
+    try:
+        kind = run.get("degraded", {}).get("kind")
+        was_cut_short = kind in ("stopped", "failed")
+        if was_cut_short:
+            # A run that ends within a step saves an earlier state than that of its last step
+            scored = _read_json(folder / "outcome.json", _formats.OUTCOME).get("scored-step")
+        else:
+            scored = run.get("last-step")
+        reached = max(int(scored or 0), _recorded_step(folder))
+    except (AttributeError, OSError, TypeError, ValueError) as error:
+        raise GarrisonError(f"{folder}: damaged; copy the whole folder again") from error
+    if kind == "diverged":
+        raise GarrisonError(
+            f"{folder}: the run diverged, so it has no model; see its report, and train again"
+        )
+    step, prefix = _latest_checkpoint(folder)
+    if step < reached:
+        raise GarrisonError(
+            f"{folder}: the last checkpoint, model.ckpt-{reached}, is missing; restore its files,"
+            " or repeat the lost steps with garrison resume"
+        )
+    # The first format has no options, and does not say whether the run has ended
+    if was_cut_short or ("options" in run and "ended" not in run):
+        if step == 0:
+            raise GarrisonError(
+                f"{folder}: the run is unfinished, and has saved only its initial model; wait for"
+                " it, or finish it with garrison resume"
+            )
+        warnings.warn(
+            f"{folder}: the run is unfinished; its latest checkpoint is of step {step}",
+            stacklevel=4,
+        )
+    return prefix
+
+
+def _recorded_step(folder: Path) -> int:
+    """Returns the step that the file `checkpoint` names as the latest, or else 0."""
+    file = folder / "checkpoint"
+    latest = _RECORDED.match(file.read_bytes() if file.is_file() else b"")
+    return int(latest[1]) if latest else 0
+
+
+def _latest_checkpoint(folder: Path) -> tuple[int, Path]:
+    """Returns its step and its files' prefix. A second number counts those of one step."""
     prefixes = {
         (int(name[1]), int(name[2] or 0)): file.with_suffix("")
         for file in folder.glob("*.index")
@@ -64,7 +113,7 @@ def _latest_checkpoint(folder: Path) -> Path:
     }
     if not prefixes:
         raise GarrisonError(f"{folder}: no checkpoint there; name a run's folder or its export")
-    return prefixes[max(prefixes)]
+    return max(prefixes)[0], prefixes[max(prefixes)]
 
 
 def _add_bias_shift(checkpoint: Any, parameters: NDArray[Any]) -> NDArray[Any]:

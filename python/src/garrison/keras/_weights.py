@@ -15,7 +15,7 @@ import tensorflow as tf
 from garrison._errors import GarrisonError
 from garrison.keras._stored import read_model
 
-_MARK = re.compile(rb"garrison_keras_v(\d+)_(\w*)")
+MARK = re.compile(rb"garrison_keras_v(\d+)_(\w*)")
 _FORMAT = 1
 
 
@@ -90,7 +90,7 @@ def load_weights(model: Any, run_or_export: str | os.PathLike[str]) -> None:
     graph, parameters, state, schema = read_model(folder)
     layout, raw_inputs = Layout(model), False
     moving = layout.state
-    if mark := _MARK.search(graph.read_bytes() if graph.exists() else b""):
+    if mark := MARK.search(graph.read_bytes() if graph.exists() else b""):
         if int(mark[1]) != _FORMAT:
             raise GarrisonError(f"{folder}: a newer Garrison exported it; upgrade this package")
         *digests, inputs = mark[2].decode().split("_")[:3]

@@ -94,7 +94,7 @@ class ModelExportTest {
               .map(operation -> operation.name())
               .collect(Collectors.toSet()));
     }
-    assertEquals(ImmutableSet.of("saved_model.pb", "variables"), names(dir));
+    assertEquals(ImmutableSet.of("digests.json", "saved_model.pb", "variables"), names(dir));
     assertEquals(
         ImmutableSet.of("variables.index", "variables.data-00000-of-00001"),
         names(dir.resolve("variables")));

@@ -47,6 +47,8 @@ public enum StoredFormat {
   OUTCOME(4),
   /** A run's {@code scores.json}, {@code classes.json} and {@code attack.json}. */
   RUN_RECORDS(1),
+  /** The digests of the files of a run or an export. */
+  DIGESTS(1),
   /** A manifest of shards. */
   MANIFEST(3),
   /** The list of models in the run or the export of an ensemble. */

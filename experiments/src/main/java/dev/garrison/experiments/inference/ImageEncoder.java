@@ -113,7 +113,7 @@ final class ImageEncoder implements AutoCloseable {
                 image.resize() == ImageInputs.Resize.NONE ? found.orientation() : 1, false);
     if (!applied.equals(found) && !warnedOfTags.getAndSet(true)) {
       LOG.warn(
-          "{}: its EXIF rotation or transparency is ignored, as in this model's training; to apply them, add \"as-displayed\": true to its schema.json",
+          "{}: its EXIF rotation or transparency is ignored, as in this model's training; to apply them, add \"as-displayed\": true to its schema.json, and delete any digests.json beside it",
           file);
     }
     return applied;

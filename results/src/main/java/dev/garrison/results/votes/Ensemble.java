@@ -1,5 +1,6 @@
 package dev.garrison.results.votes;
 
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.Parameters;
@@ -97,6 +98,7 @@ public record Ensemble(
                   ModelExport.savedModel(
                       EnsembleFile.exportOf(draft, id), workers.get(id), model, note));
           file().write(draft);
+          FileDigests.recordAll(draft);
         });
   }
 }

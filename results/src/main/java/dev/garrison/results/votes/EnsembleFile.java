@@ -3,6 +3,7 @@ package dev.garrison.results.votes;
 import com.google.common.base.Preconditions;
 import com.google.gson.JsonObject;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.files.StoredJson;
@@ -56,6 +57,7 @@ public record EnsembleFile(
   public static EnsembleFile read(Path dir) {
     Path file = dir.resolve(NAME);
     Stored stored = JSON.read(file);
+    FileDigests.check(dir, List.of(NAME));
     return new EnsembleFile(
         stored.f,
         stored.schemas.stream()

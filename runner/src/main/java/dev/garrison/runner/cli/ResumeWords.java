@@ -57,6 +57,7 @@ public final class ResumeWords {
     ResumedRun run = new ResumedRun(dir);
     OptionValues own = given.without(OWN.names());
     if (own.given().isEmpty() && run.isComplete()) {
+      run.checkLastCheckpoint();
       System.out.printf(
           "the run has made its %d steps; for more, add --max-step N%n", run.plannedStep());
       return Optional.empty();

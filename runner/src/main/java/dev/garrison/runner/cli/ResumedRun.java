@@ -19,6 +19,7 @@ import dev.garrison.runner.options.Scope;
 import dev.garrison.runner.process.Quietly;
 import dev.garrison.runner.recommendation.FallingRate;
 import dev.garrison.runner.recommendation.Recommendation;
+import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.training.Kinds;
@@ -46,6 +47,7 @@ public final class ResumedRun {
     }
     this.dir = dir;
     this.saved = SavedRun.read(dir);
+    saved.checkUnchanged();
   }
 
   /** Whether a word names the folder of a run. */
@@ -78,6 +80,15 @@ public final class ResumedRun {
         && Degradation.of(saved).isEmpty()
         && plannedStep() > 0
         && latestStep() >= plannedStep();
+  }
+
+  /**
+   * Refuses a run whose last checkpoint is damaged. No training may follow in this process, since
+   * reading fixes TensorFlow's number of threads.
+   */
+  void checkLastCheckpoint() {
+    UncheckedIo.read(dir, () -> new CheckpointStore(dir, 1, 1).last(0))
+        .ifPresent(Checkpoint::close);
   }
 
   /**

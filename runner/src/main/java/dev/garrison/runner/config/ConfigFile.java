@@ -117,11 +117,13 @@ public final class ConfigFile {
         return plain;
       }
       // A saved run's options are repeated as that run took them
-      OptionValues stored =
-          RepeatedRun.options(
-              SavedRun.of(runFolder(source).orElse(Path.of("")).resolve(SavedRun.FILE), json)
-                  .orElseThrow(),
-              given);
+      SavedRun run =
+          SavedRun.of(runFolder(source).orElse(Path.of("")).resolve(SavedRun.FILE), json)
+              .orElseThrow();
+      if (runFolder(source).isPresent()) {
+        run.checkUnchanged();
+      }
+      OptionValues stored = RepeatedRun.options(run, given);
       return RunOptions.check(
           runFolder(source)
               .map(dir -> SchemaArgument.ofRepeatedRun(stored, dir, given))

@@ -15,7 +15,7 @@ public final class RunFileNames {
   private static final Pattern NAMES =
       Pattern.compile(
           "run\\.json|metrics\\.csv|metrics-totals\\.json|workers\\.csv|nodes\\.csv|node-log\\.csv|disagreements\\.csv|eval|checkpoint|plots|proposals|report\\.html|events\\.out\\.tfevents\\..*"
-              + "|plugin-notes\\.csv|source-findings\\.csv|proposal-stats\\.csv|ensemble-models\\.json|attack\\.json|status\\.json|sites\\.json|outcome\\.json|scores\\.json|classes\\.json|model\\.pb|schema\\.json|\\.?model\\.ckpt-.*");
+              + "|plugin-notes\\.csv|source-findings\\.csv|proposal-stats\\.csv|ensemble-models\\.json|attack\\.json|status\\.json|sites\\.json|outcome\\.json|scores\\.json|classes\\.json|digests\\.json|model\\.pb|schema\\.json|\\.?model\\.ckpt-.*");
 
   private RunFileNames() {}
 

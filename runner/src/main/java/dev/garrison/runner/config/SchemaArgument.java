@@ -2,6 +2,7 @@ package dev.garrison.runner.config;
 
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginSpec;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.experiments.bundled.Csv;
 import dev.garrison.experiments.bundled.JavaData;
 import dev.garrison.experiments.bundled.Shards;
@@ -11,6 +12,7 @@ import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.stored.SavedRun;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -63,12 +65,14 @@ public final class SchemaArgument {
    */
   public static OptionValues ofStoredRun(OptionValues stored, Path dir) {
     Path file = dir.resolve(Schema.FILE_NAME);
-    return appliesTo(stored)
-            && (get(stored).isPresent() || HostFlags.INIT_FROM.isGiven(stored))
-            && !get(stored).equals(Optional.of(Path.of("unset")))
-            && Files.exists(file)
-        ? set(stored, file)
-        : stored;
+    if (appliesTo(stored)
+        && (get(stored).isPresent() || HostFlags.INIT_FROM.isGiven(stored))
+        && !get(stored).equals(Optional.of(Path.of("unset")))
+        && Files.exists(file)) {
+      FileDigests.check(dir, List.of(Schema.FILE_NAME));
+      return set(stored, file);
+    }
+    return stored;
   }
 
   /**

@@ -6,6 +6,7 @@ import com.google.common.collect.Maps;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.files.StoredJson;
@@ -161,6 +162,7 @@ record OutcomeFile(
         || !new JsonPrimitive(stored.ended).equals(run.get(json -> json.get(ENDED)))) {
       return;
     }
+    FileDigests.check(dir, List.of(RunOutcome.FILE));
     facts.step = stored.step;
     facts.skipped = stored.skippedSteps;
     facts.unusedShare(stored.unusedShare);

@@ -9,12 +9,15 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.files.ScratchFolder;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -28,11 +31,13 @@ import org.apache.logging.log4j.Logger;
  * newest checkpoint through the text file {@code checkpoint}.
  *
  * <p>Any thread; calls are serialized. One process per folder writes; others may read with {@link
- * #steps} and {@link #read} at the same time.
+ * #steps}, {@link #last} and {@link #read} at the same time.
  */
 public final class CheckpointStore {
   private static final Logger LOG = LogManager.getLogger(CheckpointStore.class);
   private static final String ASIDE = ".model.ckpt-unfinished";
+  private static final Pattern RECORDED =
+      Pattern.compile("model_checkpoint_path: \"model\\.ckpt-(\\d{1,18})[-\"]");
 
   private final Path folder;
   private final int keep;
@@ -93,8 +98,8 @@ public final class CheckpointStore {
   }
 
   /**
-   * Reads the latest intact checkpoint, and skips damaged ones with a warning. The caller closes
-   * it.
+   * Reads the latest intact checkpoint, and skips damaged ones with a warning, which suits only a
+   * resume. The caller closes it.
    *
    * @return empty if there is no checkpoint
    * @throws UserException if there are checkpoints and all of them are damaged
@@ -117,6 +122,65 @@ public final class CheckpointStore {
             .formatted(
                 folder,
                 names.stream().map(CheckpointName::toString).collect(Collectors.joining(", "))));
+  }
+
+  /**
+   * Reads the last checkpoint that was saved, and never an earlier one. The caller closes it.
+   *
+   * @param reached a step that the run is known to have saved
+   * @return empty if there is no checkpoint
+   * @throws UserException if it is damaged or missing
+   */
+  public synchronized Optional<Checkpoint> last(long reached) throws IOException {
+    while (true) {
+      Optional<CheckpointName> name = requireLast(reached);
+      try {
+        return name.map(last -> tensors.read(last.prefix(folder)));
+      } catch (RuntimeException e) {
+        // A run that goes on may have replaced it meanwhile
+        if (list().contains(name.orElseThrow())) {
+          throw unreadable(name.get().toString(), "is damaged").because(e);
+        }
+      }
+    }
+  }
+
+  /**
+   * Refuses a folder that has lost its last checkpoint.
+   *
+   * @param reached a step that the run is known to have saved
+   */
+  public synchronized void checkLastExists(long reached) throws IOException {
+    requireLast(reached);
+  }
+
+  private Optional<CheckpointName> requireLast(long reached) throws IOException {
+    // Read before the listing, since a save writes it after the index
+    long saved = Math.max(reached, recordedStep());
+    List<CheckpointName> names = list();
+    if (names.isEmpty()) {
+      return Optional.empty();
+    }
+    if (names.getLast().step() < saved) {
+      throw unreadable(new CheckpointName(saved, 0).toString(), "is missing");
+    }
+    return Optional.of(names.getLast());
+  }
+
+  /** Returns the step that the file {@code checkpoint} names as the latest, or else 0. */
+  private long recordedStep() throws IOException {
+    Path file = folder.resolve("checkpoint");
+    if (!Files.isRegularFile(file)) {
+      return 0;
+    }
+    Matcher latest = RECORDED.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
+    return latest.lookingAt() ? Long.parseLong(latest.group(1)) : 0;
+  }
+
+  private UserException unreadable(String name, String problem) {
+    return new UserException(
+        "%s: the last checkpoint, %s, %s; restore its files, or delete them and repeat the lost steps with garrison resume"
+            .formatted(folder, name, problem));
   }
 
   private Optional<Checkpoint> read(CheckpointName name) {

@@ -1,6 +1,7 @@
 package dev.garrison.runner.stored;
 
 import com.google.gson.annotations.SerializedName;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.files.Json;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.core.files.StoredJson;
@@ -8,6 +9,7 @@ import dev.garrison.experiments.schema.Schema;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -54,5 +56,6 @@ public record FallbackFile(
   /** Writes the file of a run or an export. */
   public void write(Path dir) throws IOException {
     JSON.write(dir.resolve(PATH), this);
+    FileDigests.record(dir, List.of(PATH));
   }
 }

@@ -13,6 +13,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Retired;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.files.StoredFormat;
 import dev.garrison.runner.options.AttackerDataOption;
 import dev.garrison.runner.options.Flags;
@@ -26,6 +27,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -235,6 +237,24 @@ public final class SavedRun {
   /** The number d of the model's parameters. */
   public int dimension() {
     return get(run -> run.get("dimension").getAsInt());
+  }
+
+  /**
+   * Refuses the description of a run that has ended, if it has changed since. Call it before the
+   * run's options are used again.
+   */
+  public void checkUnchanged() {
+    if (stored.has("ended")) {
+      FileDigests.check(folder(), List.of(FILE));
+    }
+  }
+
+  /** Returns the step at which the run ended; empty if it has not, or its release did not say. */
+  public OptionalLong lastStep() {
+    return get(run ->
+        run.has("last-step")
+            ? OptionalLong.of(run.get("last-step").getAsLong())
+            : OptionalLong.empty());
   }
 
   /** Whether the run is over and writes no more files. */

@@ -1,6 +1,7 @@
 package dev.garrison.runner.training;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.ExampleAccess;
@@ -34,7 +35,7 @@ record CompletedRun(PreparedRun run) {
             .isEmpty();
   }
 
-  /** Scores the model again, and writes only missing outputs. */
+  /** Scores the model again, and writes its predictions and any missing export. */
   RunResult result(ResultModel chosen, Conclusion conclusion) {
     if (run.config.onlyDelivers()) {
       deliver(chosen);
@@ -51,16 +52,8 @@ record CompletedRun(PreparedRun run) {
     }
 
     run.verdict.conclude(run.further.complete(chosen.step(), chosen.model()), false);
-    run.config
-        .outputs()
-        .exportDir()
-        .filter(dir -> !Files.exists(dir))
-        .ifPresent(dir -> run.export(dir, chosen));
-    run.config
-        .outputs()
-        .predictions()
-        .filter(file -> !Files.exists(file))
-        .ifPresent(file -> run.predict(file, chosen));
+    run.config.outputs().exportDir().ifPresent(dir -> export(dir, chosen));
+    run.config.outputs().predictions().ifPresent(file -> run.predict(file, chosen));
     conclusion.recall(
         evaluation,
         run.config
@@ -69,6 +62,15 @@ record CompletedRun(PreparedRun run) {
             .flatMap(dir -> Degradations.stored(run.identity, dir, run.firstStep)));
     return conclusion.result(
         evaluation, evaluation.accuracy(), summary(chosen), ImmutableList.of());
+  }
+
+  private void export(Path dir, ResultModel chosen) {
+    if (Files.exists(dir)) {
+      int threads = run.config.numerics().workerThreads();
+      UncheckedIo.run(() -> ExistingExport.check(dir, own -> run.export(own, chosen), threads));
+    } else {
+      run.export(dir, chosen);
+    }
   }
 
   private String summary(ResultModel chosen) {
@@ -105,6 +107,7 @@ record CompletedRun(PreparedRun run) {
 
   private Optional<Evaluation> recorded() {
     return run.config.outputs().evaluationFile().stream()
+        .filter(file -> UncheckedIo.get(() -> FileDigests.isUnchanged(file)))
         .flatMap(file -> UncheckedIo.get(() -> EvaluationFile.read(file)).stream())
         .filter(line -> line.step() == run.firstStep)
         .reduce((one, later) -> later)

@@ -1,6 +1,7 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.tables.reading.TextlessSchema;
 import dev.garrison.experiments.schema.Label;
@@ -48,8 +49,11 @@ final class FallbackModel implements AutoCloseable {
             .isEmpty()) {
       model.close();
       throw new UserException(
-          "%s: is no model of the table without its %s; delete that folder"
-              .formatted(folder, file.get().omitsSource() ? "source" : "text"));
+          "%s: is no model of the table without its %s; restore that folder, or delete it and %s"
+              .formatted(
+                  folder,
+                  file.get().omitsSource() ? "source" : "text",
+                  dir.resolve(FileDigests.FILE)));
     }
     return Optional.of(
         new FallbackModel(

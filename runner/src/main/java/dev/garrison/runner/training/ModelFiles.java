@@ -5,6 +5,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Model;
@@ -51,7 +52,7 @@ final class ModelFiles {
         outputs
             .runDir()
             .filter(dir -> !outputs.isNew() && !Files.exists(dir.resolve(SavedRun.FILE)));
-    for (String name : List.of(Schema.FILE_NAME, StoredModel.GRAPH)) {
+    for (String name : List.of(Schema.FILE_NAME, StoredModel.GRAPH, FileDigests.FILE)) {
       if (fresh.isPresent()
           && Files.exists(fresh.get().resolve(name))
           && !hasCheckpoint(fresh.get())) {

@@ -1,6 +1,7 @@
 package dev.garrison.runner.training;
 
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.inference.InferenceGraph;
 import dev.garrison.experiments.schema.Schema;
@@ -64,5 +65,6 @@ public final class RunExport {
       }
     }
     file.write(draft);
+    FileDigests.recordAll(draft);
   }
 }

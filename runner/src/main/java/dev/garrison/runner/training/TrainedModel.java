@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.marks.Internal;
 import dev.garrison.data.output.CsvWriter;
 import dev.garrison.data.output.TableWriter;
@@ -94,10 +95,10 @@ public final class TrainedModel implements AutoCloseable {
   }
 
   /**
-   * Loads an export, or the latest checkpoint of a run's folder. An export may also lie in a zip
+   * Loads an export, or the model that the run in a folder scored. An export may also lie in a zip
    * file system.
    *
-   * @throws UserException if it is neither, or if the model may do more than compute
+   * @throws UserException if it is neither or is damaged, or if the model may do more than compute
    */
   public static TrainedModel load(Path runOrExport) {
     return open(runOrExport, false);
@@ -159,6 +160,7 @@ public final class TrainedModel implements AutoCloseable {
     if (fallback.isPresent()) {
       fallback.get().saveIn(draft);
     }
+    FileDigests.recordAll(draft);
   }
 
   /**

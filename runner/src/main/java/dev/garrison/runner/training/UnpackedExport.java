@@ -6,6 +6,7 @@ import com.google.common.collect.Lists;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.experiments.ProbabilityNote;
 import dev.garrison.experiments.schema.Schema;
@@ -27,6 +28,7 @@ final class UnpackedExport implements AutoCloseable {
               Stream.of(
                   GRAPH,
                   Schema.FILE_NAME,
+                  FileDigests.FILE,
                   SiteData.MAPPING,
                   "variables/variables.index",
                   "variables/variables.data-00000-of-00001"),

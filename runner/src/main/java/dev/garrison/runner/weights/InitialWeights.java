@@ -12,9 +12,11 @@ import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.tensors.NamedTensors;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.HostFlags;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -55,7 +57,15 @@ public record InitialWeights(Path dir, StoredModel stored) {
    * @throws UserException if they are those of another model
    */
   public float[] valuesFor(Experiment experiment) {
-    StoredModel.schema(dir).ifPresent(before -> compare(before, experiment));
+    Optional<Schema> schema = StoredModel.schema(dir);
+    if (schema.isEmpty()
+        && Stream.of(StoredModel.GRAPH, "raw-inputs.json")
+            .map(dir::resolve)
+            .anyMatch(Files::exists)) {
+      // Every release that wrote one of these files wrote a schema too
+      throw UserException.option(OPTION, dir, "its schema.json is missing; restore it");
+    }
+    schema.ifPresent(before -> compare(before, experiment));
     DataShape data = experiment.train().shape();
     List<Weight> wanted =
         ImmutableList.copyOf(

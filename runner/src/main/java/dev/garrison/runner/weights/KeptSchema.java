@@ -4,6 +4,7 @@ import dev.garrison.core.OptionValues;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.tables.Rescaling;
 import dev.garrison.experiments.Experiment;
@@ -21,6 +22,7 @@ import dev.garrison.runner.stored.TemporarySchema;
 import dev.garrison.runner.trainers.TrainerParts;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -71,6 +73,7 @@ public final class KeptSchema {
    * schema, unless it still gives these examples by itself, which may leave out outliers.
    */
   public static OptionValues ofStoredRun(PluginRegistry registry, OptionValues stored, Path dir) {
+    FileDigests.check(dir, List.of(Schema.FILE_NAME));
     OptionValues options = SchemaArgument.ofStoredRun(stored, dir);
     PluginSpec data = RunConfig.experiment(options);
     Path file = dir.resolve(Schema.FILE_NAME);
@@ -135,7 +138,11 @@ public final class KeptSchema {
   }
 
   private TrainerParts asInRun(Path file) {
-    return hasSameData(file, own.experiment()) ? own : readBy(file, file);
+    if (hasSameData(file, own.experiment())) {
+      return own;
+    }
+    FileDigests.check(file.resolveSibling(""), List.of(file.getFileName().toString()));
+    return readBy(file, file);
   }
 
   private TrainerParts forInitialWeights(Path file) {

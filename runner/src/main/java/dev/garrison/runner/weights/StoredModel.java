@@ -1,19 +1,24 @@
 package dev.garrison.runner.weights;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.hash.Hasher;
 import com.google.common.hash.Hashing;
 import com.google.common.primitives.Floats;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.FileDigests;
+import dev.garrison.experiments.DataFingerprint;
 import dev.garrison.experiments.ModelFile;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ProbabilityNote;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.inference.InferenceGraph;
+import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
+import dev.garrison.experiments.sites.SiteData;
 import dev.garrison.results.votes.EnsembleFile;
 import dev.garrison.results.votes.PackedModels;
 import dev.garrison.runner.state.Checkpoint;
-import dev.garrison.runner.state.CheckpointStore;
+import dev.garrison.runner.stored.FallbackFile;
 import dev.garrison.runner.stored.SavedRun;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -22,9 +27,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * The weights of an export, or of a run's latest checkpoint, with their graph. Immutable.
+ * The weights of an export, or those that a run scored, with their graph. Immutable.
  *
  * @param graph empty for a run of version 0.1, and for a model without outputs
  * @param values the parameters, then the running averages; not to be modified
@@ -46,7 +52,16 @@ public record StoredModel(
   public static final String SEVERAL =
       "holds an ensemble, not one model; give it alone to garrison predict, or name one worker's folder in its export";
 
-  private static final String EXPORTED_GRAPH = "saved_model.pb";
+  /** The file of an export with the model's graph. */
+  public static final String EXPORTED_GRAPH = "saved_model.pb";
+
+  /** The files that decide a model's answers, apart from the weights, which TensorFlow checks. */
+  private static final ImmutableList<String> DESCRIBING_FILES =
+      ImmutableList.<String>builder()
+          .add(GRAPH, EXPORTED_GRAPH, Schema.FILE_NAME)
+          .add(EnsembleFile.NAME, FallbackFile.PATH, SiteData.MAPPING)
+          .addAll(Stream.of(ProbabilityNote.values()).map(ProbabilityNote::fileName).toList())
+          .build();
 
   /** Refuses values that do not fit the graph. */
   public StoredModel {
@@ -61,13 +76,14 @@ public record StoredModel(
    * Reads a run's folder or an export, and writes nothing.
    *
    * @param threads TensorFlow's threads for one operation, the same for all sessions of the process
-   * @throws UserException if it is neither, or has no weights
+   * @throws UserException if it is neither, has no weights, or is damaged
    */
   public static StoredModel read(Path dir, int threads) {
     if (EnsembleFile.isIn(dir)) {
       throw new UserException(dir + ": " + SEVERAL);
     }
     try {
+      checkFiles(dir);
       if (Files.isRegularFile(dir.resolve(EXPORTED_GRAPH))) {
         InferenceGraph graph = graph(dir.resolve(EXPORTED_GRAPH));
         return new StoredModel(
@@ -93,7 +109,9 @@ public record StoredModel(
           .withRemedy("name a folder that has run.json or " + EXPORTED_GRAPH);
     }
     Path graph = dir.resolve(GRAPH);
-    try (Checkpoint checkpoint = latest(dir, threads)) {
+    SavedRun run = SavedRun.read(dir);
+    checkSchema(run);
+    try (Checkpoint checkpoint = ScoredCheckpoint.read(run, threads)) {
       Optional<BestModel> kept = BestModel.in(checkpoint).filter(BestModel::isKept);
       try (Parameters model = kept.map(BestModel::model).orElseGet(checkpoint::model)) {
         return new StoredModel(
@@ -101,25 +119,18 @@ public record StoredModel(
             StoredShift.in(checkpoint).addedTo(flatten(model)),
             OptionalLong.of(kept.map(BestModel::step).orElse(checkpoint.step())),
             kept.isPresent(),
-            StoredShift.isMissing(SavedRun.read(dir), checkpoint));
+            StoredShift.isMissing(run, checkpoint));
       }
     }
-  }
-
-  private static Checkpoint latest(Path dir, int threads) throws IOException {
-    return new CheckpointStore(dir, 1, threads)
-        .latest()
-        .orElseThrow(() ->
-            new UserException(
-                "the run has no checkpoint; name its export, or train with checkpoints on"));
   }
 
   /** Reads each worker's model from the run of an ensemble; empty for one that has failed. */
   public static List<Optional<StoredModel>> readEnsemble(Path dir, int workers) throws IOException {
     // Refuses a later format
     SavedRun run = SavedRun.read(dir);
+    checkFiles(dir);
     Optional<InferenceGraph> graph = Optional.of(graph(dir.resolve(GRAPH)));
-    try (Checkpoint checkpoint = latest(dir, 1);
+    try (Checkpoint checkpoint = ScoredCheckpoint.read(run, 1);
         Parameters packed = StoredShift.in(checkpoint).applyTo(checkpoint.parameters())) {
       if (checkpoint.parameters().dimension() != workers * (graph.get().size() + 1)) {
         throw new UserException(
@@ -134,6 +145,26 @@ public record StoredModel(
                       new StoredModel(
                           graph, values, OptionalLong.of(checkpoint.step()), false, balanced)))
           .toList();
+    }
+  }
+
+  private static void checkFiles(Path dir) {
+    // The schema's reader comes first, since it tells a later format from damage
+    schema(dir);
+    FileDigests.check(dir, DESCRIBING_FILES);
+  }
+
+  /** Compares a table's classes with those in run.json, which runs without digests have too. */
+  private static void checkSchema(SavedRun run) {
+    if (!run.hasIdentity() || !run.experiment().name().equals("csv")) {
+      return;
+    }
+    Optional<DataFingerprint> data = run.get(json -> run.identity().data());
+    if (data.isPresent()
+        && schema(run.folder()).map(Schema::label).orElse(null) instanceof Label.Classes classes
+        && !classes.names().equals(data.get().train().classNames())) {
+      throw new UserException(
+          "its schema.json and run.json name different classes; restore them, and rename classes only in an export");
     }
   }
 

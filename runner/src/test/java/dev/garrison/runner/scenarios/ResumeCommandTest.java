@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import com.google.gson.JsonPrimitive;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.results.records.MetricsFile;
 import dev.garrison.results.records.StepMetrics;
 import dev.garrison.runner.state.CheckpointStore;
@@ -105,6 +106,7 @@ class ResumeCommandTest {
     run.getAsJsonObject("options").addProperty("no-send-data", true);
     run.getAsJsonObject("run").add("cluster", JsonParser.parseString("{nodes:" + nodes + "}"));
     Files.writeString(dir.resolve(SavedRun.FILE), run.toString());
+    Files.delete(dir.resolve(FileDigests.FILE));
 
     Outcome down = Runs.run(dir.toString());
 

@@ -81,6 +81,7 @@ class RunTest {
             ".lock",
             "checkpoint",
             "classes.json",
+            "digests.json",
             "eval",
             "events.out.tfevents",
             "metrics.csv",

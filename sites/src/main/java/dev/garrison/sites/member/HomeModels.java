@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
 import dev.garrison.core.files.Durable;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.files.ScratchFolder;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ModelExport;
@@ -12,11 +13,13 @@ import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.ProbabilityNote;
 import dev.garrison.experiments.ReplicaOptions;
 import dev.garrison.experiments.inference.InferenceGraph;
+import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.sites.SiteData;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -140,6 +143,7 @@ public final class HomeModels {
   }
 
   static ModelValues values(Path export, StoredTask stored) throws IOException {
+    FileDigests.check(export, List.of("saved_model.pb", Schema.FILE_NAME));
     float[] all =
         InferenceGraph.parse(ModelFile.HERE.read(export.resolve("saved_model.pb")).read())
             .readValues(export, new ReplicaOptions(stored.task().getWorkerThreads(), false, 0, 0));
@@ -228,6 +232,7 @@ public final class HomeModels {
     }
     if (mapping.isPresent()) {
       Files.write(dir.resolve(SiteData.MAPPING), mapping.get().toByteArray());
+      FileDigests.record(dir, List.of(SiteData.MAPPING));
     }
   }
 

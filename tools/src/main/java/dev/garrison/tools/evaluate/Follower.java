@@ -1,5 +1,6 @@
 package dev.garrison.tools.evaluate;
 
+import dev.garrison.core.UserException;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.stored.SavedRun;
@@ -31,6 +32,8 @@ final class Follower implements AutoCloseable {
   /** Steps that were evaluated, or whose checkpoints could not be read. */
   private final TreeSet<Long> done = new TreeSet<>();
 
+  private final TreeSet<Long> damaged = new TreeSet<>();
+
   private Optional<RunDescription> run = Optional.empty();
   private Optional<Scorer> scorer = Optional.empty();
   private String said = "";
@@ -48,7 +51,7 @@ final class Follower implements AutoCloseable {
   /**
    * Evaluates until nothing more is to come.
    *
-   * @throws dev.garrison.core.UserException if the run cannot be evaluated as asked for
+   * @throws UserException if the run cannot be evaluated as asked for
    */
   void follow() throws IOException, InterruptedException {
     while (!stop.isAsked()) {
@@ -59,8 +62,10 @@ final class Follower implements AutoCloseable {
         evaluate(next.get());
       } else if (hasEnded()) {
         LOG.info("the run has ended");
+        checkNoneIsLost();
         return;
       } else if (store.steps().stream().anyMatch(step -> step >= request.lastStep())) {
+        checkNoneIsLost();
         return;
       } else {
         await();
@@ -75,6 +80,7 @@ final class Follower implements AutoCloseable {
     run = Optional.of(now);
     if (other) {
       done.tailSet(now.firstStep(), now.firstStep() == 0).clear();
+      damaged.retainAll(done);
       close();
       scorer = Optional.of(new Scorer(request, now, threads, stop));
     }
@@ -97,8 +103,22 @@ final class Follower implements AutoCloseable {
       } catch (CancellationException e) {
         return;
       }
+    } else if (store.steps().contains(step)) {
+      damaged.add(step);
     }
     done.add(step);
+  }
+
+  /** Refuses, after all other checkpoints are scored, to pass for a complete evaluation. */
+  private void checkNoneIsLost() throws IOException {
+    if (!damaged.isEmpty()) {
+      throw new UserException(
+          "%s: the checkpoint of step %d is damaged, and was not scored; restore or delete its files"
+              .formatted(request.modelDir(), damaged.first()));
+    }
+    if (store.steps().stream().allMatch(step -> step < request.lastStep())) {
+      store.checkLastExists(0);
+    }
   }
 
   private boolean hasEnded() {

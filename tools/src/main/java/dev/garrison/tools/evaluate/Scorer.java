@@ -40,6 +40,7 @@ final class Scorer implements AutoCloseable {
    *     has no outputs
    */
   Scorer(EvaluateRequest request, RunDescription run, int threads, StopSignal stop) {
+    run.saved().checkUnchanged();
     this.stop = stop;
     this.registry = PluginRegistry.load(Kinds.ALL, RunConfig.plugins(run.saved().options()));
     try {

@@ -5,6 +5,7 @@ import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.folders.RunRecords;
 import dev.garrison.compare.redteam.KeptRuns;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.RunChange;
 import dev.garrison.results.records.RunCurves;
@@ -35,6 +36,7 @@ final class RunShelf {
     for (Path folder : request.folders()) {
       curves.add(read(folder));
       settings.add(RunSettings.read(folder));
+      FileDigests.check(folder, List.of("run.json", "eval", "metrics.csv"));
     }
     names = new RunNames(settings);
     EarlierResults.warnOfMixedRuns(request.folders());

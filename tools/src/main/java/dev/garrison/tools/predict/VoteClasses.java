@@ -96,7 +96,7 @@ record VoteClasses(List<String> names, boolean inferred) {
     for (List<String> group : similar) {
       if (models.stream().filter(own -> own.containsAll(keys(group))).count() <= f) {
         throw new UserException(
-            "the models seem to spell one class in several ways: %s; give all the same spelling in their schema.json, or list the true classes with --classes"
+            "the models seem to spell one class in several ways: %s; give all the same spelling in the schema.json of their exports and delete any digests.json there, or list the true classes with --classes"
                 .formatted(quoted(group)));
       }
     }

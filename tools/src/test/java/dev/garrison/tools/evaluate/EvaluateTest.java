@@ -164,7 +164,7 @@ class EvaluateTest {
   }
 
   @Test
-  void halfACheckpointIsNoneAndADamagedOneIsPassedOver() throws IOException {
+  void halfACheckpointIsNoneAndADamagedOneIsRefusedAfterTheOthers() throws IOException {
     Path dir = unfinished();
     Files.delete(dir.resolve("model.ckpt-2.index"));
     try (FileChannel data =
@@ -173,7 +173,7 @@ class EvaluateTest {
       data.truncate(1000);
     }
     Outcome outcome = evaluate(dir, "--last-step", "6");
-    assertEquals(0, outcome.status(), outcome.err());
+    assertEquals(2, outcome.status(), outcome.err());
     assertEquals(List.of(0L, 6L), steps(outcome));
     assertTrue(outcome.err().contains("model.ckpt-4.index cannot be read"), outcome.err());
   }

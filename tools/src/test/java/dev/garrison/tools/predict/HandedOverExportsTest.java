@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.primitives.Ints;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.results.votes.EnsembleFile;
@@ -86,6 +87,7 @@ class HandedOverExportsTest {
         Files.writeString(
             export.resolve(Schema.FILE_NAME),
             new Schema(model.schema().inputs(), new Label.Classes("y", names)).toJson());
+        Files.delete(export.resolve(FileDigests.FILE));
       }
       // All members give their folders the same name.
       Path parent = Files.createDirectory(folder.resolve("member" + member));

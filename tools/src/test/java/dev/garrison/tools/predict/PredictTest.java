@@ -316,6 +316,7 @@ class PredictTest {
     // As version 0.1 left its folders
     Files.delete(dir.resolve("schema.json"));
     Files.delete(dir.resolve("model.pb"));
+    Files.delete(dir.resolve("digests.json"));
     assertEquals(rows, predict(dir, test));
     houses(train, 91);
     assertRefused("put them back unchanged", dir, test);

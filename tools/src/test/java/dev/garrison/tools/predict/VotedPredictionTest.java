@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.common.base.Splitter;
 import com.google.protobuf.TextFormat;
 import dev.garrison.core.UserException;
+import dev.garrison.core.files.FileDigests;
 import dev.garrison.experiments.ModelExport;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.results.votes.EnsembleFile;
@@ -354,6 +355,7 @@ class VotedPredictionTest {
   private void replaceInSchema(int worker, String old, String replacement) throws IOException {
     Path file = file(worker, Schema.FILE_NAME);
     Files.writeString(file, Files.readString(file).replace(old, replacement));
+    Files.deleteIfExists(file.resolveSibling(FileDigests.FILE));
   }
 
   /**
@@ -392,6 +394,7 @@ class VotedPredictionTest {
             .putOutputs(ModelExport.PROBABILITIES, output.toBuilder().setName("spoilt:0").build())
             .build());
     Files.write(file, model.build().toByteArray());
+    Files.deleteIfExists(file.resolveSibling(FileDigests.FILE));
   }
 
   /** Each of the eleven models starts a JVM, which takes over 10 s in all. */
@@ -402,6 +405,7 @@ class VotedPredictionTest {
   void hostileModelsAreNamedMissingVotes() throws IOException {
     ensemble("label:kind,drop:price", 11);
     Files.writeString(file(0, "saved_model.pb"), "damaged");
+    Files.delete(file(0, FileDigests.FILE));
     replaceInSchema(1, "cheap", "low");
     replaceInSchema(1, "dear", "pricey");
     replaceInSchema(2, "area", "volume");

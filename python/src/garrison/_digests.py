@@ -1,0 +1,41 @@
+"""Checks the files of a run or an export against the digests that FileDigests.java records."""
+
+import hashlib
+import json
+from pathlib import Path
+
+from garrison import _formats
+from garrison._errors import GarrisonError
+
+_FILE = "digests.json"
+
+
+def check_digests(folder: Path, *names: str) -> None:
+    """Refuses files that have changed or are missing. A file without a digest passes."""
+    digests = _read(folder / _FILE)
+    for name in names:
+        if name not in digests:
+            continue
+        try:
+            with (folder / name).open("rb") as stream:
+                is_intact = hashlib.file_digest(stream, "sha256").hexdigest() == digests[name]
+        except OSError as error:
+            raise GarrisonError(f"{folder / name}: {error.strerror}; restore it") from error
+        if not is_intact:
+            raise GarrisonError(
+                f"{folder / name}: is damaged or was edited; restore it, or delete"
+                f" {folder / _FILE} to accept your own change"
+            )
+
+
+def _read(file: Path) -> dict[str, str]:
+    if not file.exists():
+        return {}
+    try:
+        stored = json.loads(file.read_bytes())
+        _formats.check_format(file, stored["format"], _formats.DIGESTS)
+        return dict(stored["sha256"])
+    except OSError as error:
+        raise GarrisonError(f"{file}: {error.strerror}; make it readable") from error
+    except (LookupError, RecursionError, TypeError, ValueError) as error:
+        raise GarrisonError(f"{file}: is damaged; restore it, or delete it") from error
