@@ -120,10 +120,12 @@ def test_a_full_heap_costs_one_call_and_dropped_rules_free_theirs(run):
 @pytest.mark.parametrize("option", ["ActiveProcessorCount=1", "+UseParallelGC", "+UseZGC"])
 def test_dropped_rules_are_collected_long_before_the_heap_is_full(option, run):
     program = """
-        import pathlib
-        rows = np.ones((3, 2_000_000), "f4")
+        import collections, pathlib
+        rows, recent = np.ones((3, 2_000_000), "f4"), collections.deque(maxlen=8)
         for _ in range(200):
-            assert Rule("average", 3, 0)(rows).all()
+            # Rules that live for a while reach the old generation
+            recent.append(Rule("average", 3, 0))
+            assert recent[-1](rows).all()
             if "(System.gc())" in pathlib.Path("gc.log").read_text():
                 break
         else:
