@@ -36,7 +36,8 @@ public final class PeerDefaults {
    * Returns a run's options with the choices.
    *
    * @param saved the run that is resumed, which keeps what it had
-   * @throws UserException if the graph of a new run cannot bear f
+   * @throws UserException if the peers do not fit into memory, or the graph of a new run cannot
+   *     bear f
    */
   public static OptionValues complete(
       PluginRegistry registry, RunConfig config, Optional<SavedRun> saved) {
@@ -44,6 +45,8 @@ public final class PeerDefaults {
     if (!PeerAlgorithmOption.appliesTo(config.trainer())) {
       return options;
     }
+    // Before the trials of learning rates, which would run out of memory first
+    GraphMemory.check(config.population().workers(), 0, 0);
     if (saved.isEmpty()) {
       try {
         checkGraph(registry, config);
@@ -93,7 +96,6 @@ public final class PeerDefaults {
     PluginSpec algorithm = PluginSpec.parse(trainer.args().getOrDefault(ALGORITHM, ROBUST));
     PluginSpec topology = PluginSpec.parse(trainer.args().getOrDefault("graph", "ring"));
     Bindings bindings = Bindings.none().with(PluginRegistry.class, registry).with(Seed.class, seed);
-    GraphMemory.check(config.population().workers(), 0, 0);
     PeerGraph graph =
         registry
             .create(Topology.KIND, topology, Bindings.none())
