@@ -208,6 +208,13 @@ def test_a_comparison_checks_its_last_defence_before_the_first_run():
 
 
 @long
+def test_a_mistake_in_the_common_arguments_is_blamed_on_no_defence():
+    options = {"defences": ["median", "average"], "attacks": "backdoor", "f": 1, "max_step": 2}
+    with pytest.raises(GarrisonError, match="^attacks: backdoor: .*trigger"):
+        compare(net(), UNEQUAL, cross_entropy, test=TEST, **options)
+
+
+@long
 def test_own_scores_replace_garrisons_and_one_that_is_not_finite_is_the_worst():
     def evaluate(model, data):
         return {"loss": 7, "accuracy": 0.25, "size": len(data.tensors[0]), "dice": float("nan")}

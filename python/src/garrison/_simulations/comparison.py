@@ -65,8 +65,8 @@ class Comparison:
 
         Args:
             file: Where the figure goes.
-            metric: A score like `"loss"`, or `"note:NAME"`. By default, it is the accuracy, or
-                the loss if there is none.
+            metric: A score of `history` like `"attack-success"`, or `"note:NAME"`. By default, it
+                is the accuracy, or the loss if there is none.
             width: A length like `"8.5cm"`, for a paper. The figure then has no title and caption.
             spread: The band over the seeds: `"ci"` for the 95% interval, or `"sd"`.
         """
@@ -118,6 +118,8 @@ def compare(
     beside = "standard deviations" if spread == "sd" else "95% intervals"
     print(f"Means over the seeds, with their {beside}:")
     print((folder / "summary.txt").read_text("utf-8"))
+    rates = (f"{name}: {team.verdict[0]['rate']}" for name, team in red_teams.items())
+    print(f"Learning rates: {'; '.join(rates)}\n")
     if len(named) > 1:
         print("Differences over equal seeds:")
         print((folder / "differences.txt").read_text("utf-8"))
@@ -144,11 +146,22 @@ def _check_later_ones(model: Any, datasets: Any, arguments: Mapping[str, dict[st
     if later:
         print(f"Checking {len(arguments)} defences", flush=True)
     for name in later:
-        try:
-            with redirect_stdout(io.StringIO()), redirect_stderr(io.StringIO()):
-                check_redteam(model, datasets, **arguments[name])
-        except GarrisonError as error:
-            raise GarrisonError(f'defence "{name}": {error}') from error
+        if (error := _refusal(model, datasets, arguments[name])) is None:
+            continue
+        # A mistake in the common arguments is no defence's own
+        others = (own for other, own in arguments.items() if other != name)
+        if all(str(_refusal(model, datasets, own)) == str(error) for own in others):
+            raise error
+        raise GarrisonError(f'defence "{name}": {error}') from error
+
+
+def _refusal(model: Any, datasets: Any, arguments: dict[str, Any]) -> GarrisonError | None:
+    try:
+        with redirect_stdout(io.StringIO()), redirect_stderr(io.StringIO()):
+            check_redteam(model, datasets, **arguments)
+    except GarrisonError as error:
+        return error
+    return None
 
 
 def _run_all(

@@ -1,6 +1,7 @@
 package dev.garrison.compare.advise;
 
 import dev.garrison.compare.assessment.Assessment;
+import dev.garrison.compare.assessment.IdleSeeds;
 import dev.garrison.compare.triggers.TriggerProbe;
 import java.util.List;
 
@@ -33,6 +34,11 @@ record Heat(Candidate defence, String attack, long seed) {
 
     Score(Assessment model, double success, double defenceMillis, List<String> remarks) {
       this(model, success, defenceMillis, remarks, TriggerProbe.Result.NONE, false);
+    }
+
+    /** Returns whether no attacker acted. */
+    boolean isIdle() {
+      return IdleSeeds.isIdle(remarks);
     }
   }
 

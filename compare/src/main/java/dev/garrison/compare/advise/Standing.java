@@ -5,6 +5,7 @@ import com.google.common.math.Stats;
 import dev.garrison.compare.assessment.Assessment;
 import dev.garrison.compare.assessment.Assessments;
 import dev.garrison.compare.assessment.Criterion;
+import dev.garrison.compare.assessment.IdleSeeds;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,10 +40,10 @@ record Standing(Candidate defence, Criterion metric, ListMultimap<String, Heat.S
     return trained.isEmpty() ? attacks() : trained.stream();
   }
 
-  /** Returns an attack's runs that trained, or all of them if none did. */
+  /** Returns an attack's runs that trained and met an attacker, or all of them if none did. */
   private List<Heat.Score> scoredRuns(String attack) {
     List<Heat.Score> trained = scores.get(attack).stream().filter(run -> !run.halted()).toList();
-    return trained.isEmpty() ? scores.get(attack) : trained;
+    return IdleSeeds.counted(trained.isEmpty() ? scores.get(attack) : trained, Heat.Score::isIdle);
   }
 
   /** The attack with the worst mean score, apart from those that only halt training. */
@@ -103,7 +104,8 @@ record Standing(Candidate defence, Criterion metric, ListMultimap<String, Heat.S
   }
 
   private double success(String attack) {
-    return mean(scores.get(attack).stream().mapToDouble(Heat.Score::success));
+    return mean(
+        scores.get(attack).stream().filter(run -> !run.isIdle()).mapToDouble(Heat.Score::success));
   }
 
   /** Of the most successful backdoor. */

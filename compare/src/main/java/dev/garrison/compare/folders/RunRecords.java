@@ -4,12 +4,14 @@ import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.EvaluationFile;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.records.MetricsFile;
+import dev.garrison.results.records.Point;
 import dev.garrison.results.records.RunCurves;
 import dev.garrison.results.records.StepMetrics;
 import dev.garrison.runner.stored.SavedRun;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -42,6 +44,20 @@ public record RunRecords(Path folder) {
           "{}: no step in it that this version can read; its training loss is left out", metrics);
     }
     return Optional.of(run);
+  }
+
+  /** Returns the finite values of a score, by its key in the evaluations. */
+  public List<Point> points(String key) {
+    return RunCurves.points(lines(), key);
+  }
+
+  /** Returns the keys of the scores that the evaluations have. */
+  public List<String> scoreKeys() {
+    return lines().stream().flatMap(line -> line.metrics().keySet().stream()).distinct().toList();
+  }
+
+  private List<EvaluationLine> lines() {
+    return UncheckedIo.get(() -> EvaluationFile.read(folder.resolve(EVALUATIONS)));
   }
 
   /** Metrics by step and name, without the evaluations that an interruption added. */

@@ -10,6 +10,7 @@ import dev.garrison.results.console.Table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -25,10 +26,9 @@ import org.apache.commons.csv.CSVFormat;
  * @param rows a text for each column
  */
 public record TextTable(List<String> columns, List<List<String>> rows) {
-  /** A mean with its interval and counts of runs, whose sign and brackets need no escape. */
+  /** A mean with its interval, whose sign and brackets need no escape. */
   private static final Pattern ESTIMATE =
-      Pattern.compile(
-          "N( ± N| \\[N, N])?( \\(\\d[\\d a-z]*\\))?".replace("N", "-?[\\d.]+(e[-+]\\d+)?"));
+      Pattern.compile("N( ± N| \\[N, N])?".replace("N", "-?[\\d.]+(e[-+]\\d+)?"));
 
   /** How a table is written. */
   public enum Format {
@@ -79,11 +79,21 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
    * Returns the whole table with some cells in bold. Plain text gives them a star, and CSV nothing.
    */
   public String in(Format format, BiPredicate<Integer, Integer> bold) {
+    return in(format, bold, (row, column) -> "");
+  }
+
+  /** Returns the same with the marks of footnotes after some cells, which CSV leaves out. */
+  public String in(
+      Format format,
+      BiPredicate<Integer, Integer> bold,
+      BiFunction<Integer, Integer, String> marks) {
     return switch (format) {
-      case TEXT -> Table.text(columns, styled(cell -> cell, "%s *", bold).rows, column -> false);
+      case TEXT ->
+          Table.text(
+              columns, styled(cell -> cell, "%s *", bold, " (%s)", marks).rows, column -> false);
       case CSV -> lines(TextTable::csv, "");
       case MARKDOWN ->
-          styled(TextTable::markdown, "**%s**", bold)
+          styled(TextTable::markdown, "**%s**", bold, " (%s)", marks)
               .lines(
                   row -> "| " + String.join(" | ", row) + " |",
                   "|---".repeat(columns.size()) + "|\n");
@@ -91,20 +101,27 @@ public record TextTable(List<String> columns, List<List<String>> rows) {
           "\\begin{tabular}{"
               + "l".repeat(columns.size())
               + "}\n"
-              + styled(Escape::latex, "\\textbf{%s}", bold)
+              + styled(Escape::latex, "\\textbf{%s}", bold, "$^{%s}$", marks)
                   .lines(row -> String.join(" & ", row) + " \\\\", "\\hline\n")
               + "\\end{tabular}\n";
     };
   }
 
   private TextTable styled(
-      UnaryOperator<String> escape, String emphasis, BiPredicate<Integer, Integer> bold) {
+      UnaryOperator<String> escape,
+      String emphasis,
+      BiPredicate<Integer, Integer> bold,
+      String marking,
+      BiFunction<Integer, Integer, String> marks) {
     List<List<String>> styled = new ArrayList<>();
     for (List<String> row : rows) {
       List<String> cells = new ArrayList<>();
       for (String cell : row) {
         String escaped = escape.apply(cell);
-        cells.add(bold.test(styled.size(), cells.size()) ? emphasis.formatted(escaped) : escaped);
+        String text =
+            bold.test(styled.size(), cells.size()) ? emphasis.formatted(escaped) : escaped;
+        String mark = marks.apply(styled.size(), cells.size());
+        cells.add(mark.isEmpty() ? text : text + marking.formatted(mark));
       }
       styled.add(cells);
     }

@@ -15,6 +15,7 @@ final class AccuracyMap {
   private static final String SIGNS = "div.: the run diverged and counts as %s   –: not done";
   private static final String TARGETED =
       "\nscore/success of a targeted attack: the more success, the darker";
+  private static final String IDLE = "idle";
   private static final int PERCENT = 100;
 
   private AccuracyMap() {}
@@ -56,6 +57,11 @@ final class AccuracyMap {
     if (rows.stream().flatMap(row -> row.cells().stream()).anyMatch(c -> c.text().contains("/"))) {
       below += TARGETED;
     }
+    if (rows.stream()
+        .flatMap(row -> row.cells().stream())
+        .anyMatch(cell -> cell.text().equals(IDLE))) {
+      below += "\n" + IDLE + ": no attacker acted, so no mean counts the run";
+    }
     return metric.isShare()
         ? map.figure(title + " " + metric + " (%)", below)
         : map.plainFigure(title + " " + metric, below);
@@ -85,6 +91,9 @@ final class AccuracyMap {
   }
 
   private static HeatMap.Cell score(Row row) {
+    if (row.idle() == row.trials().size()) {
+      return new HeatMap.Cell(IDLE, Double.NaN);
+    }
     if (row.halted() > 0) {
       return new HeatMap.Cell("halt", Double.NaN);
     }
@@ -93,7 +102,7 @@ final class AccuracyMap {
           ? new HeatMap.Cell("div.", Double.NaN)
           : new HeatMap.Cell(TextTable.brief(row.mean()), row.mean());
     }
-    return row.diverged() == row.trials().size()
+    return row.diverged() == row.counted().trials().size()
         ? new HeatMap.Cell("div.", 0)
         : new HeatMap.Cell(Long.toString(Math.round(PERCENT * row.mean())), PERCENT * row.mean());
   }

@@ -12,7 +12,9 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Program;
 import dev.garrison.core.files.Durable;
 import dev.garrison.runner.defence.DefenceSpec;
+import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.process.Quietly;
+import dev.garrison.runner.stored.ServerRate;
 import dev.garrison.runner.trainers.StopSignal;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -48,6 +50,10 @@ final class Campaign {
   private final Verdict verdict;
   private final List<Standings.Entry> rivals = new ArrayList<>();
   private final List<String> absences = new ArrayList<>();
+  private Optional<Standings.Entry> tuned = Optional.empty();
+
+  /** Whether only the rivals have had their rates chosen. */
+  private boolean isUntuned;
 
   /**
    * Plans the runs, and chooses the defence if the request leaves it open.
@@ -109,8 +115,14 @@ final class Campaign {
       for (Rival rival : wanted) {
         meet(rival, team.findings());
       }
+      boolean hasAllRivals = rivals.size() + absences.size() == wanted.size();
+      boolean givesRate = Flags.LEARNING_RATE.names().stream().anyMatch(typed::has);
+      isUntuned = givesRate && standings(team).trailsARival();
+      if (isUntuned) {
+        meet(Rival.TUNED, team.findings());
+      }
       int status = verdict.draw(standings(team));
-      boolean isCutShort = team.isCutShort() || rivals.size() + absences.size() < wanted.size();
+      boolean isCutShort = team.isCutShort() || !hasAllRivals || (isUntuned && stop.isAsked());
       return isCutShort ? Program.INTERRUPTED : status;
     }
   }
@@ -129,6 +141,10 @@ final class Campaign {
         // Measuring a rate takes as long as several runs, so a finished rival does without
         boolean isDone = kept.found().size() == open.keys().size() && Files.exists(options);
         Plan fitted = isDone ? open : silently(() -> fit(request));
+        if (rival == Rival.TUNED && !isDone && hasSameRate(fitted)) {
+          isUntuned = false;
+          return;
+        }
         RedTeamRun team =
             new RedTeamRun(
                 fitted,
@@ -148,11 +164,31 @@ final class Campaign {
           Durable.write(options, defenceOptions(fitted) + "\n");
         }
         String stored = Files.readString(options).strip();
-        rivals.add(new Standings.Entry(rival.label, rival.title, stored, team.findings()));
+        add(rival, stored, team.findings());
       }
     } catch (UserException | RunFailedException e) {
       absences.add("There is no comparison with %s (%s).".formatted(rival.title, e.getMessage()));
     }
+  }
+
+  private boolean hasSameRate(Plan other) {
+    return ServerRate.of(other.request().shared()).equals(ServerRate.of(plan.request().shared()));
+  }
+
+  private void add(Rival rival, String options, Findings findings) {
+    if (rival == Rival.TUNED) {
+      String rules = verdict.defence().rules();
+      tuned =
+          Optional.of(entry(rules + ", tuned", rules + " at its tuned rate", options, findings));
+      isUntuned = false;
+    } else {
+      rivals.add(entry(rival.label, rival.title, options, findings));
+    }
+  }
+
+  private Standings.Entry entry(String label, String title, String options, Findings findings) {
+    String rate = RateText.of(options, plan.request().shared());
+    return new Standings.Entry(label, title, options, rate, findings);
   }
 
   private Plan fit(RedTeamRequest rival) {
@@ -180,7 +216,11 @@ final class Campaign {
     String label = isOpen ? Rival.RECOMMENDED.label : verdict.defence().rules();
     String title = isOpen ? Rival.RECOMMENDED.title : label;
     return new Standings(
-        new Standings.Entry(label, title, defenceOptions(plan), team.findings()), rivals, absences);
+        entry(label, title, defenceOptions(plan), team.findings()),
+        tuned,
+        isUntuned,
+        rivals,
+        absences);
   }
 
   private static String defenceOptions(Plan plan) {

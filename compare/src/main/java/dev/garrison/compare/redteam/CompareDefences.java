@@ -73,7 +73,12 @@ public final class CompareDefences extends ConsoleProgram {
     }
     writeSummary(dir, shown.summary(style, false), shown.summary(style, BOLD.get(options)));
     write(dir, "scores", tables.scores(), shown.scores());
+    Durable.write(
+        dir.resolve("scores.tex"), shown.scoresWithFootnotes().in(TextTable.Format.LATEX));
     write(dir, "differences", tables.differences(), shown.differences());
+    Durable.write(
+        dir.resolve("differences.tex"),
+        withoutEmpty(shown.differences()).in(TextTable.Format.LATEX));
     if (names.size() > 1) {
       SeedTables.tooFewForTests(redTeams.get(names.get(0)).get(0).trials().size())
           .ifPresent(note -> System.err.println("note: " + note));
@@ -90,9 +95,11 @@ public final class CompareDefences extends ConsoleProgram {
 
   private static void write(Path dir, String name, TextTable data, TextTable table)
       throws IOException {
-    TextTable shown = table.withoutEmpty(table.rows().isEmpty() ? List.of() : table.columns());
     Durable.write(dir.resolve(name + ".csv"), data.in(TextTable.Format.CSV));
-    Durable.write(dir.resolve(name + ".tex"), shown.in(TextTable.Format.LATEX));
-    Durable.write(dir.resolve(name + ".txt"), shown.in(TextTable.Format.TEXT));
+    Durable.write(dir.resolve(name + ".txt"), withoutEmpty(table).in(TextTable.Format.TEXT));
+  }
+
+  private static TextTable withoutEmpty(TextTable table) {
+    return table.withoutEmpty(table.rows().isEmpty() ? List.of() : table.columns());
   }
 }

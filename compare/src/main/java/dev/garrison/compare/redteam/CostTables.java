@@ -35,9 +35,10 @@ record CostTables(Findings findings) {
     List<Line> lines = new ArrayList<>();
     for (Row row : findings.compared()) {
       String attack = row.label(findings.rows());
-      lines.add(new Line(attack, KeptRuns.DEFENCE, row.models()));
+      lines.add(new Line(attack, KeptRuns.DEFENCE, row.counted().models()));
       for (Control control : Control.values()) {
-        lines.add(new Line(attack, control.ruleName, findings.scores().control(control, row)));
+        lines.add(
+            new Line(attack, control.ruleName, findings.scores().control(control, row.counted())));
       }
     }
     lines.removeIf(line -> line.models().models().isEmpty());
@@ -53,7 +54,7 @@ record CostTables(Findings findings) {
   TextTable attacks() {
     return table(
         findings.rows().stream()
-            .map(row -> new Line(row.label(findings.rows()), "", row.models()))
+            .map(row -> new Line(row.label(findings.rows()), "", row.counted().models()))
             .filter(line ->
                 !line.models().sites().isEmpty()
                     || !Double.isNaN(line.models().worstClass().value()))

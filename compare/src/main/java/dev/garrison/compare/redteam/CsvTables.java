@@ -63,19 +63,20 @@ final class CsvTables {
   }
 
   /**
-   * A line per attack; without standard deviation if there is only one seed. If any run halted, a
-   * last column counts such runs.
+   * A line per attack; without standard deviation if there is only one seed. Further columns count
+   * the runs that halted, and those in which no attacker acted, if there are any.
    */
   static String attacks(List<Row> rows) {
     boolean anyHalted = rows.stream().anyMatch(row -> row.halted() > 0);
     StringBuilder text =
         new StringBuilder("attack,seeds,mean,sd,worst,greatest,best,diverged,skipped,seconds");
-    text.append(anyHalted ? ",halted\n" : "\n");
+    boolean anyIdle = rows.stream().anyMatch(row -> row.idle() > 0);
+    text.append(anyHalted ? ",halted" : "").append(anyIdle ? ",idle\n" : "\n");
     for (Row row : rows) {
       List<Object> cells =
           Lists.newArrayList(
               row.attack(),
-              row.trials().size(),
+              row.counted().trials().size(),
               decimals(row.mean()),
               row.deviation().isPresent() ? decimals(row.deviation().getAsDouble()) : "",
               row.worst().last(),
@@ -86,6 +87,9 @@ final class CsvTables {
               seconds(row.seconds()));
       if (anyHalted) {
         cells.add(row.halted());
+      }
+      if (anyIdle) {
+        cells.add(row.idle());
       }
       text.append(line(cells.toArray()));
     }

@@ -3,13 +3,14 @@ package dev.garrison.compare.redteam;
 import com.google.common.collect.Lists;
 import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.compare.output.TextTable;
+import dev.garrison.compare.sweep.results.CellRemarks;
 import dev.garrison.compare.sweep.results.EstimateStyle;
 import dev.garrison.compare.sweep.results.EstimateTable;
 import dev.garrison.compare.sweep.results.SeedTables;
+import dev.garrison.runner.notes.AttackNotes;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 /** Compares the red teams of several defences over their seeds. Immutable. */
 final class DefenceTables {
   private static final String WORST = "worst";
+  private static final String UNDER = "under ";
   private static final String SUCCESS = "attack-success";
 
   /** What is measured of each defence: a score under an attack, or under its own worst one. */
@@ -30,7 +32,7 @@ final class DefenceTables {
     }
 
     List<Trial> trials(Row row) {
-      return row.trials().stream().filter(trial -> !Double.isNaN(of(trial))).toList();
+      return row.counted().trials().stream().filter(trial -> !Double.isNaN(of(trial))).toList();
     }
 
     double mean(Row row) {
@@ -66,9 +68,8 @@ final class DefenceTables {
     defences = List.copyOf(redTeams.keySet());
     redTeams.forEach((defence, rows) -> {
       rows.forEach(row -> add(row.attack(), row.metric().name(), defence, row));
-      Row.trainedOrAll(rows).stream()
-          .min(Comparator.comparingDouble(Row::merit))
-          .ifPresent(row -> add(WORST, row.metric().name(), defence, row));
+      Row worst = Row.worstOf(rows);
+      add(WORST, worst.metric().name(), defence, worst);
       rows.stream()
           .filter(row -> row.rates(Detail::success).findAny().isPresent())
           .forEach(row -> add(row.attack(), SUCCESS, defence, row));
@@ -83,17 +84,33 @@ final class DefenceTables {
 
   /** A row for each defence and measure. */
   TextTable scores() {
+    return scores("");
+  }
+
+  /** Returns the same for a paper, with the remarks as footnotes. */
+  EstimateTable scoresWithFootnotes() {
+    TextTable table = scores(UNDER);
+    return new EstimateTable(
+            table.withoutEmpty(table.columns()), EstimateStyle.DEFAULT, "", (row, column) -> false)
+        .withRemarksAsFootnotes();
+  }
+
+  private TextTable scores(String worstPrefix) {
     List<List<String>> lines = new ArrayList<>();
     for (Measure measure : measured.keySet()) {
       for (Map.Entry<String, Row> row : measured.get(measure).entrySet()) {
         List<String> names = List.of(row.getKey(), label.apply(measure.attack()), measure.score());
         List<String> estimate = SeedTables.estimate(measure.values(row.getValue()));
-        lines.add(joined(joined(names, estimate), List.of(remark(measure, row.getValue()))));
+        lines.add(
+            joined(
+                joined(names, estimate),
+                List.of(String.join("; ", remarks(measure, row.getValue(), worstPrefix)))));
       }
     }
     return new TextTable(
         joined(
-            joined(List.of("defence", "attack", "score"), SeedTables.ESTIMATE), List.of("remark")),
+            joined(List.of("defence", "attack", "score"), SeedTables.ESTIMATE),
+            List.of(EstimateTable.REMARK)),
         lines);
   }
 
@@ -101,11 +118,16 @@ final class DefenceTables {
   EstimateTable summary(EstimateStyle style, boolean bold) {
     List<List<String>> lines = new ArrayList<>();
     IntStream.Builder seeds = IntStream.builder();
+    CellRemarks footnotes = new CellRemarks();
     for (Measure measure : measured.keySet()) {
       Map<String, Row> rows = measured.get(measure);
       List<String> line = Lists.newArrayList(label.apply(measure.attack()), measure.score());
       for (String name : defences) {
-        line.add(rows.containsKey(name) ? brief(measure, rows.get(name), style) : "");
+        Row row = rows.get(name);
+        if (row != null) {
+          footnotes.add(lines.size(), line.size(), remarks(measure, row, UNDER));
+        }
+        line.add(row == null ? "" : style.brief(measure.values(row)));
       }
       lines.add(line);
       rows.values().forEach(row -> seeds.add(measure.values(row).length));
@@ -119,7 +141,11 @@ final class DefenceTables {
                 && column >= labels.size()
                 && isBest(measures.get(row), defences.get(column - labels.size()), style);
     return new EstimateTable(
-        new TextTable(joined(labels, defences), lines), style, style.legend(seeds.build()), isBold);
+        new TextTable(joined(labels, defences), lines),
+        style,
+        style.legend(seeds.build()),
+        isBold,
+        footnotes);
   }
 
   private boolean isBest(Measure measure, String defence, EstimateStyle style) {
@@ -162,15 +188,11 @@ final class DefenceTables {
         .toArray();
   }
 
-  private String brief(Measure measure, Row row, EstimateStyle style) {
-    String remark = remark(measure, row);
-    return style.brief(measure.values(row)) + (remark.isEmpty() ? "" : " (" + remark + ")");
-  }
-
-  private String remark(Measure measure, Row row) {
+  /** Returns the remarks on a cell. The name of a defence's worst attack follows a prefix. */
+  private List<String> remarks(Measure measure, Row row, String worstPrefix) {
     List<String> remarks = new ArrayList<>();
     if (!measure.attack().equals(row.attack())) {
-      remarks.add(label.apply(row.attack()));
+      remarks.add(worstPrefix + label.apply(row.attack()));
     }
     if (row.diverged() > 0) {
       remarks.add(row.diverged() + " diverged");
@@ -178,7 +200,11 @@ final class DefenceTables {
     if (row.halted() > 0) {
       remarks.add("halts training in " + row.halted());
     }
-    return String.join("; ", joined(remarks, row.remarks()));
+    remarks.addAll(row.remarks());
+    if (!measure.score().equals(SUCCESS)) {
+      remarks.remove(AttackNotes.RISING);
+    }
+    return remarks;
   }
 
   private static List<String> joined(Collection<String> first, Collection<String> rest) {

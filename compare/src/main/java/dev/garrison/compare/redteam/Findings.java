@@ -5,6 +5,7 @@ import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import dev.garrison.compare.assessment.Assessments;
 import dev.garrison.compare.assessment.Criterion;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -55,15 +56,16 @@ record Findings(
    * that only stalls training says nothing about the rule, so the worst other one follows it.
    */
   List<Row> compared() {
-    List<Row> attacked =
-        judged()
-            .filter(row -> !row.attack().equals(RedTeamRequest.NONE))
-            .sorted(Comparator.comparingDouble(row -> row.worst().merit()))
-            .toList();
+    List<Row> attacked = rows.stream().filter(row -> !row.isClean()).toList();
+    if (attacked.isEmpty()) {
+      return rows;
+    }
+    Row lowest = Collections.min(attacked, Comparator.comparingDouble(Row::merit));
+    String worst = Row.worstOf(attacked).attack();
     return Streams.concat(
             Row.clean(rows).stream(),
-            attacked.stream().limit(1),
-            attacked.stream().filter(row -> !row.worst().halted()).limit(1))
+            Stream.of(lowest).filter(row -> row.halted() > 0),
+            attacked.stream().filter(row -> row.attack().equals(worst)))
         .distinct()
         .toList();
   }
@@ -100,10 +102,9 @@ record Findings(
         .max();
   }
 
-  /** Returns the attack with the worst mean score, among the same runs as {@link #worst}. */
-  Optional<Row> worstAttack() {
-    List<Row> attacked = judged().filter(row -> !row.attack().equals(RedTeamRequest.NONE)).toList();
-    return Row.trainedOrAll(attacked).stream().min(Comparator.comparingDouble(Row::merit));
+  /** Returns the runs of the {@linkplain Row#worstOf worst attack}. */
+  Row worstAttack() {
+    return Row.worstOf(rows);
   }
 
   /** All runs, by attack and seed. */
@@ -126,15 +127,9 @@ record Findings(
     return rows.stream().filter(row -> row.halted() > 0).map(Row::attack).toList();
   }
 
-  /**
-   * The run with the worst final score. If several are equal, prefers one under attack. A halted
-   * run has the score of its initial model, so it counts only if all runs halted.
-   */
+  /** Returns the worst run of the worst attack. */
   Trial worst() {
-    return Row.trainedOrAll(judged().toList()).stream()
-        .map(Row::worst)
-        .min(WORST_FIRST.thenComparing(trial -> trial.key().attack().equals(RedTeamRequest.NONE)))
-        .orElseThrow();
+    return worstAttack().worst();
   }
 
   /**

@@ -1,6 +1,5 @@
 package dev.garrison.compare.redteam;
 
-import com.google.common.collect.Sets;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.cli.Arguments;
 import dev.garrison.runner.defence.DefenceSpec;
@@ -9,7 +8,6 @@ import dev.garrison.runner.options.RunOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /**
  * A defence that meets the same attacks as a named rule, in a red team of its own. It does not get
@@ -20,7 +18,10 @@ enum Rival {
   MEDIAN("median", "the median"),
 
   /** It keeps only the options that say what the workers' task and weights are. */
-  RECOMMENDED("recommended", "the recommended defence");
+  RECOMMENDED("recommended", "the recommended defence"),
+
+  /** The user's own rule, for a fair ranking if only its rivals had their rates chosen. */
+  TUNED("tuned", "the rule at its tuned rate");
 
   /** The folder of the rivals' folders, within the report's. */
   static final String FOLDER = "redteam-rivals";
@@ -44,18 +45,18 @@ enum Rival {
     boolean isMedian =
         typed.all(Flags.AGGREGATOR.name()).equals(List.of(MEDIAN.label))
             && !Flags.PRE_AGGREGATORS.isGiven(typed);
-    return isMedian ? List.of(RECOMMENDED) : List.of(values());
+    return isMedian ? List.of(RECOMMENDED) : List.of(MEDIAN, RECOMMENDED);
   }
 
   /** Returns the user's command line with this defence in place of the rule. */
   String[] words(Arguments typed, Path reportDir) {
     OptionValues options =
         typed
-            .without(Sets.union(Flags.names(this::replaces), Set.of(Flags.TRUSTED_EXAMPLES.name())))
+            .without(Flags.names(this::replaces))
             .with(RedTeamOptions.REPORT_DIR.name(), reportDir.resolve(FOLDER).resolve(label));
     if (this == MEDIAN) {
       options = options.with(Flags.AGGREGATOR.name(), label);
-    } else if (!Flags.NB_DECL_BYZ_WORKERS.isGiven(typed)) {
+    } else if (this == RECOMMENDED && !Flags.NB_DECL_BYZ_WORKERS.isGiven(typed)) {
       // Only a declared f asks for the recommendation
       options =
           options.with(
@@ -67,6 +68,12 @@ enum Rival {
   }
 
   private boolean replaces(RunOption<?> option) {
+    if (this == TUNED) {
+      return option.equals(Flags.LEARNING_RATE);
+    }
+    if (option.equals(Flags.TRUSTED_EXAMPLES)) {
+      return true;
+    }
     if (this == MEDIAN) {
       return List.of(Flags.PRE_AGGREGATORS, Flags.AGGREGATOR, Flags.LEARNING_RATE).contains(option);
     }

@@ -6,7 +6,9 @@ import com.google.common.math.Stats;
 import dev.garrison.aggregators.python.PythonNames;
 import dev.garrison.compare.assessment.Assessments;
 import dev.garrison.compare.assessment.Criterion;
+import dev.garrison.compare.assessment.IdleSeeds;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 
 /**
- * The completed runs of one attack.
+ * The completed runs of one attack. Its statistics are those of the {@link #counted} runs.
  *
  * @param attack as the user gave it
  * @param trials at least one, by seed
@@ -70,7 +72,7 @@ record Row(String attack, ImmutableList<Trial> trials) {
   OptionalDouble difference(Row clean) {
     return attack.equals(clean.attack())
         ? OptionalDouble.empty()
-        : trials.stream()
+        : counted().trials.stream()
             .flatMap(trial ->
                 clean.only(trial.key().seed()).stream().map(other -> trial.last() - other.mean()))
             .mapToDouble(Double::doubleValue)
@@ -106,7 +108,7 @@ record Row(String attack, ImmutableList<Trial> trials) {
   }
 
   private Stats stats(ToDoubleFunction<Trial> value) {
-    return trials.stream().mapToDouble(value).boxed().collect(Stats.toStats());
+    return counted().trials.stream().mapToDouble(value).boxed().collect(Stats.toStats());
   }
 
   /** Mean final score over the seeds. */
@@ -116,14 +118,14 @@ record Row(String attack, ImmutableList<Trial> trials) {
 
   /** Sample standard deviation of the final score; empty for one seed. */
   OptionalDouble deviation() {
-    return trials.size() > 1 && Double.isFinite(mean())
+    return counted().trials.size() > 1 && Double.isFinite(mean())
         ? OptionalDouble.of(stats(Trial::last).sampleStandardDeviation())
         : OptionalDouble.empty();
   }
 
   /** The run with the worst final score. */
   Trial worst() {
-    return trials.stream().min(Comparator.comparingDouble(Trial::merit)).orElseThrow();
+    return counted().trials.stream().min(Comparator.comparingDouble(Trial::merit)).orElseThrow();
   }
 
   /** The greatest final score. */
@@ -146,14 +148,28 @@ record Row(String attack, ImmutableList<Trial> trials) {
     return stats(Trial::seconds).mean();
   }
 
-  /** A rate of the runs for which it is defined. */
+  /** A rate of the runs in which an attacker acted, and for which it is defined. */
   DoubleStream rates(ToDoubleFunction<Detail> rate) {
-    return trials.stream().map(Trial::detail).mapToDouble(rate).filter(Double::isFinite);
+    return trials.stream()
+        .filter(trial -> !trial.isIdle())
+        .map(Trial::detail)
+        .mapToDouble(rate)
+        .filter(Double::isFinite);
   }
 
   /** The distinct remarks of the runs on their attack. */
   List<String> remarks() {
-    return trials.stream().flatMap(trial -> trial.detail().remarks().stream()).distinct().toList();
+    return IdleSeeds.remarks(trials, Trial::isIdle, trial -> trial.detail().remarks());
+  }
+
+  /** Returns the row without the runs in which no attacker acted, unless it has no others. */
+  Row counted() {
+    return new Row(attack, ImmutableList.copyOf(IdleSeeds.counted(trials, Trial::isIdle)));
+  }
+
+  /** Returns the number of runs in which no attacker acted. */
+  long idle() {
+    return trials.stream().filter(Trial::isIdle).count();
   }
 
   long diverged() {
@@ -172,10 +188,28 @@ record Row(String attack, ImmutableList<Trial> trials) {
     return trained.isEmpty() ? Optional.empty() : Optional.of(new Row(attack, trained));
   }
 
+  /**
+   * Returns the row with the worst mean score, which is the clean one if no attack lowers that.
+   * Every table and sentence takes the worst attack from here. A halted run has the score of its
+   * initial model, so it counts only if all runs halted.
+   */
+  static Row worstOf(List<Row> rows) {
+    Comparator<Row> worstFirst =
+        Comparator.comparing((Row row) -> row.idle() == row.trials.size())
+            .thenComparingDouble(Row::merit)
+            .thenComparing(Row::isClean)
+            .thenComparing(Row::attack);
+    return Collections.min(trainedOrAll(rows), worstFirst);
+  }
+
   /** Returns the rows without halted runs, or all rows if every run halted. */
   static List<Row> trainedOrAll(List<Row> rows) {
     List<Row> trained = rows.stream().flatMap(row -> row.trained().stream()).toList();
     return trained.isEmpty() ? rows : trained;
+  }
+
+  boolean isClean() {
+    return attack.equals(RedTeamRequest.NONE);
   }
 
   /** Total number of steps without an update, in all runs. */

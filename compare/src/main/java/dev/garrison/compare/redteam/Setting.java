@@ -100,13 +100,17 @@ record Setting(
    */
   static Setting ofRival(Plan rival, Plan own) {
     Set<String> used = words(rival.request().shared() + " " + rival.selection().attacks());
+    boolean isOwnRule =
+        Stream.of(Flags.PRE_AGGREGATORS.name(), Flags.AGGREGATOR.name())
+            .allMatch(name ->
+                rival.request().shared().all(name).equals(own.request().shared().all(name)));
     Map<String, String> parts =
         new TreeMap<>(
             Maps.filterKeys(
                 rival.registry().codeHashes(List.of(Object.class)),
                 name -> {
                   Matcher rule = RULE.matcher(name);
-                  return !rule.matches() || used.contains(rule.group(1));
+                  return isOwnRule || !rule.matches() || used.contains(rule.group(1));
                 }));
     // Its rate is yet to be chosen, with the first seed
     parts.put(Flags.SEED.toString(), Long.toString(rival.request().firstSeed()));

@@ -14,18 +14,27 @@ import java.util.function.DoubleFunction;
  * A defence beside its rivals, each without an attack and under its own worst one. Scores are means
  * over the seeds.
  *
+ * @param tuned the same defence at the rate that Garrison chooses, if the user's has lost to a
+ *     rival
+ * @param isUntuned whether that run is needed and missing, so that a lower score proves nothing
  * @param rivals those that have made all their runs
  * @param absences a sentence on each rival that could not run
  */
-record Standings(Entry own, List<Entry> rivals, List<String> absences) {
+record Standings(
+    Entry own,
+    Optional<Entry> tuned,
+    boolean isUntuned,
+    List<Entry> rivals,
+    List<String> absences) {
   /**
    * One defence's red team.
    *
    * @param label its name in tables
    * @param title its name in sentences
    * @param options those that make up the defence, ready to paste
+   * @param rate its learning rates, for people
    */
-  record Entry(String label, String title, String options, Findings findings) {}
+  record Entry(String label, String title, String options, String rate, Findings findings) {}
 
   /** Returns the defence's own result, in a sentence. */
   String headline() {
@@ -33,12 +42,17 @@ record Standings(Entry own, List<Entry> rivals, List<String> absences) {
     List<String> scores = new ArrayList<>();
     Row.clean(findings.rows())
         .ifPresent(row -> scores.add(decimals(row.mean()) + " without an attack"));
-    findings
-        .worstAttack()
-        .ifPresent(row ->
-            scores.add(
-                "%s under its worst attack, %s"
-                    .formatted(decimals(row.mean()), row.label(findings.rows()))));
+    Row worst = findings.worstAttack();
+    if (!worst.isClean()) {
+      scores.add(
+          "%s under its worst attack, %s"
+              .formatted(decimals(worst.mean()), worst.label(findings.rows())));
+    } else if (findings.rows().size() > 1) {
+      scores.add(
+          findings.halting().isEmpty()
+              ? "no attack makes it worse"
+              : "no attack makes it worse without halting training");
+    }
     return "The %s%s of %s is %s."
         .formatted(
             findings.seeds().size() > 1 ? "mean " : "",
@@ -47,11 +61,24 @@ record Standings(Entry own, List<Entry> rivals, List<String> absences) {
             String.join(", and ", scores));
   }
 
-  /** Returns a sentence on which rivals the defence beats; empty without rivals. */
+  /** Returns whether a rival scores better than the defence at its given rate. */
+  boolean trailsARival() {
+    return rivals.stream().anyMatch(rival -> worstMerit(rival) > worstMerit(own));
+  }
+
+  /**
+   * Returns a sentence on which rivals the defence beats at the better of its rates; empty without
+   * rivals.
+   */
   Optional<String> ranking() {
+    if (isUntuned) {
+      return Optional.of(
+          "Only the rivals' rates were tuned, so there is no ranking; leave out --lr.");
+    }
+    Entry best = tuned.filter(entry -> worstMerit(entry) > worstMerit(own)).orElse(own);
     List<String> clauses = new ArrayList<>();
     for (Entry rival : rivals) {
-      int order = Double.compare(worstMerit(own), worstMerit(rival));
+      int order = Double.compare(worstMerit(best), worstMerit(rival));
       clauses.add(
           (order > 0 ? "better than " : order < 0 ? "worse than " : "the same as ")
               + rival.title());
@@ -60,21 +87,30 @@ record Standings(Entry own, List<Entry> rivals, List<String> absences) {
         ? Optional.empty()
         : Optional.of(
             "In the worst case, %s scores %s."
-                .formatted(own.title(), String.join(", and ", clauses)));
+                .formatted(best.title(), String.join(", and ", clauses)));
   }
 
   private static double worstMerit(Entry entry) {
-    Findings findings = entry.findings();
-    return findings.worstAttack().map(Row::merit).orElse(findings.worst().merit());
+    return entry.findings().worstAttack().merit();
   }
 
   /** Returns the table for people. */
   TextTable table() {
     List<String> columns =
         List.of(
-            "defence", "no attack", "worst", "worst attack", "worst targeted success", "halted by");
-    List<List<String>> rows =
-        entries().stream().map(entry -> cells(entry, AttackTable::decimals)).toList();
+            "defence",
+            "rate",
+            "no attack",
+            "worst",
+            "worst attack",
+            "worst targeted success",
+            "halted by");
+    List<List<String>> rows = new ArrayList<>();
+    for (Entry entry : entries()) {
+      List<String> row = cells(entry, AttackTable::decimals);
+      row.add(1, entry.rate());
+      rows.add(row);
+    }
     return new TextTable(columns, rows).withoutEmpty(columns);
   }
 
@@ -85,23 +121,28 @@ record Standings(Entry own, List<Entry> rivals, List<String> absences) {
     for (Entry entry : entries()) {
       List<String> row = cells(entry, Double::toString);
       row.add(metric.toString());
+      row.add(entry.rate());
       rows.add(row);
     }
     return new TextTable(
-        List.of("defence", "clean", "worst", "worst_attack", "success", "halted_by", "metric"),
+        List.of(
+            "defence", "clean", "worst", "worst_attack", "success", "halted_by", "metric", "rate"),
         rows);
   }
 
-  /** Returns the defence and then its rivals. */
+  /** Returns the defence, its rivals, and then the defence at its tuned rate. */
   List<Entry> entries() {
     List<Entry> all = new ArrayList<>(List.of(own));
     all.addAll(rivals);
+    tuned.ifPresent(all::add);
     return all;
   }
 
   private static List<String> cells(Entry entry, DoubleFunction<String> format) {
     Findings findings = entry.findings();
-    Optional<Row> worst = findings.worstAttack();
+    Optional<Row> worst =
+        Optional.of(findings.worstAttack())
+            .filter(row -> !row.isClean() || findings.rows().size() > 1);
     OptionalDouble success = findings.worstMeanSuccess();
     return new ArrayList<>(
         List.of(

@@ -3,6 +3,7 @@ package dev.garrison.compare.redteam;
 import com.google.common.collect.ImmutableMap;
 import dev.garrison.compare.assessment.Assessment;
 import dev.garrison.compare.assessment.Criterion;
+import dev.garrison.compare.assessment.IdleSeeds;
 import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.results.records.EvaluationLine;
 import java.io.IOException;
@@ -89,6 +90,13 @@ record Trial(
    */
   boolean halted() {
     return model.scores().containsKey(StoredRun.Result.SKIPPED_MOST);
+  }
+
+  /**
+   * Returns whether no attacker acted. A run that broke down may not have recorded that one did.
+   */
+  boolean isIdle() {
+    return !diverged && !halted() && IdleSeeds.isIdle(detail.remarks());
   }
 
   /** The result and the time, for a line of progress. */

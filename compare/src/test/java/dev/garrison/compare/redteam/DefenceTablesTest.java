@@ -1,6 +1,8 @@
 package dev.garrison.compare.redteam;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
@@ -10,6 +12,7 @@ import dev.garrison.compare.output.TextTable;
 import dev.garrison.compare.sweep.results.EstimateStyle;
 import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.runner.notes.AttackNotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,8 +41,53 @@ class DefenceTablesTest {
   @Test
   void eachDefenceHasItsOwnWorstAttack() {
     assertEquals(
-        List.of("worst", "accuracy", "0.6000 ± 0.2484 (little)", "0.4000 ± 0.0000 (empire)"),
-        tables.summary(EstimateStyle.DEFAULT, false).cells().rows().get(2));
+        List.of(
+            "| worst | accuracy | 0.6000 ± 0.2484 (a) | 0.4000 ± 0.0000 (b) |",
+            "",
+            "(a) under little",
+            "",
+            "(b) under empire"),
+        markdown(tables).subList(4, 9));
+  }
+
+  private static List<String> markdown(DefenceTables tables) {
+    String text = tables.summary(EstimateStyle.DEFAULT, false).in(TextTable.Format.MARKDOWN);
+    return text.lines().toList();
+  }
+
+  private static Trial backdoor(long seed, double score, double success, String... remarks) {
+    return Trials.of("backdoor", seed, score).with(new Detail(success, 0, List.of(remarks)));
+  }
+
+  @Test
+  void aRemarkOnTheSuccessIsAFootnoteBesideTheSuccessAlone() {
+    String rising = "its success was still rising at the end, so a longer run may give more";
+    Row row = new Row("backdoor", ImmutableList.of(backdoor(0, 0.9, 0.5, rising)));
+    String latex =
+        new DefenceTables(Map.of("ours", List.of(row)))
+            .summary(EstimateStyle.DEFAULT, true)
+            .in(TextTable.Format.LATEX);
+    assertTrue(latex.contains("backdoor & accuracy & \\textbf{0.9000} \\\\"), latex);
+    assertTrue(latex.contains("attack-success & \\textbf{0.5000}$^{b}$ \\\\"), latex);
+    assertTrue(latex.contains("$^{b}$ its success was still rising"), latex);
+    assertFalse(latex.contains(rising), "one line would widen the table: " + latex);
+  }
+
+  @Test
+  void aSeedInWhichNoAttackerActedStaysOutOfTheMeansAndIsCounted() {
+    Row row =
+        new Row(
+            "backdoor",
+            ImmutableList.of(
+                backdoor(0, 0.9, 0.02, AttackNotes.NEVER_ACTED), backdoor(1, 0.7, 0.97)));
+    List<List<String>> scores = new DefenceTables(Map.of("ours", List.of(row))).scores().rows();
+    String remark = "no attacker acted in 1 of 2 seeds, which the mean leaves out";
+    assertEquals("ours,backdoor,accuracy,1,0.7000,,," + remark, String.join(",", scores.get(0)));
+    assertEquals(
+        "ours,backdoor,attack-success,1,0.9700,,," + remark, String.join(",", scores.get(2)));
+    String console = AttackTable.text(List.of(row), 2, Map.of("backdoor", "plants"), 200);
+    assertTrue(
+        console.matches("(?s).*backdoor +0.7000 .* 0.9700 .*\\[1] " + remark + "\n"), console);
   }
 
   @Test
@@ -48,13 +96,15 @@ class DefenceTablesTest {
         Assessment.of(Map.of(EvaluationLine.ACCURACY, 0.1, StoredRun.Result.SKIPPED_MOST, 1.0));
     Trial halted = Trials.of("silent", 0, 0.1).judged(Criterion.ACCURACY, untrained);
     List<Row> rows = List.of(row("little", 0.5), new Row("silent", ImmutableList.of(halted)));
-    List<List<String>> lines =
-        new DefenceTables(Map.of("ours", rows))
-            .summary(EstimateStyle.DEFAULT, false)
-            .cells()
-            .rows();
-    assertEquals("0.1000 (halts training in 1)", lines.get(1).get(2));
-    assertEquals("0.5000 (little)", lines.get(2).get(2));
+    assertEquals(
+        List.of(
+            "| silent | accuracy | 0.1000 (a) |",
+            "| worst | accuracy | 0.5000 (b) |",
+            "",
+            "(a) halts training in 1",
+            "",
+            "(b) under little"),
+        markdown(new DefenceTables(Map.of("ours", rows))).subList(3, 9));
   }
 
   @Test
@@ -86,7 +136,12 @@ class DefenceTablesTest {
         tables.summary(EstimateStyle.DEFAULT, false));
     List<String> lines = Files.readAllLines(dir.resolve("summary.txt"));
     assertEquals(
-        List.of("", "Mean ± 95% confidence interval over 3 seeds."),
+        List.of(
+            "",
+            "(a) under little",
+            "(b) under empire",
+            "",
+            "Mean ± 95% confidence interval over 3 seeds."),
         lines.subList(4, lines.size()));
   }
 }

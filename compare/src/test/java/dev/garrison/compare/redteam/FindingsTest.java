@@ -17,7 +17,22 @@ class FindingsTest {
   }
 
   @Test
-  void theWorstIsASingleRun() {
+  void theHeadlineTheControlsAndTheResultNameTheAttackWithTheWorstMean() {
+    Findings findings =
+        findings(
+            0,
+            Trials.of("none", 1, 0.2),
+            Trials.of("none", 2, 1),
+            Trials.of("little,z:1", 1, 0.9),
+            Trials.of("little,z:1", 2, 0.3),
+            Trials.of("zero", 1, 0.49),
+            Trials.of("zero", 2, 0.5));
+    assertEquals(new TrialKey("zero", 1), findings.worst().key());
+    assertEquals(List.of("none", "zero"), findings.compared().stream().map(Row::attack).toList());
+  }
+
+  @Test
+  void theRequirementJudgesSingleRuns() {
     Findings findings =
         findings(
             0.5,
@@ -26,7 +41,6 @@ class FindingsTest {
             Trials.of("little,z:1", 2, 0.3),
             Trials.of("zero", 1, 0.49),
             Trials.of("zero", 2, 0.5));
-    assertEquals(new TrialKey("little,z:1", 2), findings.worst().key());
     assertEquals(Optional.of("little,z:1 0.3000; zero 0.4900"), findings.below());
     assertEquals(5, findings.done());
     assertFalse(findings.isComplete());

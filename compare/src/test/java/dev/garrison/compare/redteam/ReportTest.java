@@ -36,9 +36,9 @@ class ReportTest {
           Targets.NONE);
 
   private Report report(String command) {
-    Standings.Entry own = new Standings.Entry("own", "nnm + median", "--lr 1", findings);
+    Standings.Entry own = new Standings.Entry("own", "nnm + median", "--lr 1", "1", findings);
     return new Report(
-        new Standings(own, List.of(), List.of()),
+        new Standings(own, Optional.empty(), false, List.of(), List.of()),
         command,
         DEFENCE,
         Map.of("none", "nothing", "own<b>,z:1", "sends <b>"),

@@ -56,11 +56,12 @@ class VerdictTest {
     assertLinesMatch(
         List.of(
             "The accuracy of multi-krum is 0.\\d+ without an attack, and 0.\\d+ under its worst attack, .*",
-            "In the worst case, multi-krum scores .* the median, and worse than the recommended defence.",
-            "  defence +no attack +worst +worst attack +worst targeted success +halted by",
+            "In the worst case, multi-krum .*scores .* the median, and worse than the recommended defence.",
+            "  defence +rate +no attack +worst +worst attack +worst targeted success +halted by",
             "  multi-krum .* silent",
             "  median .*",
             "  recommended .*",
+            "  multi-krum, tuned .*",
             "",
             "attack +final .*",
             "none .* all workers are honest",
@@ -86,6 +87,25 @@ class VerdictTest {
     assertEquals(scores("median", 1), scores("r", 2));
     assertEquals(scores("recommended", 1), scores("r", 3));
     assertFalse(Files.exists(folder.resolve("median").resolve(Rival.FOLDER)));
+  }
+
+  @Test
+  void aRuleAtAPoorRateIsRankedAtItsTunedOneAndEveryRateIsShown() throws IOException {
+    String team = TASK + "--attacks reverse --aggregator multi-krum ";
+    List<String> lines = run("r", team + "--lr 0.00001").out().lines().toList();
+    assertLinesMatch(
+        List.of(
+            ">>>>",
+            "In the worst case, multi-krum at its tuned rate scores .*",
+            "  defence +rate .*",
+            "  multi-krum +0.00001 .*",
+            "  median +[0-9.]+ .*",
+            "  recommended +[0-9.]+, falling .*",
+            "  multi-krum, tuned +[0-9.]+ .*",
+            ">>>>"),
+        lines);
+    run("tuned", team + "--no-control");
+    assertEquals(scores("tuned", 1), scores("r", 4).substring(", tuned\"".length()));
   }
 
   @Test
@@ -130,7 +150,14 @@ class VerdictTest {
 
     assertEquals(
         List.of(
-            "none", "reverse", "own", "plain average under none", "plain average under reverse"),
+            "none",
+            "reverse",
+            "own",
+            "plain average under none",
+            "plain average under reverse",
+            "tuned under none",
+            "tuned under own",
+            "tuned under reverse"),
         made(run("r", team + rule("0.2f"))));
     assertEquals(before, Files.readString(folder.resolve("r/earlier-1/redteam.csv")));
     assertEquals(rival, scores("r", 3));

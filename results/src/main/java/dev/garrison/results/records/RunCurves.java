@@ -80,7 +80,8 @@ public record RunCurves(
         .orElse(-1);
   }
 
-  static ImmutableList<Point> points(List<EvaluationLine> lines, String metric) {
+  /** Returns the finite values of one score of some evaluations. */
+  public static ImmutableList<Point> points(List<EvaluationLine> lines, String metric) {
     return Curves.finite(
         lines.stream()
             .filter(line -> line.metrics().containsKey(metric))

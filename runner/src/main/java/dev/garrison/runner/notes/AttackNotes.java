@@ -29,6 +29,13 @@ public record AttackNotes(List<String> remarks, List<Steps> attacked, String lif
   public static final String NEVER_ACTED =
       DID_NOT_APPLY + "no attacker took part in a step of its window";
 
+  /** The remark on any other attack whose workers client sampling never chose. */
+  public static final String NEVER_DRAWN = DID_NOT_APPLY + "no attacker was drawn for a step";
+
+  /** The remark on a targeted attack that had not reached its full success. */
+  public static final String RISING =
+      "its success was still rising at the end, so a longer run may give more";
+
   private static final StoredJson<AttackNotes> JSON =
       new StoredJson<>(
           AttackNotes.class, StoredFormat.RUN_RECORDS, Json.COMPACT, "restore it, or delete it");

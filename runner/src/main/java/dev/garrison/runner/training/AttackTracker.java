@@ -12,6 +12,7 @@ import dev.garrison.experiments.ExampleAccess;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.records.StepMetrics;
 import dev.garrison.runner.config.Participation;
+import dev.garrison.runner.config.Placement;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.notes.AttackNotes;
 import dev.garrison.runner.options.Flags;
@@ -20,6 +21,7 @@ import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.RunRules;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -35,10 +37,6 @@ final class AttackTracker {
 
   private static final double ALIVE = 0.5;
 
-  /** The remark on such a run. */
-  static final String RISING =
-      "its success was still rising at the end, so a longer run may give more";
-
   /** A smaller gain may be the noise of training. */
   private static final double MIN_GAIN = 0.005;
 
@@ -51,6 +49,9 @@ final class AttackTracker {
 
   /** Empty unless the workers' steps are those of the run. */
   private final Optional<Participation> participation;
+
+  /** All attackers, as long as client sampling has chosen none of them. */
+  private Set<Integer> undrawn;
 
   private final RangeSet<Long> attacked = TreeRangeSet.create();
   private final NavigableMap<Long, Double> successes = new TreeMap<>();
@@ -66,9 +67,12 @@ final class AttackTracker {
     attackers = first.isPresent() ? config.population().byzantine() : config.population().local();
     measured = config.measuredAttack().map(spec -> asked(parts, spec)).or(() -> acting);
     participation =
-        acting
-            .filter(attack -> config.isServed() && config.arrivals().isEmpty())
-            .map(attack -> Participation.of(config));
+        config.isServed() && config.arrivals().isEmpty()
+            ? Optional.of(Participation.of(config))
+            : Optional.empty();
+    boolean areFixed = participation.isPresent() && config.placement() != Placement.ANEW;
+    boolean samples = config.rounds().participants() < config.population().workers();
+    undrawn = areFixed && samples ? config.population().faulty() : Set.of();
   }
 
   private static Optional<AttackTarget> targeted(
@@ -97,7 +101,14 @@ final class AttackTracker {
   /** Receives every step, including those before a resume. */
   synchronized void step(StepMetrics row) {
     long number = row.step() - 1;
-    if (participation.isEmpty() || row.skipped() || !acting.orElseThrow().actsAt(number)) {
+    if (!undrawn.isEmpty()
+        && !Collections.disjoint(undrawn, participation.orElseThrow().at(number).orElseThrow())) {
+      undrawn = Set.of();
+    }
+    if (participation.isEmpty()
+        || acting.isEmpty()
+        || row.skipped()
+        || !acting.get().actsAt(number)) {
       return;
     }
     Set<Integer> drawn =
@@ -121,10 +132,14 @@ final class AttackTracker {
   /** What there is to say after the last evaluation, beside the trainer's own remarks. */
   synchronized AttackNotes notes(List<String> ofTrainer) {
     List<String> remarks = new ArrayList<>(ofTrainer);
-    if (participation.isPresent()
+    if (acting.isPresent()
+        && participation.isPresent()
         && attacked.isEmpty()
         && !remarks.contains(AttackNotes.NEVER_ACTED)) {
       remarks.add(AttackNotes.NEVER_ACTED);
+    }
+    if (!undrawn.isEmpty() && !remarks.contains(AttackNotes.NEVER_ACTED)) {
+      remarks.add(AttackNotes.NEVER_DRAWN);
     }
     if (measured.isPresent() && successes.isEmpty()) {
       remarks.add("success is undefined: the attack aims at no test example here");
@@ -134,7 +149,7 @@ final class AttackTracker {
         && !remarks.contains(AttackNotes.NEVER_ACTED)
         && continuesAfter(successes.lastKey())
         && isRising(successes)) {
-      remarks.add(RISING);
+      remarks.add(AttackNotes.RISING);
     }
     return new AttackNotes(
         remarks,

@@ -60,6 +60,7 @@ class AttackLimitsTest {
           --lr 0.001 --aggregator median --pre-aggregators reputation | optimal-empire | searched as if no worker were evicted
           --lr 0.001 --aggregator median --trainer asynchronous | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
           --lr 0.001 --trainer peer-to-peer,graph:complete | backdoor,columns:0,target:1,first:3 | did not apply: no attacker
+          --lr 0.001 --aggregator average --participation 1 --round-f 0 --seed 2 | reverse | did not apply: no attacker was drawn
           --lr 0.001 --aggregator cge | adaptive | tailored to the trimmed mean
           --lr 0.001 --trainer peer-to-peer,graph:complete | optimal-little | could not search
           """)

@@ -65,7 +65,7 @@ final class PlotOptions {
           .one(
               "metrics",
               "LIST",
-              "runs: what is drawn, comma-separated: acc, loss, training-loss, note:NAME; default the first three")
+              "runs: what is drawn, comma-separated: acc, loss, training-loss, note:NAME, or a score of the file eval like attack-success; default the first three")
           .orElse("acc,loss,training-loss");
   static final Option<Range> XLIM =
       SYNTAX.parsed("xlim", "A,B", View::limits, "draw steps or epochs A to B only, like 0,50");

@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Streams;
 import dev.garrison.results.figures.Means;
 import dev.garrison.results.records.Curves;
 import dev.garrison.results.records.Point;
@@ -15,7 +16,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jfree.data.xy.YIntervalSeries;
 
 /**
@@ -42,9 +43,11 @@ record RunGroup(
    *
    * @param last the figure's last step
    */
-  YIntervalSeries curve(Function<RunCurves, ? extends List<Point>> quantity, long last) {
+  YIntervalSeries curve(BiFunction<RunCurves, Path, List<Point>> quantity, long last) {
     List<List<Point>> all =
-        runs.stream().<List<Point>>map(quantity::apply).filter(run -> !run.isEmpty()).toList();
+        Streams.zip(runs.stream(), folders.stream(), quantity)
+            .filter(run -> !run.isEmpty())
+            .toList();
     Map<Long, List<Point>> common = common(all);
     if (common.size() < 2 && all.stream().allMatch(run -> run.size() > 1)) {
       long width = Math.max(1, last / PARTS);

@@ -1,6 +1,7 @@
 package dev.garrison.tools.plot;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.compare.assessment.IdleSeeds;
 import dev.garrison.compare.folders.EarlierResults;
 import dev.garrison.compare.folders.RunRecords;
 import dev.garrison.compare.redteam.KeptRuns;
@@ -9,6 +10,7 @@ import dev.garrison.core.files.FileDigests;
 import dev.garrison.core.files.UncheckedIo;
 import dev.garrison.results.records.RunChange;
 import dev.garrison.results.records.RunCurves;
+import dev.garrison.runner.notes.AttackNotes;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -69,6 +71,7 @@ final class RunShelf {
                   settings.get(run).values(),
                   settings.get(run).changes(),
                   label(run),
+                  isIdle(run),
                   alone ? run : -1),
               key -> new ArrayList<>())
           .add(run);
@@ -102,6 +105,9 @@ final class RunShelf {
     if (runs.size() > 1) {
       label += " (%d runs)".formatted(runs.size());
     }
+    if (isIdle(first)) {
+      label += " (no attacker acted)";
+    }
     if (curves.get(first).diverged().isPresent()) {
       label += " (diverged at step %d)".formatted(curves.get(first).diverged().getAsLong());
     }
@@ -114,6 +120,11 @@ final class RunShelf {
         runs.stream().map(curves::get).collect(ImmutableList.toImmutableList()),
         runs.stream().map(request.folders()::get).toList(),
         changes);
+  }
+
+  private boolean isIdle(int run) {
+    return curves.get(run).diverged().isEmpty()
+        && IdleSeeds.isIdle(AttackNotes.read(request.folders().get(run)).remarks());
   }
 
   private String label(int run) {

@@ -60,7 +60,7 @@ final class RunsArguments {
       if (name.startsWith(NoteSummary.PREFIX)) {
         notes.add(name.substring(NoteSummary.PREFIX.length()));
       } else {
-        metrics.add(RunMetric.parse(name));
+        metrics.add(RunMetric.of(name));
       }
     }
     return new PlotRequest.Runs(
@@ -68,6 +68,7 @@ final class RunsArguments {
         labels(arguments, all),
         PlotOptions.TITLE.find(arguments).orElse(""),
         ImmutableList.copyOf(metrics),
+        PlotOptions.METRICS.isGiven(arguments),
         ImmutableList.copyOf(notes),
         View.read(arguments),
         PlotRequest.out(arguments, all));

@@ -1,6 +1,7 @@
 package dev.garrison.tools.plot;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.compare.folders.RunRecords;
 import dev.garrison.core.UserException;
 import dev.garrison.results.figures.Axes;
 import dev.garrison.results.figures.Figure;
@@ -10,9 +11,12 @@ import dev.garrison.results.records.Curves;
 import dev.garrison.results.records.NoteSummary;
 import dev.garrison.results.records.RunChange;
 import dev.garrison.results.records.RunCurves;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jfree.chart.axis.ValueAxis;
@@ -21,7 +25,8 @@ import org.jfree.data.xy.YIntervalSeriesCollection;
 
 /**
  * Compares any runs, from their files {@code eval} and {@code metrics.csv}: test accuracy, test
- * loss and training loss, if a run has them. Runs that differ only in their seed form one curve.
+ * loss and training loss, if a run has them, or the scores that are asked for. Runs that differ
+ * only in their seed form one curve.
  */
 final class RunsFigure {
   private final PlotRequest.Runs request;
@@ -76,26 +81,43 @@ final class RunsFigure {
   /** The panel of a metric; empty if no run has values of it. */
   private Optional<Panel> panel(RunMetric metric) {
     YIntervalSeriesCollection curves = new YIntervalSeriesCollection();
-    groups.forEach(
-        group -> curves.addSeries(group.curve(run -> metric.points(run, ceiling, last), last)));
+    groups.forEach(group ->
+        curves.addSeries(
+            group.curve((run, folder) -> metric.points(run, folder, ceiling, last), last)));
     if (IntStream.range(0, groups.size()).allMatch(i -> curves.getItemCount(i) == 0)) {
+      if (request.namesMetrics()) {
+        throw PlotOptions.METRICS.expected(
+            "scores that these runs have, namely " + recordedNames(), metric.name());
+      }
       return Optional.empty();
     }
     Range steps = request.view().x().orElse(Axes.upTo(last));
-    Panel panel =
-        new Panel(
-            "",
-            Axes.counts("Step (updates made)", steps),
-            metric == RunMetric.ACC
-                ? Axes.percent(metric.quantity(), List.of(curves), steps)
-                : Axes.loss(
-                    metric.quantity(),
-                    List.of(curves),
-                    steps,
-                    ceiling,
-                    request.view().logarithmic()),
-            curves);
-    return Optional.of(withChanges(panel));
+    ValueAxis values = axis(metric, List.of(curves), steps);
+    return Optional.of(
+        withChanges(new Panel("", Axes.counts("Step (updates made)", steps), values, curves)));
+  }
+
+  private ValueAxis axis(RunMetric metric, List<YIntervalSeriesCollection> curves, Range steps) {
+    boolean logarithmic = request.view().logarithmic();
+    if (metric.isLoss()) {
+      return Axes.loss(metric.quantity(), curves, steps, ceiling, logarithmic);
+    }
+    return metric.isShare()
+        ? Axes.percent(metric.quantity(), curves, steps)
+        : Axes.anyValues(metric.quantity(), curves, steps, logarithmic);
+  }
+
+  private String recordedNames() {
+    Set<String> names = new LinkedHashSet<>();
+    for (Path folder : request.folders()) {
+      new RunRecords(folder).scoreKeys().forEach(key -> names.add(RunMetric.of(key).name()));
+    }
+    if (groups.stream()
+        .flatMap(group -> group.runs().stream())
+        .anyMatch(run -> !run.training().isEmpty())) {
+      names.add(RunMetric.TRAINING_LOSS.name());
+    }
+    return String.join(", ", names);
   }
 
   private Panel notePanel(NoteCurves note) {
@@ -143,8 +165,7 @@ final class RunsFigure {
         notes.addAll(change.note("The run \"" + group.label() + "\""));
       }
     }
-    if (Double.isFinite(ceiling)
-        && request.metrics().stream().anyMatch(metric -> metric != RunMetric.ACC)) {
+    if (Double.isFinite(ceiling) && request.metrics().stream().anyMatch(RunMetric::isLoss)) {
       notes.add("Losses above %s are not shown".formatted(Axes.text(ceiling)));
     }
     return notes;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.runner.notes.AttackNotes;
 import dev.garrison.testing.NeedsFonts;
 import dev.garrison.testing.Outcome;
 import java.io.IOException;
@@ -71,6 +72,30 @@ class RunsPlotTest {
         """
             .formatted(aggregator, seed, seed));
     return dir;
+  }
+
+  @Test
+  void drawsAnyRecordedScoreAndKeepsRunsWithoutAnAttackerApart() throws IOException {
+    List<Path> runs = List.of(run("own", 1, 2, 1), run("own", 2, 2, 1));
+    for (Path run : runs) {
+      Path eval = run.resolve("eval");
+      Files.writeString(
+          eval, Files.readString(eval).replace("\n", "\tattack-success:0.5\tdice:70\n"));
+    }
+    new AttackNotes(List.of(AttackNotes.NEVER_ACTED), List.of(), "").write(runs.get(1));
+    String command =
+        "runs %s %s --out %s/a.svg --metrics ".formatted(runs.get(0), runs.get(1), folder);
+    Outcome outcome = plot(command + "attack-success,dice");
+    assertEquals(0, outcome.status(), outcome.err());
+    String svg = svg("a.svg");
+    assertTrue(svg.contains(">attack-success (%)<") && svg.contains(">dice<"), svg);
+    assertTrue(svg.contains(">own<") && svg.contains(">own (no attacker acted)<"), svg);
+    assertFalse(svg.contains("accuracy"), svg);
+    for (String absent : List.of("auc", "training-loss")) {
+      Outcome refused = plot(command + "acc," + absent);
+      assertEquals(2, refused.status());
+      assertTrue(refused.err().contains("acc, loss, attack-success, dice"), refused.err());
+    }
   }
 
   @Test

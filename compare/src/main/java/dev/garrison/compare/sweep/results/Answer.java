@@ -95,6 +95,18 @@ record Answer(
             .collect(Collectors.joining(" to ", " A constant answer scores ", "."));
   }
 
+  /**
+   * A sentence on the runs in which no attacker acted, after a space; empty if no mean omits one.
+   */
+  String idleNote() {
+    int idle =
+        lines.stream()
+            .map(Line::cell)
+            .mapToInt(cell -> cell.runs().size() - cell.counted().size())
+            .sum();
+    return idle == 0 ? "" : " Runs left out since no attacker acted: " + idle + ".";
+  }
+
   Answer worst(String axis) {
     return reduce(
         axis,

@@ -1,8 +1,10 @@
 package dev.garrison.compare.sweep.results;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Multimaps;
 import dev.garrison.compare.assessment.Assessments;
 import dev.garrison.compare.assessment.Criterion;
+import dev.garrison.compare.assessment.IdleSeeds;
 import dev.garrison.compare.sweep.grid.Setting;
 import dev.garrison.compare.sweep.store.RunStore;
 import dev.garrison.compare.sweep.store.SweepFile;
@@ -39,6 +41,14 @@ record Cell(List<SweepFile.Entry> entries, SortedMap<Long, FinishedRun> runs) {
       cells.add(new Cell(List.copyOf(same), runs));
     }
     return cells;
+  }
+
+  /**
+   * Returns the runs that a mean counts, by seed: those in which an attacker acted, or else all.
+   */
+  SortedMap<Long, FinishedRun> counted() {
+    List<Long> seeds = IdleSeeds.counted(runs.keySet(), seed -> runs.get(seed).isIdle());
+    return new TreeMap<>(Maps.toMap(seeds, runs::get));
   }
 
   Setting setting() {
@@ -100,7 +110,7 @@ record Cell(List<SweepFile.Entry> entries, SortedMap<Long, FinishedRun> runs) {
   }
 
   double[] at(long step, String metric) {
-    return runs.values().stream().mapToDouble(run -> run.at(step, metric)).toArray();
+    return counted().values().stream().mapToDouble(run -> run.at(step, metric)).toArray();
   }
 
   /** The first step at which the mean over the seeds is best; -1 without the metric. */

@@ -2,9 +2,7 @@ package dev.garrison.compare.sweep.results;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
-import com.google.common.collect.Maps;
 import com.google.common.primitives.Doubles;
-import dev.garrison.compare.assessment.Criterion;
 import dev.garrison.compare.output.Chart;
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.compare.sweep.grid.Setting;
@@ -13,7 +11,6 @@ import dev.garrison.results.figures.Axes;
 import dev.garrison.results.figures.Figure;
 import dev.garrison.results.figures.HeatMap;
 import dev.garrison.results.figures.Panel;
-import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.records.NoteSummary;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,7 +60,8 @@ final class Charts {
     String note =
         (named || values.equals(List.of("")) ? "" : "Columns: " + Setting.shortName(axis) + ". ")
             + (percent ? "Mean over the seeds, in percent." : "Mean over the seeds.")
-            + answer.constantNote();
+            + answer.constantNote()
+            + answer.idleNote();
     return new Chart(
         answer.title(),
         () -> share ? map.figure(answer.title(), note) : map.plainFigure(answer.title(), note),
@@ -101,7 +99,9 @@ final class Charts {
           ValueAxis y = y(score.title(), score, answer.style(), List.of(curves), x);
           Panel panel = new Panel("", Axes.linear(Setting.shortName(axis), x, whole), y, curves);
           return Figure.of(
-              answer.title(), grid(List.of(panel)), bands(answer) + answer.constantNote());
+              answer.title(),
+              grid(List.of(panel)),
+              bands(answer) + answer.constantNote() + answer.idleNote());
         };
     return new Chart(answer.title(), figure, Tables.list(answer));
   }
@@ -114,27 +114,21 @@ final class Charts {
   }
 
   /**
-   * The test score against steps: a line for each value of an axis, and a panel for each setting of
-   * the others.
+   * The score against steps: a line for each value of an axis, and a panel for each setting of the
+   * others.
+   *
+   * @throws java.util.NoSuchElementException if the score has no curve
    */
   static Chart curves(Answer answer, String axis) {
-    boolean share =
-        answer.score().share()
-            && answer.lines().stream().anyMatch(line -> line.cell().has(EvaluationLine.ACCURACY));
-    Criterion shown = answer.score().metric().orElse(share ? Criterion.ACCURACY : Criterion.LOSS);
-    Optional<NoteMetric> note = answer.score().note();
-    Score score = note.isPresent() ? answer.score() : Score.named(shown.label());
-    String title = note.map(NoteMetric::label).orElse("Test " + shown);
+    Score score = answer.score();
+    ScoreCurve overSteps = score.curve().orElseThrow();
+    String title = overSteps.label();
     long lastStep =
         answer.lines().stream()
             .flatMap(line -> line.cell().steps().stream())
             .max(Long::compare)
             .orElse(1L);
-    Function<Cell, Map<Long, double[]>> samples =
-        cell ->
-            note.isPresent()
-                ? note.get().curve(cell, lastStep)
-                : Maps.asMap(cell.steps(), step -> cell.at(step, shown.key()));
+    Function<Cell, Map<Long, double[]>> samples = cell -> overSteps.samples().apply(cell, lastStep);
     Map<Setting, YIntervalSeriesCollection> panels = new LinkedHashMap<>();
     List<List<String>> rows = new ArrayList<>();
     for (Map.Entry<Setting, List<Answer.Line>> group : answer.by(answer.others(axis)).entrySet()) {
@@ -154,14 +148,15 @@ final class Charts {
         curves.addSeries(curve);
       }
     }
-    if (note.isPresent() && !rows.isEmpty()) {
+    if (score.metric().isEmpty() && !rows.isEmpty()) {
       dropEmpty(panels.values());
     }
     Range x = Axes.upTo(lastStep);
     String below =
         bands(answer)
-            + (note.isPresent() ? NoteSummary.smoothing(lastStep) : "")
-            + (answer.score().validation() ? "" : answer.constantNote());
+            + (overSteps.isSmoothed() ? NoteSummary.smoothing(lastStep) : "")
+            + answer.constantNote()
+            + answer.idleNote();
     Supplier<Figure> figure =
         () -> {
           List<Panel> drawn = new ArrayList<>();
@@ -177,7 +172,7 @@ final class Charts {
         title, figure, new TextTable(Tables.row(Answer.names(answer.axes()), numbers), rows));
   }
 
-  /** Drops the panels and legend entries of the rules and attacks that lack a note. */
+  /** Drops the panels and legend entries of the rules and attacks that lack the score. */
   private static void dropEmpty(Collection<YIntervalSeriesCollection> panels) {
     int count = panels.iterator().next().getSeriesCount();
     for (int i = count - 1; i >= 0; i--) {
@@ -205,7 +200,7 @@ final class Charts {
       EstimateStyle style,
       Collection<YIntervalSeriesCollection> panels,
       Range x) {
-    if (score.note().isPresent()) {
+    if (score.hasAnyValues()) {
       return Axes.anyValues(style.percent() ? label + ", in %" : label, panels, x, false);
     }
     if (mayBeNegative(score)) {
@@ -231,7 +226,7 @@ final class Charts {
     DoubleUnaryOperator drawn =
         value -> {
           double finite = Double.isFinite(value) ? value : interval.mean();
-          if (score.note().isPresent()) {
+          if (score.hasAnyValues()) {
             return style.percent() ? 100 * finite : finite;
           }
           double known = Math.max(mayBeNegative(score) ? BELOW_THE_AXIS : 0, finite);

@@ -6,10 +6,13 @@ import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import dev.garrison.compare.assessment.Assessment;
 import dev.garrison.compare.assessment.Criterion;
+import dev.garrison.compare.assessment.IdleSeeds;
 import dev.garrison.compare.folders.RunRecords;
 import dev.garrison.compare.sweep.store.StoredRun;
 import dev.garrison.core.files.UncheckedIo;
+import dev.garrison.results.records.Curves;
 import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.results.records.Point;
 import dev.garrison.results.records.StepMetrics;
 import dev.garrison.results.scores.Scores;
 import dev.garrison.runner.notes.AttackNotes;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -32,11 +36,13 @@ import java.util.stream.Stream;
  *
  * @param evaluations metrics by step and name; only those that the run has however often it was
  *     interrupted
+ * @param attackRemarks why its attack may have been weaker than its name suggests
  */
 record FinishedRun(
     StoredRun stored,
     StoredRun.Result result,
-    NavigableMap<Long, Map<String, Double>> evaluations) {
+    NavigableMap<Long, Map<String, Double>> evaluations,
+    List<String> attackRemarks) {
   static FinishedRun read(StoredRun run) {
     StoredRun.Result result = run.result();
     NavigableMap<Long, Map<String, Double>> evaluations =
@@ -46,7 +52,7 @@ record FinishedRun(
         new LinkedHashMap<>(evaluations.getOrDefault(result.step(), Map.of()));
     last.putAll(result.scores());
     evaluations.put(result.step(), last);
-    return new FinishedRun(run, result, evaluations);
+    return new FinishedRun(run, result, evaluations, AttackNotes.read(run.folder()).remarks());
   }
 
   /**
@@ -67,8 +73,11 @@ record FinishedRun(
     return latest == null ? Double.NaN : latest.getValue().getOrDefault(metric, Double.NaN);
   }
 
-  List<String> attackRemarks() {
-    return AttackNotes.read(stored.folder()).remarks();
+  /**
+   * Returns whether no attacker acted. A run that broke down may not have recorded that one did.
+   */
+  boolean isIdle() {
+    return IdleSeeds.isIdle(attackRemarks) && !result.diverged() && !skippedMostSteps();
   }
 
   boolean skippedMostSteps() {
@@ -152,6 +161,16 @@ record FinishedRun(
 
   DoubleStream ofSteps(ToDoubleFunction<StepMetrics> value) {
     return new RunRecords(stored.folder()).ofSteps(value);
+  }
+
+  /** Returns the finite values of its steps, each at its step plus an offset. */
+  List<Point> points(ToDoubleFunction<StepMetrics> value, int offset) {
+    double[] steps = ofSteps(StepMetrics::step).toArray();
+    double[] values = ofSteps(value).toArray();
+    return Curves.finite(
+        IntStream.range(0, steps.length)
+            .mapToObj(k -> new Point((long) steps[k] + offset, values[k]))
+            .toList());
   }
 
   /**

@@ -1,7 +1,6 @@
 package dev.garrison.compare.sweep.results;
 
 import com.google.common.base.Splitter;
-import com.google.common.primitives.Doubles;
 import dev.garrison.core.OptionValues;
 import dev.garrison.core.UserException;
 import dev.garrison.core.cli.Option;
@@ -13,8 +12,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 
 /**
  * A metric like {@code note:trust,workers:byzantine}: the mean of what a plugin noted in a run.
@@ -61,7 +58,8 @@ record NoteMetric(String name, Workers workers, boolean lastOnly, int sign) {
         cell -> this::of,
         Optional.empty(),
         false,
-        Optional.of(this));
+        Optional.of(this),
+        Optional.of(ScoreCurve.smoothed(label(), this::points)));
   }
 
   String label() {
@@ -91,15 +89,8 @@ record NoteMetric(String name, Workers workers, boolean lastOnly, int sign) {
     return NoteSummary.read(run.stored().folder(), name, lastStep);
   }
 
-  /** Returns the seeds' values, at the steps at which any of them has one. */
-  SortedMap<Long, double[]> curve(Cell cell, long lastStep) {
-    SortedMap<Long, double[]> byStep = new TreeMap<>();
-    for (FinishedRun run : cell.runs().values()) {
-      for (Point point : read(run, lastStep).points(workers, DoubleSummaryStatistics::getAverage)) {
-        byStep.merge(point.step(), new double[] {point.value()}, Doubles::concat);
-      }
-    }
-    return byStep;
+  private List<Point> points(FinishedRun run, long lastStep) {
+    return read(run, lastStep).points(workers, DoubleSummaryStatistics::getAverage);
   }
 
   /**

@@ -16,6 +16,7 @@ import dev.garrison.core.cli.Arguments;
 import dev.garrison.core.cli.Option;
 import dev.garrison.core.cli.OptionSet;
 import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.results.scores.Scores;
 import dev.garrison.results.votes.VoteScores;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -95,7 +96,9 @@ public final class Query {
         Set.copyOf(
             Where.filter(cells.stream().map(Cell::setting).toList(), Where.OPTION.get(options)));
     cells.removeIf(cell -> !kept.contains(cell.setting()));
-    Score score = score();
+    Optional<Score> recorded = METRIC.find(options).flatMap(name -> Score.recorded(name, cells));
+    Optional<Criterion> chooser = recorded.isPresent() ? Optional.empty() : chooser(options);
+    Score score = score(recorded, chooser);
     List<Cell> scored = new ArrayList<>(cells);
     score.note().ifPresent(note -> scored.removeIf(note::isAbsentFrom));
     Answer all =
@@ -108,7 +111,7 @@ public final class Query {
             score,
             EstimateStyle.of(options),
             reportsBestStep(options),
-            chooser(options));
+            chooser);
     for (String axis : WORST.get(options)) {
       all = all.worst(reducible("worst", axis, all));
     }
@@ -153,7 +156,7 @@ public final class Query {
     }
   }
 
-  private Score score() {
+  private Score score(Optional<Score> recorded, Optional<Criterion> chooser) {
     boolean regression =
         cells.stream().anyMatch(cell -> cell.has(EvaluationLine.LOSS))
             && cells.stream().noneMatch(cell -> cell.has(EvaluationLine.ACCURACY));
@@ -162,7 +165,7 @@ public final class Query {
       refuseAccuracies(options);
     }
     String name = METRIC.find(options).orElse(regression ? "loss" : "last");
-    boolean validates = name.startsWith("validat") || SELECT.isGiven(options);
+    boolean validates = name.matches("validat(ed|ion)(:.+)?") || SELECT.isGiven(options);
     if (validates
         && cells.stream()
             .map(cell -> cell.entries().get(0))
@@ -180,9 +183,16 @@ public final class Query {
           name, "no run has it; add \"trainer\": \"ensemble\" and \"measure-attack\" to the grid");
     }
     for (String prefix : validates ? List.of("", EvaluationLine.VALIDATION) : List.of("")) {
-      chooser(options).ifPresent(metric -> Cell.require(cells, prefix, metric));
+      chooser.ifPresent(metric -> Cell.require(cells, prefix, metric));
     }
-    Score score = Score.named(name);
+    if (name.equals(Scores.EPSILON) && !Cell.mayHave(cells, name)) {
+      throw METRIC.refusal(name, "no run has it; add \"privacy\" to the grid");
+    }
+    Score score = recorded.orElseGet(() -> Score.named(name));
+    if (recorded.isPresent() && score.sign() == 0) {
+      String reason = "needs to know which values are good; give --metric max:%s or min:%1$s";
+      Option.refuseAny(options, reason.formatted(name), WORST, BEST, BOLD);
+    }
     score.note().ifPresent(note -> note.check(options, cells));
     if (EstimateStyle.PERCENT.isGiven(options) && !score.share() && score.note().isEmpty()) {
       throw EstimateStyle.PERCENT.refusal(
@@ -264,9 +274,11 @@ public final class Query {
       table = Tables.list(answer, bold);
     }
     List<String> estimate = style.columns("mean");
-    return format == TextTable.Format.CSV
-        ? table
-        : table.withoutEmpty(estimate.subList(1, estimate.size()));
+    if (format == TextTable.Format.CSV) {
+      return table;
+    }
+    EstimateTable shown = table.withoutEmpty(estimate.subList(1, estimate.size()));
+    return format == TextTable.Format.LATEX ? shown.withRemarksAsFootnotes() : shown;
   }
 
   private String compared() {
@@ -298,11 +310,24 @@ public final class Query {
         .orElse(Iterables.getLast(answer.axes(), "aggregator"));
   }
 
+  private Chart curves() {
+    String name = METRIC.find(options).orElse("last");
+    if (answer.score().curve().isEmpty()) {
+      throw METRIC.refusal(name, "a run has only one value of it; take --figure map or breakdown");
+    }
+    Chart chart = Charts.curves(answer, columns());
+    if (chart.numbers().rows().isEmpty()) {
+      throw METRIC.refusal(
+          name, "none of these runs has a curve of it; take other runs, or another score");
+    }
+    return chart;
+  }
+
   /** A figure: map, curves or breakdown. */
   public Chart chart(String kind) {
     return switch (kind) {
       case "map" -> Charts.map(answer, columns());
-      case "curves" -> Charts.curves(answer, columns());
+      case "curves" -> curves();
       case "breakdown" -> Charts.breakdown(answer, columns());
       default -> throw UserException.expected("figure", "map, curves or breakdown", kind);
     };

@@ -103,7 +103,7 @@ public final class SweepReport {
       }
     }
     problems.stream().limit(1).forEach(problem -> System.err.println("warn: " + problem));
-    if (!charts.containsKey("curves")) {
+    if (rows(answer) > MOST_PANELS) {
       page.paragraph(
           Html.text(
               "The grid is too large for some figures. garrison sweep query --where draws a part."));
@@ -128,7 +128,7 @@ public final class SweepReport {
     if (f.endsWith("byz-workers") && Charts.isNumeric(worst, f) && rows(worst) <= MOST_PANELS) {
       charts.put("breakdown", Charts.breakdown(worst, f));
     }
-    if (rows(answer) <= MOST_PANELS) {
+    if (answer.score().curve().isPresent() && rows(answer) <= MOST_PANELS) {
       charts.put("curves", Charts.curves(answer, Query.usualColumns(answer)));
     }
     return charts;
@@ -208,14 +208,16 @@ public final class SweepReport {
             .metric()
             .filter(one -> !one.equals(Criterion.LOSS))
             .orElse(Criterion.ACCURACY);
+    // A heading names its score if that is not the table's
+    String of = answer.score().metric().equals(Optional.of(metric)) ? "" : metric + ", ";
     Map<String, Score> beside =
         Maps.filterValues(
             ImmutableMap.of(
-                "last",
+                of + "last",
                 Score.named("last:" + metric),
-                "best step",
+                of + "best step",
                 Score.named("best:" + metric),
-                "validation's step",
+                of + "validation's step",
                 Score.named("validated:" + metric)),
             score ->
                 !score.title().equals(answer.title())

@@ -3,10 +3,12 @@ package dev.garrison.compare.sweep.results;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
 import com.google.common.primitives.Doubles;
+import dev.garrison.compare.assessment.IdleSeeds;
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.compare.sweep.grid.Setting;
 import dev.garrison.core.UserException;
 import dev.garrison.results.records.EvaluationLine;
+import dev.garrison.runner.notes.AttackNotes;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -66,7 +68,7 @@ final class Tables {
           line -> style.number(Statistics.mean(Doubles.toArray(success.of(line.cell()).values()))));
     }
     columns.put(Setting.PUBLISHED, line -> line.get(Setting.PUBLISHED));
-    columns.put("remark", line -> remark(line.cell()));
+    columns.put(EstimateTable.REMARK, line -> String.join("; ", remarks(line.cell())));
     columns.put("constant answer", line -> style.number(answer.score().constant(line.cell())));
     columns.put(
         "useless",
@@ -98,27 +100,29 @@ final class Tables {
             column == means && bold.contains(answer.lines().get(row).cell().setting()));
   }
 
-  private static String remark(Cell cell) {
+  private static List<String> remarks(Cell cell) {
     long diverged = cell.runs().values().stream().filter(run -> run.result().diverged()).count();
     long skipping = cell.runs().values().stream().filter(FinishedRun::skippedMostSteps).count();
     int missing = cell.entries().size() - cell.runs().size();
     if (!cell.isPossible()) {
-      return "cannot be";
+      return List.of("cannot be");
     }
     Set<String> remarks = new LinkedHashSet<>();
     remarks.add(
         ((diverged > 0 ? diverged + " diverged " : "") + (missing > 0 ? missing + " missing" : ""))
             .strip());
     remarks.add(skipping > 0 ? skipping + " skipped most steps" : "");
-    cell.runs().values().forEach(run -> remarks.addAll(run.attackRemarks()));
+    remarks.addAll(
+        IdleSeeds.remarks(cell.runs().values(), FinishedRun::isIdle, FinishedRun::attackRemarks));
     remarks.remove("");
-    return String.join("; ", remarks);
+    return List.copyOf(remarks);
   }
 
   /** A column for each value of an axis, with a legend, and the cells of some settings in bold. */
   static EstimateTable pivot(Answer answer, String axis, Set<Setting> bold) {
     List<List<String>> rows = new ArrayList<>();
     Set<List<Integer>> boldCells = new HashSet<>();
+    CellRemarks footnotes = new CellRemarks();
     for (Map.Entry<Setting, List<Answer.Line>> group : answer.by(answer.others(axis)).entrySet()) {
       List<String> row = new ArrayList<>(group.getKey().values().values());
       for (String value : answer.values(axis)) {
@@ -126,7 +130,8 @@ final class Tables {
         if (line.isPresent() && bold.contains(line.get().cell().setting())) {
           boldCells.add(List.of(rows.size(), row.size()));
         }
-        row.add(line.map(found -> brief(answer, found)).orElse(""));
+        line.ifPresent(found -> footnotes.add(rows.size(), row.size(), remarks(answer, found)));
+        row.add(line.map(found -> answer.style().brief(found.samples())).orElse(""));
       }
       rows.add(row);
     }
@@ -136,14 +141,20 @@ final class Tables {
     String legend =
         answer.style().legend(answer.lines().stream().mapToInt(line -> line.values().size()));
     return new EstimateTable(
-        table, answer.style(), legend, (row, column) -> boldCells.contains(List.of(row, column)));
+        table,
+        answer.style(),
+        legend,
+        (row, column) -> boldCells.contains(List.of(row, column)),
+        footnotes);
   }
 
-  private static String brief(Answer answer, Answer.Line line) {
-
-    String remark = remark(line.cell());
-    String estimate = answer.style().brief(line.samples());
-    return (estimate + (remark.isEmpty() ? "" : " (" + remark + ")")).strip();
+  /** Returns the remarks that concern a line's score. */
+  private static List<String> remarks(Answer answer, Answer.Line line) {
+    boolean isSuccess =
+        answer.title().startsWith(Score.named(EvaluationLine.ATTACK_SUCCESS).title());
+    return remarks(line.cell()).stream()
+        .filter(remark -> isSuccess || !remark.equals(AttackNotes.RISING))
+        .toList();
   }
 
   /** One value of an axis less another, over equal seeds, for each setting that has both. */

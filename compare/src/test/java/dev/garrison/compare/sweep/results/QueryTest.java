@@ -1,12 +1,16 @@
 package dev.garrison.compare.sweep.results;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.compare.output.Chart;
 import dev.garrison.compare.output.TextTable;
 import dev.garrison.compare.sweep.grid.Setting;
 import dev.garrison.compare.sweep.store.RunStore;
 import dev.garrison.compare.sweep.store.SweepFile;
+import dev.garrison.core.UserException;
+import dev.garrison.runner.notes.AttackNotes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Rule a is better on the test examples, and rule b on the validation examples under its worst
@@ -96,6 +101,71 @@ class QueryTest {
   void answers(String query, String firstRow) {
     String row = String.join(",", table(query).rows().get(0));
     assertTrue(row.startsWith(firstRow), row);
+  }
+
+  private Query query(String line) {
+    return new Query(sweep(), new RunStore(folder), Query.parse(line));
+  }
+
+  /** Gives a run further scores, which are 0.25 at step 1 and have a value at the end. */
+  private void record(String key, double last, String... names) throws IOException {
+    for (String name : names) {
+      Path eval = folder.resolve(key + "/eval");
+      Files.writeString(eval, Files.readString(eval).strip() + "\t" + name + ":0.25\n");
+      Path result = folder.resolve(key + "/result.json");
+      String scores = "scores: {'%s': %s, ".formatted(name, last);
+      Files.writeString(result, Files.readString(result).replace("scores: {", scores));
+    }
+  }
+
+  private List<String> curve(String metric) {
+    Chart chart = query("--where aggregator=a attack=x --metric " + metric).chart("curves");
+    return chart.numbers().rows().stream().map(row -> row.get(0) + " " + row.get(1)).toList();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"attack-success", "epsilon", "unsuspected-accuracy", "dice"})
+  void aCurveShowsTheRecordedScoreThatWasAskedFor(String score) throws IOException {
+    record("ax0", 0.5, score);
+    record("ax1", 1, score);
+    assertEquals(List.of("1 0.2500", "2 0.7500"), curve(score));
+  }
+
+  @Test
+  void curvesShowTheValidationAndTheTrainingWhenAskedTo() {
+    assertEquals(List.of("0 0.2000", "1 0.0000", "2 0.2000"), curve("validation"));
+    assertEquals(List.of("0 1.0000", "1 1.0000"), curve("train-loss"));
+    assertEquals(List.of("1 2340", "2 5340"), curve("step-ms"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"nodes", "steps-to:0.5", "epsilon", "dice"})
+  void aScoreWithoutACurveIsRefused(String score) {
+    String refusal = assertThrows(UserException.class, () -> curve(score)).getMessage();
+    assertTrue(refusal.startsWith("--metric"), refusal);
+  }
+
+  @Test
+  void aSeedInWhichNoAttackerActedIsCountedApart() throws IOException {
+    record("ax0", 0.9, "attack-success");
+    record("ax1", 0.1, "attack-success");
+    new AttackNotes(List.of(AttackNotes.NEVER_ACTED), List.of(), "").write(folder.resolve("ax1"));
+    assertEquals(
+        "a,1,0.9000,,,no attacker acted in 1 of 2 seeds, which the mean leaves out",
+        String.join(
+            ",", table("--where aggregator=a attack=x --metric attack-success").rows().get(0)));
+    assertEquals("2 0.9000", curve("attack-success").getLast());
+    assertEquals("2 0.7000", curve("accuracy").getLast());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--columns attack", "--metric last"})
+  void aPapersCellsHoldNumbersAndMarks(String line) throws IOException {
+    Files.delete(folder.resolve("ax1/result.json"));
+    String latex = query(line).estimates(TextTable.Format.LATEX).in(TextTable.Format.LATEX);
+    assertTrue(latex.contains("& 0.7000$^{a}$ "), latex);
+    assertTrue(latex.contains("{\\footnotesize $^{a}$ 1 missing}"), latex);
+    assertEquals(latex.indexOf("missing"), latex.lastIndexOf("missing"), latex);
   }
 
   @Test
