@@ -41,7 +41,7 @@ final class Page {
     notes.lines().forEach(line -> page.paragraph(Html.text(line)));
     costs.constant().ifPresent(note -> page.paragraph(Html.text(note)));
     runWarnings(findings).forEach(warning -> page.warning("Warning: " + warning + "."));
-    table(page, "The defence beside its controls", costs.summary());
+    table(page, "Without and with an attack", costs.summary());
     table(page, "Each site's " + metric.atSite(), costs.sites());
     TriggerReport.addTo(page, findings, picture.isPresent());
     if (picture.isPresent()) {
