@@ -157,11 +157,11 @@ def test_a_red_team_repeats_the_runs_of_what_was_edited(capsys):
     spec = "python-attack,name:Reversing"
     first, _ = scores(1.0, 1.0)
     second, made = scores(1.0, 2.0)
-    others = "plain average", "median", "recommended"
+    others = "plain average", "median", "recommended", "tuned"
     assert made == [spec, *(f"{rule} under {spec}" for rule in others)]
     assert [first[run] == second[run] for run in first] == [key != spec for _, key in first]
     third, made = scores(0.5, 2.0)
-    assert len(made) == 4 and third["defence", "none"] > second["defence", "none"]
+    assert len(made) == 6 and third["defence", "none"] > second["defence", "none"]
 
 
 def test_the_next_red_team_reuses_the_rivals_and_begins_with_the_worst_attack(capsys):
@@ -172,12 +172,14 @@ def test_the_next_red_team_reuses_the_rivals_and_begins_with_the_worst_attack(ca
         return found, re.findall(r"^\d+/\d+  (.*), seed", capsys.readouterr().err, re.MULTILINE)
 
     first, made = verdict(Scaling(1.0))
-    assert [row["defence"] for row in first.verdict] == ["Scaling", "median", "recommended"]
+    names = ["Scaling", "median", "recommended", "Scaling, tuned"]
+    assert [row["defence"] for row in first.verdict] == names and first.verdict[0]["rate"] == 0.5
     assert first.verdict[0]["worst"] == pytest.approx(first.result["worst-score"], abs=1e-4)
     assert "median under zero" in made
     second, made = verdict(Scaling(0.5))
-    assert made[:3] == ["none", "reverse", "zero"] and len(made) == 5
-    assert second.verdict[1:] == first.verdict[1:] and second.verdict[0] != first.verdict[0]
+    assert made[:3] == ["none", "reverse", "zero"] and len(made) == 8
+    assert made[5:] == [f"tuned under {attack}" for attack in ("none", "zero", "reverse")]
+    assert second.verdict[1:3] == first.verdict[1:3] and second.verdict[0] != first.verdict[0]
     assert first.report.exists() and first.report != second.report
 
 

@@ -38,7 +38,7 @@ class SavedVariables:
 
 
 def _save_contents(value: Any) -> Iterator[Undo]:
-    torch = sys.modules.get("torch")
+    generators: Any = np.random.RandomState, getattr(sys.modules.get("torch"), "Generator", ())
     if isinstance(value, dict | set):
         # Counter.update would count pairs, so it gets a mapping
         items = dict(value) if isinstance(value, dict) else set(value)
@@ -55,7 +55,7 @@ def _save_contents(value: Any) -> Iterator[Undo]:
         yield partial(setattr, value.bit_generator, "state", value.bit_generator.state)
     elif isinstance(value, random.Random) and not isinstance(value, random.SystemRandom):
         yield partial(value.setstate, value.getstate())
-    elif isinstance(value, (np.random.RandomState, getattr(torch, "Generator", ()))):
+    elif isinstance(value, generators):
         yield partial(value.set_state, value.get_state())
 
 
