@@ -52,6 +52,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -96,6 +97,9 @@ final class Preset {
    * "recommended".
    */
   private Optional<FallingRate> falling = Optional.empty();
+
+  /** The constant rates that clean runs have chosen. */
+  private Map<Candidate, Double> ownRates = Map.of();
 
   private final Map<OptionValues, Long> lengths = new HashMap<>();
 
@@ -298,8 +302,8 @@ final class Preset {
   }
 
   /**
-   * Chooses a learning rate by clean runs, unless one is given or implied. Refuses a hopeless
-   * budget.
+   * Chooses learning rates by clean runs, unless one is given or implied. The short list shares
+   * one, and each defence that the user has named gets its own. Refuses a hopeless budget.
    */
   void calibrate(BudgetedRuns runs) throws IOException {
     Candidate first =
@@ -314,34 +318,60 @@ final class Preset {
     Optional<FallingRate> schedule =
         scheduleOf(first).flatMap(any -> FallingRate.of(Flags.LEARNING_RATE.get(clean)));
     List<Double> rates = schedule.map(Preset::peaks).orElse(RATES);
+    List<Candidate> tuned =
+        options.defences().isEmpty()
+            ? List.of(first)
+            : candidates.stream().filter(defence -> !defence.recommended()).toList();
     ImmutableMap.Builder<String, OptionValues> trials = ImmutableMap.builder();
+    // If the budget ends early, all defences have tried about the same rates
     for (double value : rates) {
       Object spec = schedule.<Object>map(usual -> usual.withPeak(value).spec()).orElse(value);
-      trials.put(name(value), clean.with(rate, spec));
+      for (Candidate defence : tuned) {
+        Heat heat = new Heat(defence, Heat.NONE, options.firstSeed());
+        trials.put(name(defence, value), trial(heat).with(rate, spec));
+      }
     }
     Map<String, Double> values =
         cleanScores(runs, "choosing a learning rate", trials.buildOrThrow());
     if (values.isEmpty()) {
       return;
     }
-    double best =
-        Collections.max(
-            values.values(), Comparator.comparingDouble(value -> metric.sign() * value));
     List<Double> tried =
-        rates.stream().filter(value -> values.containsKey(name(value))).sorted().toList();
-    double chosen =
-        Iterables.find(
-            tried, value -> metric.shortfall(values.get(name(value)), best) <= RATE_TOLERANCE);
-    if (schedule.isPresent()) {
-      falling = schedule.map(usual -> usual.withPeak(chosen));
-    } else {
-      shared = shared.with(rate, chosen);
+        rates.stream()
+            .filter(value ->
+                tuned.stream().allMatch(defence -> values.containsKey(name(defence, value))))
+            .sorted()
+            .toList();
+    if (tried.isEmpty()) {
+      throw AdviceOptions.tooShort("one run of each defence takes more than a quarter of it");
     }
+    Map<Candidate, Double> chosen =
+        Maps.toMap(tuned, defence -> bestRate(tried, value -> values.get(name(defence, value))));
+    if (schedule.isPresent()) {
+      falling = schedule.map(usual -> usual.withPeak(chosen.get(first)));
+    } else {
+      shared = shared.with(rate, chosen.get(first));
+      ownRates = chosen;
+    }
+    List<String> texts =
+        tuned.stream()
+            .map(defence -> chosen.get(defence) + (tuned.size() > 1 ? " for " + defence : ""))
+            .toList();
     String hint =
-        chosen == Iterables.getLast(tried) ? "; more steps or a larger --lr may do better" : "";
+        chosen.containsValue(tried.getLast()) ? "; more steps or a larger --lr may do better" : "";
     notes.add(
         "Clean runs chose the learning rate %s from %s%s."
-            .formatted(chosen, Joiner.on(", ").join(tried), hint));
+            .formatted(String.join(", ", texts), Joiner.on(", ").join(tried), hint));
+  }
+
+  /** Returns the least of some rising rates whose score is about the best. */
+  private double bestRate(List<Double> rates, Function<Double, Double> score) {
+    double best =
+        Collections.max(
+            rates.stream().map(score).toList(),
+            Comparator.comparingDouble(value -> metric.sign() * value));
+    return Iterables.find(
+        rates, rate -> metric.shortfall(score.apply(rate), best) <= RATE_TOLERANCE);
   }
 
   private static List<Double> peaks(FallingRate usual) {
@@ -363,8 +393,8 @@ final class Preset {
         Maps.transformValues(scores, score -> score.model().required(metric)));
   }
 
-  private static String name(double rate) {
-    return "learning rate " + rate;
+  private static String name(Candidate defence, double rate) {
+    return defence + " at the learning rate " + rate;
   }
 
   /** The options to train with a defence, on all training examples. */
@@ -376,6 +406,9 @@ final class Preset {
   private OptionValues command(Candidate defence, double share) {
     OptionValues command =
         shared.with(clipping.map(defence::clippedBy).orElseGet(defence::options));
+    if (ownRates.containsKey(defence)) {
+      command = command.with(Flags.LEARNING_RATE.name(), ownRates.get(defence));
+    }
     return defence.weighted() && !Flags.WEIGHT_CAP.isGiven(shared)
         ? command
             .with(Flags.WEIGHTS.name(), "examples")

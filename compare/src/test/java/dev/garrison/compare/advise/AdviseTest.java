@@ -276,4 +276,18 @@ class AdviseTest {
         """);
     assertEquals(Assessment.DIVERGED, BudgetedRuns.score(new StoredRun(folder)).model());
   }
+
+  @Test
+  @Tag("gate")
+  void eachNamedDefenceGetsARateOfItsOwn() {
+    String out =
+        advise(
+                0,
+                DATA + "--nb-workers 5 --f 1 --seeds 1 --budget 1h --defences median majority-vote")
+            .out();
+    assertTrue(
+        out.replace('\n', ' ')
+            .matches(".*the learning rate \\S+ for median, \\S+ for majority-vote from .*"),
+        out);
+  }
 }
