@@ -19,6 +19,7 @@ final class Caller {
   private Optional<Account> account = Optional.empty();
   private boolean trusted;
   private boolean inCall;
+  private boolean arriving = true;
   private boolean largeFrames;
   private long allowance = OWN_ALLOWANCE;
 
@@ -59,6 +60,11 @@ final class Caller {
     deadline = System.nanoTime() + silence.toNanos();
   }
 
+  /** Whether its first call is still to come. */
+  synchronized boolean isArriving() {
+    return arriving && !trusted;
+  }
+
   synchronized boolean isInCall() {
     return inCall;
   }
@@ -71,6 +77,7 @@ final class Caller {
       closeSoon();
     } else {
       inCall = true;
+      arriving = false;
       allowance = account.isPresent() ? OWN_ALLOWANCE : allowance;
     }
     return refusal;
@@ -89,6 +96,7 @@ final class Caller {
   }
 
   private void closeSoon() {
+    arriving = false;
     long now = System.nanoTime();
     deadline = now + Math.min(deadline - now, FrameMeter.GRACE.toNanos());
   }
@@ -107,12 +115,16 @@ final class Caller {
     return trusted || allowance >= 0;
   }
 
-  /** Closes the connection if its time is up, whatever the other end reads. Called regularly. */
-  synchronized void check() {
+  /**
+   * Closes the connection if its time is up, whatever the other end reads. Called regularly.
+   *
+   * @param extra time for a connection that is arriving
+   */
+  synchronized void check(Duration extra) {
     if (account.filter(Account::isRevoked).isPresent()) {
       closeSoon();
     }
-    if (!trusted && !inCall && System.nanoTime() - deadline > 0) {
+    if (!trusted && !inCall && System.nanoTime() - deadline > (arriving ? extra.toNanos() : 0)) {
       close();
     }
   }

@@ -1,17 +1,20 @@
 package dev.garrison.cluster.listen;
 
+import io.grpc.netty.shaded.io.grpc.netty.ProtocolNegotiationEvent;
 import io.grpc.netty.shaded.io.netty.buffer.ByteBuf;
 import io.grpc.netty.shaded.io.netty.buffer.Unpooled;
 import io.grpc.netty.shaded.io.netty.channel.ChannelHandlerContext;
 import io.grpc.netty.shaded.io.netty.channel.ChannelInboundHandlerAdapter;
 import io.grpc.netty.shaded.io.netty.handler.ssl.SslHandler;
+import java.util.Optional;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLSession;
 
 /**
  * Holds a connection's first bytes back until it is its turn for a handshake. It goes on reading,
- * so a connection that closes meanwhile takes no turn. The first handler of a pipeline; its event
- * loop only.
+ * so a connection that closes meanwhile takes no turn. It also holds back the event at which gRPC
+ * sets up TLS, whose time limit would otherwise run during the wait. The first handler of a
+ * pipeline with TLS; its event loop only.
  */
 final class HandshakeGate extends ChannelInboundHandlerAdapter {
   /** The event that lets the bytes pass. */
@@ -26,6 +29,7 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
   private final OpenConnections connections;
   private final Consumer<SSLSession> secured;
   private final ByteBuf held = Unpooled.buffer(0);
+  private Optional<ProtocolNegotiationEvent> start = Optional.empty();
   private boolean spoke;
   private boolean open;
 
@@ -42,17 +46,6 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
     caller.received(bytes.readableBytes());
     if (!spoke) {
       spoke = true;
-      SslHandler tls = context.pipeline().get(SslHandler.class);
-      open = tls == null;
-      if (tls != null) {
-        var unused =
-            tls.handshakeFuture()
-                .addListener(handshake -> {
-                  if (handshake.isSuccess()) {
-                    secured.accept(tls.engine().getSession());
-                  }
-                });
-      }
       connections.spoke(caller);
     }
     if (open) {
@@ -69,11 +62,26 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
 
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
-    if (event != Signal.OPEN) {
+    if (event instanceof ProtocolNegotiationEvent negotiation) {
+      start = Optional.of(negotiation);
+    } else if (event != Signal.OPEN) {
       context.fireUserEventTriggered(event);
-    } else if (!open) {
-      open = true;
-      context.fireChannelRead(held).fireChannelReadComplete();
+    } else if (context.channel().isActive()) {
+      open(context);
     }
+  }
+
+  private void open(ChannelHandlerContext context) {
+    open = true;
+    context.fireUserEventTriggered(start.orElseThrow());
+    SslHandler tls = context.pipeline().get(SslHandler.class);
+    var unused =
+        tls.handshakeFuture()
+            .addListener(handshake -> {
+              if (handshake.isSuccess()) {
+                secured.accept(tls.engine().getSession());
+              }
+            });
+    context.fireChannelRead(held).fireChannelReadComplete();
   }
 }

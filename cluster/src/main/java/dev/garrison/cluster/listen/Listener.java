@@ -17,6 +17,7 @@ import io.grpc.netty.shaded.io.netty.channel.Channel;
 import io.grpc.netty.shaded.io.netty.channel.EventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.grpc.netty.shaded.io.netty.channel.nio.NioIoHandler;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import io.grpc.netty.shaded.io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -119,34 +120,47 @@ public final class Listener implements AutoCloseable {
    * Prepares a server that closes connections above the limits, and those that are slow in the
    * handshake, have no call for a while or no longer answer. A connection with an open call is
    * never idle.
+   *
+   * @param tls empty for plain text
    */
-  public NettyServerBuilder at(InetSocketAddress address) {
-    return NettyServerBuilder.forAddress(address)
-        .bossEventLoopGroup(boss)
-        .workerEventLoopGroup(loops)
-        .channelFactory(() -> new LimitedServerChannel(this::admit))
-        .intercept(new Calls())
-        .maxInboundMetadataSize(HEADERS)
-        .maxConnectionIdle(silence.toMillis(), TimeUnit.MILLISECONDS)
-        .handshakeTimeout(silence.toMillis(), TimeUnit.MILLISECONDS)
-        .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
-        .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS)
-        .permitKeepAliveTime(LEAST_PING_SECONDS, TimeUnit.SECONDS);
+  public NettyServerBuilder at(InetSocketAddress address, Optional<SslContext> tls) {
+    NettyServerBuilder builder =
+        NettyServerBuilder.forAddress(address)
+            .bossEventLoopGroup(boss)
+            .workerEventLoopGroup(loops)
+            .channelFactory(() ->
+                new LimitedServerChannel((channel, from) -> admit(channel, from, tls.isPresent())))
+            .intercept(new Calls())
+            .maxInboundMetadataSize(HEADERS)
+            .keepAliveTime(PING_SECONDS, TimeUnit.SECONDS)
+            .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS)
+            .permitKeepAliveTime(LEAST_PING_SECONDS, TimeUnit.SECONDS);
+    tls.ifPresent(builder::sslContext);
+    if (kind == Kind.CLIENTS) {
+      // No Caller watches a connection once it is trusted
+      builder.maxConnectionIdle(silence.toMillis(), TimeUnit.MILLISECONDS);
+    }
+    return builder;
   }
 
-  private void admit(Channel channel, InetSocketAddress from) {
+  private void admit(Channel channel, InetSocketAddress from, boolean encrypted) {
     Caller caller = new Caller(channel, from, silence);
     open.add(caller);
     channel.config().setRecvByteBufAllocator(LargeFrames.reads());
     channel
         .pipeline()
         .addFirst(
-            new HandshakeGate(caller, open, session -> secured(caller, session)),
-            new FrameMeter(true, caller::charge),
             kind == Kind.SITES
                 ? new UploadPings(() -> caller.isInCall() && caller.account().isPresent())
                 : new FastLink(),
             new KeyUpdateHandler());
+    if (encrypted) {
+      channel
+          .pipeline()
+          .addFirst(
+              new HandshakeGate(caller, open, session -> secured(caller, session)),
+              new FrameMeter(true, caller::charge));
+    }
   }
 
   private void secured(Caller caller, SSLSession session) {

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -29,6 +30,12 @@ final class OpenConnections {
   /** A handshake takes a few milliseconds of the threads that also serve the members. */
   private static final int HANDSHAKES_PER_SECOND = 128;
 
+  /** So few that a slow server finishes handshakes before it begins others, and serves members. */
+  private static final int HANDSHAKES_PER_TURN = 4;
+
+  /** What each arriving connection adds to the others' time. A crowd would else only redial. */
+  private static final Duration PER_ARRIVAL = Duration.ofMillis(50);
+
   private record Ends(SocketAddress remote, SocketAddress local) {}
 
   private final int room;
@@ -38,6 +45,7 @@ final class OpenConnections {
   private final ListMultimap<Account, Caller> members = ArrayListMultimap.create();
   private final RateLimiter warnings = RateLimiter.create(0.1);
   private long dropped;
+  private int beginning;
 
   /**
    * @param room for strangers
@@ -93,11 +101,19 @@ final class OpenConnections {
 
   /** Lets queued connections go on, as far as the rate allows. Called regularly. */
   synchronized void beginHandshakes() {
-    while (strangers.isAnyWaiting() && handshakes.take(1)) {
+    while (beginning < HANDSHAKES_PER_TURN && strangers.isAnyWaiting() && handshakes.take(1)) {
       Channel next = strangers.serveNext().channel();
-      // As a task even in its own event loop, so that no handshake runs under this lock
-      next.eventLoop()
-          .execute(() -> next.pipeline().fireUserEventTriggered(HandshakeGate.Signal.OPEN));
+      beginning++;
+      // Scheduled tasks wait for the event loop's next turn, in which it reads its sockets first
+      var unused = next.eventLoop().schedule(() -> begin(next), 0, TimeUnit.SECONDS);
+    }
+  }
+
+  private void begin(Channel channel) {
+    channel.pipeline().fireUserEventTriggered(HandshakeGate.Signal.OPEN);
+    synchronized (this) {
+      beginning--;
+      beginHandshakes();
     }
   }
 
@@ -127,6 +143,8 @@ final class OpenConnections {
 
   /** Closes the connections whose time is up. Called regularly. */
   synchronized void check() {
-    all.values().forEach(Caller::check);
+    Duration extra =
+        PER_ARRIVAL.multipliedBy(all.values().stream().filter(Caller::isArriving).count());
+    all.values().forEach(caller -> caller.check(extra));
   }
 }

@@ -28,6 +28,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerServiceDefinition;
 import io.grpc.Status;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
+import io.grpc.netty.shaded.io.netty.handler.ssl.SslContext;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -123,9 +124,11 @@ public final class PeerNode implements Neighbours {
         Listener.forPeers(
             links.size(), session -> dialling(TlsContexts.slot(session)).map(PeerLink::account));
     listener = Optional.of(threads);
+    Optional<SslContext> tls =
+        setup.credentials().map(own -> TlsContexts.server(own, slot -> dialling(slot).isPresent()));
     NettyServerBuilder builder =
         threads
-            .at(ListenAddress.of(setup.address()))
+            .at(ListenAddress.of(setup.address()), tls)
             .addService(
                 ServerServiceDefinition.builder(PeerMethod.SERVICE)
                     .addMethod(PeerMethod.TALK, (call, headers) -> accept(call))
@@ -136,10 +139,6 @@ public final class PeerNode implements Neighbours {
             .maxInboundMessageSize(FrameMarshaller.LONGEST)
             .maxConcurrentCallsPerConnection(1)
             .flowControlWindow(window());
-    setup
-        .credentials()
-        .ifPresent(
-            own -> builder.sslContext(TlsContexts.server(own, slot -> dialling(slot).isPresent())));
     Server built = builder.build();
     server = Optional.of(built);
     built.start();

@@ -101,12 +101,10 @@ public final class RunServer implements AutoCloseable {
     this.listener = Listener.forClients(strangers, silence);
     NettyServerBuilder builder =
         listener
-            .at(address)
+            .at(address, credentials.map(own -> TlsContexts.server(own, TaskId.CLIENT::equals)))
             .addService(service())
             .maxInboundMessageSize(MOST_WORDS)
             .maxConcurrentCallsPerConnection(4);
-    credentials.ifPresent(
-        own -> builder.sslContext(TlsContexts.server(own, TaskId.CLIENT::equals)));
     this.server = builder.build();
     try {
       server.start();

@@ -106,10 +106,9 @@ class GreetingTest extends LinkSuite {
   void aNodeThatSpeaksGrpcMayBeOfAnOlderRelease(boolean encrypted) throws Exception {
     NettyServerBuilder builder =
         closing(Listener.forClients(Listener.STRANGERS, Listener.SILENCE))
-            .at(new InetSocketAddress(LOOPBACK, 0));
-    if (encrypted) {
-      builder.sslContext(listening(NODE, SslProvider.OPENSSL));
-    }
+            .at(
+                new InetSocketAddress(LOOPBACK, 0),
+                encrypted ? Optional.of(listening(NODE, SslProvider.OPENSSL)) : Optional.empty());
     Server earlier = builder.build().start();
     closing(earlier::shutdownNow);
     Optional<SslContext> tls =

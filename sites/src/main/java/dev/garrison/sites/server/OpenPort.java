@@ -59,8 +59,7 @@ final class OpenPort implements AutoCloseable {
         Listener.forSites(seats, session -> Holder.of(session).map(registry.accounts()::of), clock);
     server =
         listener
-            .at(address)
-            .sslContext(tls)
+            .at(address, Optional.of(tls))
             .addService(
                 ServerServiceDefinition.builder(SiteMethods.SERVICE)
                     .addMethod(SiteMethods.ENROL, (call, headers) -> enrolments.accept(call))

@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.cluster.Waiting;
 import dev.garrison.cluster.sites.proto.Joined;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.wire.Frame;
+import dev.garrison.cluster.wire.proto.Evaluated;
+import dev.garrison.experiments.Parameters;
 import io.grpc.ManagedChannel;
 import io.grpc.Status;
 import java.io.IOException;
@@ -18,7 +21,15 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.apache.logging.log4j.Level;
+import org.apache.logging.log4j.LogManager;
+import org.apache.logging.log4j.core.Appender;
+import org.apache.logging.log4j.core.LogEvent;
+import org.apache.logging.log4j.core.Logger;
+import org.apache.logging.log4j.core.appender.AbstractAppender;
+import org.apache.logging.log4j.core.config.Property;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -112,6 +123,35 @@ class HostileMemberTest {
     frames.assertCloses();
     records.assertCloses();
     assertTrue(honest.socket.isOpen());
+  }
+
+  @Test
+  @Tag("long")
+  void aLongWaitForScoresNamesTheSite() throws Exception {
+    CompletableFuture<String> line = new CompletableFuture<>();
+    Appender appender =
+        new AbstractAppender("waits", null, null, false, Property.EMPTY_ARRAY) {
+          @Override
+          public void append(LogEvent event) {
+            line.complete(event.getMessage().getFormattedMessage());
+          }
+        };
+    appender.start();
+    ScriptedSite site = seated(sites.enrol(sites.federation, "slow")).call;
+    Logger log = (Logger) LogManager.getLogger(Waiting.class);
+    Level before = log.getLevel();
+    log.addAppender(appender);
+    log.setLevel(Level.INFO);
+    try (Parameters model = Parameters.copyOf(new float[TestFederation.D])) {
+      var scores = CompletableFuture.supplyAsync(() -> pool.namedScores(0, model));
+      String said = line.get(TappedSite.CLOSES_WITHIN_SECONDS, TimeUnit.SECONDS);
+      assertTrue(said.startsWith("waiting for slow to score step 0 ("), said);
+      site.score(Evaluated.newBuilder());
+      assertEquals(1, scores.get().size());
+    } finally {
+      log.removeAppender(appender);
+      log.setLevel(before);
+    }
   }
 
   @Test
