@@ -149,7 +149,7 @@ def test_a_state_of_the_first_format_loads_and_others_are_refused():
         "memory": {"part0/centre": b"\x00\x00 A"},
     }
     rule.load_state_dict(state)
-    for change, message in ({"format": 2}, "later version"), ({"of": "rule krum"}, "got rule krum"):
+    for change, message in ({"format": 4}, "later version"), ({"of": "rule krum"}, "got rule krum"):
         with pytest.raises(GarrisonError, match=message):
             rule.load_state_dict(state | change)
     fresh = Rule("centered-clipping,tau:10", 3, 1)

@@ -167,11 +167,11 @@ def test_searches_send_distinct_rows_to_a_rule_that_drops_twins_and_remember_tha
         assert np.array_equal(forged, bundled(rows(step)))
         rule([*rows(step), *forged])
         state = bundled.state_dict()
-        assert state["format"] == 2
+        assert state["format"] == 3 and "learnt/known-defence/separation" in state["values"]
         bundled.load_state_dict(state)
         assert bundled.state_dict() == state
     with pytest.raises(GarrisonError, match="later version"):
-        bundled.load_state_dict(state | {"format": 3})
+        bundled.load_state_dict(state | {"format": 4})
 
 
 def test_an_attack_tries_a_row_for_each_attacker_at_its_place():

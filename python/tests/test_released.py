@@ -60,11 +60,14 @@ def test_pickled_rules_and_attacks_go_on_as_under_their_release(file):
     assert len(cases) >= 3
     for pickled, state, rows, expected in cases:
         one = pickle.loads(pickled)
-        restored = one.state_dict()["memory"]
+        restored = one.state_dict()
         assert one(np.array(rows)).tolist() == expected
-        if state["format"] == 2:
+        if any(name.startswith("learnt/") for name in state["memory"]):
             # What a search has learnt saves it trials, and need not change its result
-            assert restored == state["memory"] != one.state_dict()["memory"]
+            assert {*restored["memory"], *restored["values"]} == set(state["memory"])
+            assert restored["memory"].items() <= state["memory"].items()
+            after = one.state_dict()
+            assert any(restored[part] != after[part] for part in ("memory", "values"))
         else:
             assert one(np.array(rows)).tolist() != expected, "the case needs no state"
         one.load_state_dict(state)

@@ -5,7 +5,7 @@ from pathlib import Path
 from garrison._errors import GarrisonError
 
 # Java reads or writes these files too. A test compares the numbers with StoredFormat.java.
-RUN = 8
+RUN = 9
 SCHEMA = 6
 OUTCOME = 4
 DIGESTS = 1

@@ -27,7 +27,6 @@ class Attack(Served):
     """
 
     _KIND = "attack"
-    _LATEST_FORMAT = 2
 
     workers: tuple[int, ...]
     """The numbers of the rows that the last call forged."""

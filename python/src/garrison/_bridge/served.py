@@ -17,7 +17,7 @@ from garrison._bridge.records import warn_of_reuse
 from garrison._bridge.rows import Rows, floats, unpack
 from garrison._errors import GarrisonError, NotEnoughRows
 
-_FORMAT = 1
+_FORMAT = 3
 _PICKLE_FORMAT = 2
 # Makes a release that would ignore their states refuse them
 _WITH_OBJECTS = ", and Python objects"
@@ -42,7 +42,6 @@ class Served:
     """Any thread; calls take turns."""
 
     _KIND: str
-    _LATEST_FORMAT = _FORMAT
 
     def __init__(self, spec: Any, n: int, f: int, seed: int) -> None:
         self._functions = Functions()
@@ -88,16 +87,18 @@ class Served:
         """
         with self._turn(), self._jvm.call("save", self._id) as answer:
             step = answer.read_int()
+            typed = {answer.read_text(): answer.read_text() for _ in range(answer.read_int())}
             sizes = {answer.read_text(): answer.read_int() for _ in range(answer.read_int())}
             values = answer.read_array(sum(sizes.values())).astype("<f4", copy=False)
         parts = np.split(values, np.cumsum(list(sizes.values()), dtype=int))
         # By default, torch.load refuses NumPy's arrays, and also empty bytes
         memory = {name: part.tobytes() or None for name, part in zip(sizes, parts, strict=False)}
         state = {
-            "format": self._LATEST_FORMAT,
+            "format": _FORMAT,
             "of": self._identity(),
             "step": step,
             "memory": memory,
+            "values": typed,
         }
         objects = {k: kept for k in self._functions if (kept := self._functions.part(k).state())}
         if objects:
@@ -107,9 +108,9 @@ class Served:
     def load_state_dict(self, state: Mapping[str, Any]) -> None:
         """Continues from the `state_dict` of an object that was made with the same arguments."""
         try:
-            if state["format"] > self._LATEST_FORMAT:
+            if state["format"] > _FORMAT:
                 raise GarrisonError("state: a later version of Garrison saved it; upgrade")
-            if state["format"] not in (_FORMAT, self._LATEST_FORMAT):
+            if state["format"] not in range(1, _FORMAT + 1):
                 raise ValueError("not a format number")
             if state["of"].removesuffix(_WITH_OBJECTS) != self._identity():
                 raise GarrisonError(
@@ -117,13 +118,17 @@ class Served:
                 )
             step, objects = int(state["step"]), dict(state.get("objects", {}))
             memory = {k: floats(np.frombuffer(v or b"", "<f4")) for k, v in state["memory"].items()}
+            # Earlier formats spell these in floats, among the memory, and Java migrates them
+            typed = state["values"] if state["format"] >= 3 else {}
+            texts = [str(text) for entry in typed.items() for text in entry]
         except (AttributeError, LookupError, TypeError, ValueError) as error:
             raise GarrisonError("state: expected what state_dict() returned") from error
         sizes = [value for name, array in memory.items() for value in (str(name), array.size)]
         with self._turn():
             # Java restores only before a first step, and a failure must not harm this object
             number, release = self._create()
-            with self._jvm.call("load", number, step, len(memory), *sizes, rows=memory.values()):
+            request = "load", number, step, len(typed), *texts, len(memory), *sizes
+            with self._jvm.call(*request, rows=memory.values()):
                 for name in self._functions:
                     self._functions.part(name).restore(objects.get(name))
                 self._release()

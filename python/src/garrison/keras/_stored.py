@@ -48,7 +48,7 @@ def read_model(folder: Path) -> StoredModel:
             raise GarrisonError(
                 f"{folder}: no trained Keras model there; name a run of saved-model, or its export"
             )
-        if file.has_tensor("best/kept") and file.get_tensor("best/kept")[0]:
+        if file.has_tensor("best/kept") and _is_set(file.get_tensor("best/kept")):
             parameters, statistics = "best/parameters", "best/averages"
         return StoredModel(
             folder / graph,
@@ -58,6 +58,11 @@ def read_model(folder: Path) -> StoredModel:
         )
     except (tf.errors.OpError, IndexError, RuntimeError, ValueError) as error:
         raise GarrisonError(f"{prefix}: damaged; copy the whole folder again") from error
+
+
+def _is_set(flag: bytes | NDArray[Any]) -> bool:
+    """Reads a checkpoint's flag, which is JSON, or one float before run format 9."""
+    return bool(json.loads(flag) if isinstance(flag, bytes) else flag[0])
 
 
 def _scored_checkpoint(folder: Path, run: dict[str, Any]) -> Path:

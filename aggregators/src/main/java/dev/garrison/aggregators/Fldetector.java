@@ -1,5 +1,6 @@
 package dev.garrison.aggregators;
 
+import com.google.common.collect.Maps;
 import com.google.common.collect.Sets;
 import com.google.common.math.Stats;
 import com.google.common.primitives.Doubles;
@@ -13,14 +14,13 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
-import dev.garrison.core.StateNames;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -49,7 +49,7 @@ import java.util.stream.IntStream;
     paper = "Zhang et al. 2022, FLDetector, KDD")
 @Requires(perF = 2, plus = 1)
 @Traits(Traits.Trait.EXPECTS_EVERY_WORKER)
-public final class Fldetector implements Aggregator, Stateful {
+public final class Fldetector implements Aggregator, TypedStateful {
   private final FiniteRows rows;
   private final List<Aggregator> rules;
   private final ServerParameters parameters;
@@ -193,23 +193,24 @@ public final class Fldetector implements Aggregator, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
+  public State save() {
     handedOver.addAll(history);
-    Map<String, float[]> all = StateNames.prefix("sent", sent.state());
-    all.putAll(StateNames.prefix("errors", errors.state()));
+    State all = new State().putAll("sent", State.of(sent));
+    errors.state().forEach((worker, recent) -> all.putValue("errors/" + worker, recent));
     for (int k = 0; k < history.size(); k++) {
-      all.put("history" + k, history.get(k));
+      all.putVector("history" + k, history.get(k));
     }
     return all;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    sent.restore(StateNames.unprefix("sent", state));
-    errors.restore(StateNames.unprefix("errors", state));
+  public void load(State state) {
+    state.under("sent").loadInto(sent);
+    State recent = state.under("errors");
+    errors.restore(Maps.asMap(recent.names(), worker -> recent.value(worker, float[].class)));
     history.clear();
-    for (int k = 0; state.containsKey("history" + k); k++) {
-      history.add(state.get("history" + k));
+    for (int k = 0; state.names().contains("history" + k); k++) {
+      history.add(state.vector("history" + k));
     }
     handedOver.clear();
     handedOver.addAll(history);

@@ -8,11 +8,11 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
-import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Divides the rows at random, applies a rule to each part, and takes the mean of the results.
@@ -33,7 +33,7 @@ import java.util.Map;
     name = "in-parts",
     summary = "the mean of what another rule gives for each of a few random parts of the proposals",
     paper = "Rajput et al. 2019, DETOX, NeurIPS")
-public final class InParts implements Aggregator, Stateful {
+public final class InParts implements Aggregator, TypedStateful {
   private final List<Aggregator> rules = new ArrayList<>();
   private final Seed seed;
   private float[][] results = {};
@@ -88,8 +88,8 @@ public final class InParts implements Aggregator, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return StateNames.statesOf("part", rules);
+  public State save() {
+    return State.ofEach("part", rules);
   }
 
   @Override
@@ -101,8 +101,8 @@ public final class InParts implements Aggregator, Stateful {
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    StateNames.restoreAll("part", rules, state);
+  public void load(State state) {
+    state.loadIntoEach("part", rules);
   }
 
   @Override

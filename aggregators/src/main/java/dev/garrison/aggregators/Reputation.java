@@ -8,14 +8,13 @@ import dev.garrison.aggregators.kernels.ReferenceProducts;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -44,14 +43,14 @@ import java.util.stream.IntStream;
 @Plugin(
     name = "reputation",
     summary = "scores workers over time, evicts low scores, and readmits after probation")
-public final class Reputation implements PreAggregator, Ledger, Stateful {
+public final class Reputation implements PreAggregator, Ledger, TypedStateful {
   private static final int PROBATION_STEPS = 20;
   private static final float PROBATION_SCORE = 0.75f;
 
   /** Three standard deviations of a normal distribution, in median absolute deviations. */
   private static final double UNUSUAL = 3 * 1.4826;
 
-  /** A float counts steps exactly up to here. */
+  /** The longest eviction, in steps. */
   private static final int LONGEST = 1 << 24;
 
   private static final class Account {
@@ -61,6 +60,9 @@ public final class Reputation implements PreAggregator, Ledger, Stateful {
     int strikes;
     float evidence;
   }
+
+  private record SavedAccount(
+      float score, Status status, int stepsLeft, int strikes, float evidence) {}
 
   private final int f;
   private final RowsNeeded needed;
@@ -193,30 +195,27 @@ public final class Reputation implements PreAggregator, Ledger, Stateful {
   }
 
   @Override
-  @SuppressWarnings("EnumOrdinal")
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
+  public State save() {
+    State all = new State();
     accounts.forEach((id, one) ->
-        all.put(
+        all.putValue(
             "" + id,
-            new float[] {
-              one.score, one.status.ordinal(), one.stepsLeft, one.strikes, one.evidence
-            }));
+            new SavedAccount(one.score, one.status, one.stepsLeft, one.strikes, one.evidence)));
     return all;
   }
 
   @Override
-  @SuppressWarnings("EnumOrdinal")
-  public void restore(Map<String, float[]> state) {
+  public void load(State state) {
     accounts.clear();
-    state.forEach((id, values) -> {
+    for (String id : state.names()) {
+      SavedAccount saved = state.value(id, SavedAccount.class);
       Account one = account(Integer.parseInt(id));
-      one.score = values[0];
-      one.status = Status.values()[(int) values[1]];
-      one.stepsLeft = (int) values[2];
-      one.strikes = (int) values[3];
-      one.evidence = values[4];
-    });
+      one.score = saved.score();
+      one.status = saved.status();
+      one.stepsLeft = saved.stepsLeft();
+      one.strikes = saved.strikes();
+      one.evidence = saved.evidence();
+    }
   }
 
   @Override

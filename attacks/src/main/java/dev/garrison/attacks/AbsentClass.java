@@ -8,8 +8,8 @@ import dev.garrison.core.ArgGroup;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.StateNames;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
     name = "absent-class",
     summary =
         "moves an attacker's examples to the classes that it lacks, as far as the defence allows")
-public final class AbsentClass implements ColludingAttack, Stateful {
+public final class AbsentClass implements ColludingAttack, TypedStateful {
   private static final float GOAL_MEMORY = 0.9f;
   private static final String GOAL = "goal";
   private static final String COUNTS = "counts";
@@ -86,16 +86,17 @@ public final class AbsentClass implements ColludingAttack, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> state = new HashMap<>(StateNames.prefix(GOAL, goal.state()));
-    StateNames.prefix(COUNTS, counts).forEach((name, seen) -> state.put(name, seen.clone()));
+  public State save() {
+    State state = new State().putAll(GOAL, State.of(goal));
+    counts.forEach((worker, seen) -> state.putValue(COUNTS + "/" + worker, seen.clone()));
     return state;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    goal.restore(StateNames.unprefix(GOAL, state));
+  public void load(State state) {
+    state.under(GOAL).loadInto(goal);
     counts.clear();
-    StateNames.unprefix(COUNTS, state).forEach((worker, seen) -> counts.put(worker, seen.clone()));
+    State saved = state.under(COUNTS);
+    saved.names().forEach(worker -> counts.put(worker, saved.value(worker, float[].class).clone()));
   }
 }

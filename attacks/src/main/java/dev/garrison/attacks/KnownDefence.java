@@ -1,6 +1,5 @@
 package dev.garrison.attacks;
 
-import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.CoordinateWise;
@@ -15,10 +14,9 @@ import dev.garrison.core.Stateful;
 import dev.garrison.core.checks.PluginCopies;
 import dev.garrison.core.checks.PluginGuard;
 import dev.garrison.core.marks.Internal;
-import java.util.HashMap;
+import dev.garrison.core.state.State;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -134,8 +132,7 @@ public final class KnownDefence implements Aggregator {
     Streams.forEachPair(
         Pipeline.statefulParts(defence).stream(),
         Pipeline.statefulParts(copy).stream(),
-        (real, part) ->
-            part.restore(new HashMap<>(Maps.transformValues(real.state(), float[]::clone))));
+        (real, part) -> State.of(real).copy().loadInto(part));
     return copy;
   }
 
@@ -182,17 +179,15 @@ public final class KnownDefence implements Aggregator {
 
   /** Returns what searches have learnt of the defence, which a checkpoint keeps. */
   @Internal
-  public Map<String, float[]> learnt() {
-    return separation.state();
+  public State learnt() {
+    return separation.save();
   }
 
   /** Takes what {@link #learnt} gave out of a checkpoint's state, and returns the rest. */
   @Internal
-  public Map<String, float[]> restoreLearnt(Map<String, float[]> state) {
-    separation.restore(state);
-    Map<String, float[]> rest = new HashMap<>(state);
-    rest.remove(LearntSeparation.NAME);
-    return rest;
+  public State restoreLearnt(State state) {
+    separation.load(state);
+    return state.without(LearntSeparation.NAME);
   }
 
   /** Counts one of those trials as a run. */

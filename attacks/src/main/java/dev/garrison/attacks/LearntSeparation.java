@@ -1,20 +1,21 @@
 package dev.garrison.attacks;
 
-import static com.google.common.base.Preconditions.checkArgument;
-
-import dev.garrison.core.Stateful;
-import java.util.Map;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
+import java.util.Optional;
 
 /**
  * What a {@link SeparationSearch} has learnt of a defence: how far apart the forged rows should be.
  * Not thread-safe.
  */
-final class LearntSeparation implements Stateful {
+final class LearntSeparation implements TypedStateful {
   /** The name in a checkpoint, beside those of the attack's own state. */
   static final String NAME = "known-defence/separation";
 
   /** A review costs five searches, so this adds a fifth to the trials. */
   private static final int SEARCHES_PER_REVIEW = 25;
+
+  private record Review(float separation, int searchesLeft) {}
 
   private float separation;
   private int searchesLeft;
@@ -43,16 +44,17 @@ final class LearntSeparation implements Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return reviewed ? Map.of(NAME, new float[] {separation, searchesLeft}) : Map.of();
+  public State save() {
+    return reviewed
+        ? new State().putValue(NAME, new Review(separation, searchesLeft))
+        : new State();
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    float[] stored = state.getOrDefault(NAME, new float[2]);
-    checkArgument(stored.length == 2, "%s: expected length 2, got %s", NAME, stored.length);
-    reviewed = state.containsKey(NAME);
-    separation = stored[0];
-    searchesLeft = (int) stored[1];
+  public void load(State state) {
+    Optional<Review> review = state.find(NAME, Review.class);
+    reviewed = review.isPresent();
+    separation = review.map(Review::separation).orElse(0f);
+    searchesLeft = review.map(Review::searchesLeft).orElse(0);
   }
 }

@@ -5,8 +5,8 @@ import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.StateNames;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 @Plugin(
     name = "saved-label-flip",
     summary = "saves room in its sum of proposals, and then spends it on flipped labels")
-public final class SavedLabelFlip implements ColludingAttack, Stateful {
+public final class SavedLabelFlip implements ColludingAttack, TypedStateful {
   private static final double MAX_DEVIATION = 2.6;
   private static final String OF_FLIP = "flip";
   private static final String OF_SUMS = "sums";
@@ -41,7 +41,7 @@ public final class SavedLabelFlip implements ColludingAttack, Stateful {
   private float[][] averages = {};
 
   /** The t of the formula, as a checkpoint keeps it. */
-  private float steps;
+  private long steps;
 
   /** Needs a classification. */
   public SavedLabelFlip(
@@ -84,7 +84,7 @@ public final class SavedLabelFlip implements ColludingAttack, Stateful {
       Vectors.axpy(1, honest.row(i), sum);
       Vectors.axpy(-1, mean, sum);
       System.arraycopy(mean, 0, averages[i], 0, mean.length);
-      Vectors.axpy(1 / steps, sum, averages[i]);
+      Vectors.axpy(1f / steps, sum, averages[i]);
     }
     KnownDefence forgetful = view.defence().withoutMemory();
     flip.forge(
@@ -130,18 +130,17 @@ public final class SavedLabelFlip implements ColludingAttack, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>(StateNames.prefix(OF_FLIP, flip.state()));
-    StateNames.prefix(OF_SUMS, sums).forEach((name, sum) -> all.put(name, sum.clone()));
-    all.put(STEPS, new float[] {steps});
+  public State save() {
+    State all = new State().putAll(OF_FLIP, State.of(flip)).putValue(STEPS, steps);
+    sums.forEach((worker, sum) -> all.putVector(OF_SUMS + "/" + worker, sum.clone()));
     return all;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    flip.restore(StateNames.unprefix(OF_FLIP, state));
-    steps = state.getOrDefault(STEPS, new float[1])[0];
+  public void load(State state) {
+    state.under(OF_FLIP).loadInto(flip);
+    steps = state.find(STEPS, Long.class).orElse(0L);
     sums.clear();
-    StateNames.unprefix(OF_SUMS, state).forEach((name, sum) -> sums.put(name, sum.clone()));
+    sums.putAll(state.under(OF_SUMS).copy().vectors());
   }
 }

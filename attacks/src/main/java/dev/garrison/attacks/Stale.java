@@ -2,13 +2,12 @@ package dev.garrison.attacks;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
-import com.google.common.collect.ImmutableMap;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.Map;
 
 /**
  * Sends what it computed some steps ago.
@@ -26,14 +25,18 @@ import java.util.Map;
  * a state that is not of this attack.
  */
 @Plugin(name = "stale", summary = "re-sends the worker's own gradient of some steps ago")
-public final class Stale implements LocalAttack, Stateful {
+public final class Stale implements LocalAttack, TypedStateful {
   private static final String STEPS = "steps";
   private static final String PROPOSAL = "proposal-";
 
-  /** A step's number is saved as two floats, both exact: quotient and remainder by this. */
-  private static final long RADIX = 1L << 24;
-
   private record Kept(long step, float[] proposal) {}
+
+  /** The steps of the kept proposals, oldest first. */
+  private record Steps(int count, long[] numbers) {
+    Steps {
+      checkArgument(count == numbers.length, "expected %s steps, got %s", count, numbers.length);
+    }
+  }
 
   private final int lag;
 
@@ -65,35 +68,25 @@ public final class Stale implements LocalAttack, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    ImmutableMap.Builder<String, float[]> state = ImmutableMap.builder();
-    float[] steps = new float[1 + 2 * history.size()];
-    steps[0] = history.size();
-    int i = 0;
+  public State save() {
+    State state = new State();
     for (Kept kept : history) {
-      steps[1 + 2 * i] = (float) (kept.step() / RADIX);
-      steps[2 + 2 * i] = (float) (kept.step() % RADIX);
-      state.put(PROPOSAL + i, kept.proposal());
+      state.putVector(PROPOSAL + state.vectors().size(), kept.proposal());
       handedOver = Math.max(handedOver, kept.step());
-      i++;
     }
-    return state.put(STEPS, steps).buildOrThrow();
+    return state.putValue(
+        STEPS, new Steps(history.size(), history.stream().mapToLong(Kept::step).toArray()));
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    float[] steps = array(state, STEPS);
-    checkArgument(
-        steps.length > 0 && steps.length == 1 + 2 * (int) steps[0],
-        "stale: state \"steps\": expected its count and two values each, got length %s",
-        steps.length);
+  public void load(State state) {
+    long[] steps = state.value(STEPS, Steps.class).numbers();
     history.clear();
-    for (int i = 0; i < (int) steps[0]; i++) {
-      long step = (long) steps[1 + 2 * i] * RADIX + (long) steps[2 + 2 * i];
-      float[] proposal = array(state, PROPOSAL + i);
+    for (int i = 0; i < steps.length; i++) {
+      float[] proposal = state.vector(PROPOSAL + i);
       checkLength(proposal.length);
-      history.addLast(new Kept(step, proposal));
-      handedOver = Math.max(handedOver, step);
+      history.addLast(new Kept(steps[i], proposal));
+      handedOver = Math.max(handedOver, steps[i]);
     }
   }
 
@@ -134,11 +127,5 @@ public final class Stale implements LocalAttack, Stateful {
               + ", got "
               + length);
     }
-  }
-
-  private static float[] array(Map<String, float[]> state, String name) {
-    float[] array = state.get(name);
-    checkArgument(array != null, "stale: state has no \"%s\"", name);
-    return array;
   }
 }

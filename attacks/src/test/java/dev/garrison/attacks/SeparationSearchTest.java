@@ -158,7 +158,7 @@ class SeparationSearchTest {
     KnownDefence before = new KnownDefence(sham);
     for (int step = 0; step < 27; step++) {
       KnownDefence known = new KnownDefence(sham);
-      assertTrue(known.restoreLearnt(before.learnt()).isEmpty());
+      assertTrue(known.restoreLearnt(before.learnt()).names().isEmpty());
       search.forge(Views.of(honest(step), COHORT, known), GOAL, new float[B][D]);
       assertEquals(step % 25 == 0 ? 12 : 4, known.runs(), "step " + step);
       before = known;

@@ -106,15 +106,11 @@ class StaleTest extends LocalAttackContract {
 
   @Test
   void refusesAStateThatIsNotItsOwn() {
-    assertRestoreRefused(Map.of(), "stale: state has no \"steps\"");
+    assertRestoreRefused(Map.of(), "the state has no \"steps\"");
+    assertRestoreRefused(Map.of("steps", new float[] {1, 0, 5}), "the state has no \"proposal-0\"");
     assertRestoreRefused(
-        Map.of("steps", new float[] {1, 0, 5}), "stale: state has no \"proposal-0\"");
-    assertRestoreRefused(
-        Map.of("steps", new float[] {2, 0, 5}),
-        "stale: state \"steps\": expected its count and two values each, got length 3");
-    assertRestoreRefused(
-        Map.of("steps", new float[0]),
-        "stale: state \"steps\": expected its count and two values each, got length 0");
+        Map.of("steps", new float[] {2, 0, 5}), "the state's \"steps\" is of another kind");
+    assertRestoreRefused(Map.of("steps", new float[0]), "the state's \"steps\" is of another kind");
     assertRestoreRefused(
         Map.of(
             "steps", new float[] {2, 0, 5, 0, 6},

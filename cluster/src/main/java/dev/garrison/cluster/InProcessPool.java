@@ -11,8 +11,9 @@ import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
-import dev.garrison.core.StateNames;
 import dev.garrison.core.UserException;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
@@ -40,7 +41,7 @@ import java.util.function.Supplier;
  * All workers in this process, on threads that share one TensorFlow session. The number of threads
  * affects only the speed, not the results.
  */
-public final class InProcessPool implements WorkerPool {
+public final class InProcessPool implements TypedStateful, WorkerPool {
   /** A step's gradients that take less than this are done before another thread could help. */
   private static final long SHORT_STEP_NANOS = 200_000;
 
@@ -290,20 +291,16 @@ public final class InProcessPool implements WorkerPool {
   }
 
   @Override
-  public Map<String, float[]> state() {
+  public State save() {
     running.values().forEach(WorkerStep::awaitComputed);
-    Map<String, float[]> all = new HashMap<>();
-    for (LogicalWorker worker : workers) {
-      all.putAll(StateNames.prefix("worker" + worker.id(), worker.state()));
-    }
+    State all = new State();
+    workers.forEach(worker -> all.putAll("worker" + worker.id(), worker.save()));
     return all;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    for (LogicalWorker worker : workers) {
-      worker.restore(StateNames.unprefix("worker" + worker.id(), state));
-    }
+  public void load(State state) {
+    workers.forEach(worker -> worker.load(state.under("worker" + worker.id())));
   }
 
   @Override

@@ -10,15 +10,13 @@ import dev.garrison.cluster.update.GradientSource;
 import dev.garrison.cluster.update.LocalMomentum;
 import dev.garrison.cluster.update.Transforms;
 import dev.garrison.core.Seed;
-import dev.garrison.core.StateNames;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.traits.ClientRound;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
@@ -27,7 +25,7 @@ import java.util.function.IntFunction;
  * answers depend only on the request and on its own earlier steps. One thread at a time, but any
  * other may call {@link #readAhead} meanwhile.
  */
-public final class LogicalWorker implements Stateful, AutoCloseable {
+public final class LogicalWorker implements TypedStateful, AutoCloseable {
   /** A term of a proposal: gradients, and their weight in it. */
   record Part(GradientSource gradients, double weight) {
     void close() {
@@ -292,18 +290,15 @@ public final class LogicalWorker implements Stateful, AutoCloseable {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>(sparse.state());
-    all.putAll(transforms.state());
-    all.putAll(StateNames.statesOf("attack", attacks));
-    return all;
+  public State save() {
+    return State.ofEach("attack", attacks).putAll(State.of(sparse)).putAll(State.of(transforms));
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    sparse.restore(state);
-    transforms.restore(state);
-    StateNames.restoreAll("attack", attacks, state);
+  public void load(State state) {
+    state.loadInto(sparse);
+    state.loadInto(transforms);
+    state.loadIntoEach("attack", attacks);
   }
 
   SparseSender sparse() {

@@ -3,13 +3,15 @@ package dev.garrison.aggregators.asynchronous;
 import com.google.common.collect.EvictingQueue;
 import com.google.common.primitives.Floats;
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.Collections;
-import java.util.Map;
 
 /** What {@link Kardam} remembers of one worker. One thread at a time. */
-final class GradientHistory implements Stateful {
+final class GradientHistory implements TypedStateful {
   private static final int KEPT = 25;
+
+  private record Progress(float moved, int staleness, boolean idle) {}
 
   private final EvictingQueue<Float> ratios = EvictingQueue.create(KEPT);
   private float[] gradient = {};
@@ -58,28 +60,24 @@ final class GradientHistory implements Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return Map.of(
-        "gradient",
-        gradient.clone(),
-        "parameters",
-        parameters.clone(),
-        "ratios",
-        Floats.toArray(ratios),
-        "progress",
-        new float[] {moved, (float) staleness, idle ? 1 : 0});
+  public State save() {
+    return new State()
+        .putVector("gradient", gradient.clone())
+        .putVector("parameters", parameters.clone())
+        .putValue("ratios", Floats.toArray(ratios))
+        .putValue("progress", new Progress(moved, staleness, idle));
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    gradient = saved(state, "gradient");
-    parameters = saved(state, "parameters");
+  public void load(State state) {
+    gradient = state.vector("gradient").clone();
+    parameters = state.vector("parameters").clone();
     ratios.clear();
-    ratios.addAll(Floats.asList(saved(state, "ratios")));
-    float[] progress = saved(state, "progress");
-    moved = progress[0];
-    staleness = (int) progress[1];
-    idle = progress[2] == 1;
+    ratios.addAll(Floats.asList(state.value("ratios", float[].class)));
+    Progress progress = state.value("progress", Progress.class);
+    moved = progress.moved();
+    staleness = progress.staleness();
+    idle = progress.idle();
   }
 
   /** Copies into an array, or into a new one if that has another length. */
@@ -87,12 +85,5 @@ final class GradientHistory implements Stateful {
     float[] copy = Vectors.sized(into, from.length);
     System.arraycopy(from, 0, copy, 0, from.length);
     return copy;
-  }
-
-  static float[] saved(Map<String, float[]> state, String name) {
-    if (!state.containsKey(name)) {
-      throw new IllegalArgumentException("kardam: state has no \"" + name + "\"");
-    }
-    return state.get(name).clone();
   }
 }

@@ -1,7 +1,6 @@
 package dev.garrison.aggregators.asynchronous;
 
 import com.google.common.collect.EvictingQueue;
-import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.NotEnoughProposalsException;
@@ -13,13 +12,11 @@ import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.StateNames;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.IntPredicate;
 
 /**
@@ -53,7 +50,7 @@ import java.util.function.IntPredicate;
     summary = "drops gradients that change too fast or come too often, dampens stale ones",
     paper = "Damaskinos et al. 2018, Asynchronous Byzantine Machine Learning, ICML")
 @Traits(Traits.Trait.REJECTS_OFTEN)
-public final class Kardam implements PreAggregator, Stateful {
+public final class Kardam implements PreAggregator, TypedStateful {
   private final int f;
   private final ServerParameters server;
   private final GradientHistory[] workers;
@@ -149,28 +146,20 @@ public final class Kardam implements PreAggregator, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
-    all.put("gradient", lastGradient.clone());
-    all.put("parameters", lastParameters.clone());
-    all.put("recent", Floats.toArray(recent));
-    for (int id = 0; id < workers.length; id++) {
-      all.putAll(StateNames.prefix("worker" + id, workers[id].state()));
-    }
-    return all;
+  public State save() {
+    return State.ofEach("worker", List.of(workers))
+        .putVector("gradient", lastGradient.clone())
+        .putVector("parameters", lastParameters.clone())
+        .putValue("recent", Ints.toArray(recent));
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    lastGradient = GradientHistory.saved(state, "gradient");
-    lastParameters = GradientHistory.saved(state, "parameters");
+  public void load(State state) {
+    lastGradient = state.vector("gradient").clone();
+    lastParameters = state.vector("parameters").clone();
     recent.clear();
-    for (float id : GradientHistory.saved(state, "recent")) {
-      recent.add((int) id);
-    }
-    for (int id = 0; id < workers.length; id++) {
-      workers[id].restore(StateNames.unprefix("worker" + id, state));
-    }
+    recent.addAll(Ints.asList(state.value("recent", int[].class)));
+    state.loadIntoEach("worker", List.of(workers));
   }
 
   @Override

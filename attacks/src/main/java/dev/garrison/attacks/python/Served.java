@@ -1,6 +1,7 @@
 package dev.garrison.attacks.python;
 
 import dev.garrison.aggregators.python.PythonConnection;
+import dev.garrison.core.state.State;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -18,15 +19,21 @@ abstract class Served {
   abstract void call(PythonConnection python) throws IOException;
 
   /** The memory of all parts. */
-  abstract Map<String, float[]> state();
+  abstract State state();
 
   /** Takes over a memory, before the first step. */
-  abstract void restore(Map<String, float[]> state);
+  abstract void restore(State state);
 
   final synchronized void save(PythonConnection python) throws IOException {
-    Map<String, float[]> state = new TreeMap<>(state());
+    State whole = state();
+    Map<String, float[]> state = new TreeMap<>(whole.vectors());
     python.writeText(PythonConnection.OK);
     python.writeLong(step);
+    python.writeInts(whole.json().size());
+    for (Map.Entry<String, String> value : new TreeMap<>(whole.json()).entrySet()) {
+      python.writeText(value.getKey());
+      python.writeText(value.getValue());
+    }
     python.writeInts(state.size());
     for (Map.Entry<String, float[]> entry : state.entrySet()) {
       python.writeText(entry.getKey());
@@ -37,6 +44,10 @@ abstract class Served {
 
   final synchronized void load(PythonConnection python) throws IOException {
     step = python.readLong();
+    State whole = new State();
+    for (int left = python.readInt(); left > 0; left--) {
+      whole.putJson(python.readText(), python.readText());
+    }
     Map<String, Integer> lengths = new LinkedHashMap<>();
     for (int left = python.readInt(); left > 0; left--) {
       lengths.put(python.readText(), python.readInt());
@@ -49,7 +60,8 @@ abstract class Served {
       throw e;
     }
     python.readRows(state.values().toArray(float[][]::new));
-    restore(state);
+    state.forEach(whole::putVector);
+    restore(whole);
     python.writeText(PythonConnection.OK);
   }
 }

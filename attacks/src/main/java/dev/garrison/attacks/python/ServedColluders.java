@@ -10,11 +10,10 @@ import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.core.ParameterRanges;
-import dev.garrison.core.StateNames;
 import dev.garrison.core.UserException;
+import dev.garrison.core.state.State;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -33,7 +32,7 @@ final class ServedColluders extends Served {
   private long watched;
 
   /** What the attack's searches have learnt of the rule. */
-  private Map<String, float[]> learnt = Map.of();
+  private State learnt = new State();
 
   ServedColluders(String name, Cohort cohort, Function<ParameterRanges, ColludingAttack> builder) {
     this.name = name;
@@ -99,20 +98,16 @@ final class ServedColluders extends Served {
   }
 
   @Override
-  Map<String, float[]> state() {
+  State state() {
     watch();
-    Map<String, float[]> state = StateNames.statesOf("part", List.of(attack));
-    state.putAll(StateNames.prefix(LEARNT, learnt));
-    if (watched > 0) {
-      state.put(WATCHED, new float[] {watched});
-    }
-    return state;
+    State state = State.ofEach("part", List.of(attack)).putAll(LEARNT, learnt);
+    return watched > 0 ? state.putValue(WATCHED, watched) : state;
   }
 
   @Override
-  void restore(Map<String, float[]> state) {
-    watched = (long) state.getOrDefault(WATCHED, new float[1])[0];
-    learnt = StateNames.unprefix(LEARNT, state);
-    StateNames.restoreAll("part", List.of(attack), state);
+  void restore(State state) {
+    watched = state.find(WATCHED, Long.class).orElse(0L);
+    learnt = state.under(LEARNT);
+    state.loadIntoEach("part", List.of(attack));
   }
 }

@@ -1,21 +1,16 @@
 package dev.garrison.attacks.python;
 
-import com.google.common.base.Preconditions;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.python.PythonConnection;
 import dev.garrison.attacks.LocalAttack;
-import dev.garrison.core.StateNames;
+import dev.garrison.core.state.State;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 
 /** Behind a {@code garrison.Attack} in which each attacker changes its own row. */
 final class ServedLocalAttack extends Served {
   private static final String STEPS = "steps";
-
-  /** A count of steps is saved as two exact floats: its quotient and remainder by this. */
-  private static final long RADIX = 1L << 24;
 
   private final List<LocalAttack> attackers;
   private final long[] steps;
@@ -51,23 +46,17 @@ final class ServedLocalAttack extends Served {
   }
 
   @Override
-  Map<String, float[]> state() {
-    Map<String, float[]> all = StateNames.statesOf("part", attackers);
+  State state() {
+    State all = State.ofEach("part", attackers);
     for (int k = 0; k < steps.length; k++) {
-      long high = steps[k] / RADIX;
-      all.put(STEPS + k, new float[] {(float) high, (float) (steps[k] % RADIX)});
+      all.putValue(STEPS + k, steps[k]);
     }
     return all;
   }
 
   @Override
-  void restore(Map<String, float[]> state) {
-    StateNames.restoreAll("part", attackers, state);
-    for (int k = 0; k < steps.length; k++) {
-      float[] saved = state.get(STEPS + k);
-      Preconditions.checkArgument(
-          saved != null && saved.length == 2, "state: has no steps of attacker %s", k);
-      steps[k] = ((long) saved[0]) * RADIX + (long) saved[1];
-    }
+  void restore(State state) {
+    state.loadIntoEach("part", attackers);
+    Arrays.setAll(steps, k -> state.value(STEPS + k, Long.class));
   }
 }

@@ -6,11 +6,10 @@ import dev.garrison.aggregators.RowsNeeded;
 import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.python.PythonConnection;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.StateNames;
+import dev.garrison.core.state.State;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.IntStream;
 
 /** Behind {@code garrison.PreAggregator}. */
@@ -40,12 +39,12 @@ final class ServedPreAggregator extends Served {
   }
 
   @Override
-  Map<String, float[]> state() {
-    return StateNames.statesOf("part", chain);
+  State state() {
+    return State.ofEach("part", chain);
   }
 
   @Override
-  void restore(Map<String, float[]> state) {
-    StateNames.restoreAll("part", chain, state);
+  void restore(State state) {
+    state.loadIntoEach("part", chain);
   }
 }

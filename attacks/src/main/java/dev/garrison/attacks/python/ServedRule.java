@@ -11,10 +11,9 @@ import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
-import dev.garrison.core.StateNames;
 import dev.garrison.core.UserException;
+import dev.garrison.core.state.State;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -78,12 +77,12 @@ final class ServedRule extends Served {
   }
 
   @Override
-  Map<String, float[]> state() {
-    return StateNames.statesOf("part", Pipeline.statefulParts(rule));
+  State state() {
+    return State.ofEach("part", Pipeline.statefulParts(rule));
   }
 
   @Override
-  void restore(Map<String, float[]> state) {
-    StateNames.restoreAll("part", Pipeline.statefulParts(rule), state);
+  void restore(State state) {
+    state.loadIntoEach("part", Pipeline.statefulParts(rule));
   }
 }

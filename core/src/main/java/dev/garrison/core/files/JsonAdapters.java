@@ -51,6 +51,12 @@ final class JsonAdapters implements TypeAdapterFactory {
       // Gson would take any text for false
       return new Converted<Object, Object>(
           of(gson, Object.class), Boolean.class::cast, flag -> flag);
+    } else if (raw == float.class) {
+      // Gson would round twice, through a double
+      return new Converted<Float, Number>(
+          gson.getAdapter(Number.class),
+          stored -> stored == null ? null : stored.floatValue(),
+          value -> value);
     } else if (raw == Instant.class) {
       return new Converted<>(gson.getAdapter(String.class), JsonAdapters::time, Instant::toString)
           .nullSafe();

@@ -1,9 +1,10 @@
 package dev.garrison.runner.config;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.math.LongMath;
-import dev.garrison.runner.stored.StoredCounts;
 import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -36,6 +37,9 @@ public final class Windows implements Participation {
    */
   public record Window(
       ImmutableSortedMap<Integer, Long> versions, long time, ImmutableSet<Long> needed) {}
+
+  /** The clock between two steps, with an element of each array for each worker. */
+  public record Clock(long next, long time, long[] ends, long[] versions, long[] turns) {}
 
   private final Arrivals arrivals;
   private final WorkerRoles population;
@@ -142,16 +146,18 @@ public final class Windows implements Participation {
   }
 
   /** The clock between two steps. It depends on who has answered, so a checkpoint holds it. */
-  public float[] state() {
-    return StoredCounts.of(new long[] {next, time}, ends, versions, turns);
+  public Clock state() {
+    return new Clock(next, time, ends.clone(), versions.clone(), turns.clone());
   }
 
   /** Sets the clock to a {@link #state} of as many workers. */
-  public void restore(float[] state) {
-    long[] now = new long[2];
-    StoredCounts.read(state, now, ends, versions, turns);
-    next = now[0];
-    time = now[1];
+  public void restore(Clock clock) {
+    checkArgument(clock.ends().length == ends.length, "it counts other workers");
+    Arrays.setAll(ends, worker -> clock.ends()[worker]);
+    Arrays.setAll(versions, worker -> clock.versions()[worker]);
+    Arrays.setAll(turns, worker -> clock.turns()[worker]);
+    next = clock.next();
+    time = clock.time();
     latest = Optional.empty();
   }
 

@@ -4,18 +4,28 @@ import static com.google.common.base.Preconditions.checkArgument;
 import static com.google.common.base.Preconditions.checkState;
 
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Maps;
+import com.google.common.collect.Sets;
+import dev.garrison.core.StateNames;
+import dev.garrison.core.marks.Internal;
+import dev.garrison.core.state.State;
 import dev.garrison.experiments.Parameters;
 import java.util.Map;
 
 /**
- * Everything needed to resume a run: named vectors, the step and the run's identity. Immutable.
- * Closing it releases its reference to each vector.
+ * Everything needed to resume a run: named vectors and values, the step and the run's identity.
+ * Immutable. Closing it releases its reference to each vector.
  *
  * @param step updates made so far
  * @param run the run's identity
  * @param vectors the vectors by name; names are words joined by slashes, like {@code optimizer/m}
+ * @param values the JSON of the parts' typed values, by name
  */
-public record Checkpoint(long step, String run, ImmutableSortedMap<String, Parameters> vectors)
+public record Checkpoint(
+    long step,
+    String run,
+    ImmutableSortedMap<String, Parameters> vectors,
+    ImmutableSortedMap<String, String> values)
     implements AutoCloseable {
 
   /** The name of the model's vector. */
@@ -30,12 +40,17 @@ public record Checkpoint(long step, String run, ImmutableSortedMap<String, Param
   /** Refuses what a checkpoint cannot hold. */
   public Checkpoint {
     checkArgument(step >= 0, "checkpoint: needs step >= 0, got %s", step);
-    for (String name : vectors.keySet()) {
+    for (String name : Sets.union(vectors.keySet(), values.keySet())) {
       checkArgument(
           !name.isEmpty() && !CheckpointTensors.RESERVED.contains(name),
           "checkpoint: a vector cannot be called \"%s\"",
           name);
     }
+  }
+
+  /** Holds only vectors. */
+  public Checkpoint(long step, String run, ImmutableSortedMap<String, Parameters> vectors) {
+    this(step, run, vectors, ImmutableSortedMap.of());
   }
 
   /** Starts a checkpoint. */
@@ -81,11 +96,17 @@ public record Checkpoint(long step, String run, ImmutableSortedMap<String, Param
     return found.build();
   }
 
-  /** Copies of the vectors of {@link #under}. */
+  /** Copies of all that is stored under a prefix, as {@code Stateful.restore} takes it. */
   public ImmutableSortedMap<String, float[]> arraysUnder(String prefix) {
-    ImmutableSortedMap.Builder<String, float[]> copies = ImmutableSortedMap.naturalOrder();
-    under(prefix).forEach((name, vector) -> copies.put(name, vector.toArray()));
-    return copies.build();
+    return ImmutableSortedMap.copyOf(stateUnder(prefix).toArrays());
+  }
+
+  /** Returns the values under a prefix, and copies of the vectors. */
+  @Internal
+  public State stateUnder(String prefix) {
+    State state = State.fromArrays(Maps.transformValues(under(prefix), Parameters::toArray));
+    StateNames.unprefix(prefix, values).forEach(state::putJson);
+    return state;
   }
 
   @Override
@@ -98,6 +119,9 @@ public record Checkpoint(long step, String run, ImmutableSortedMap<String, Param
     private final long step;
     private final String run;
     private final ImmutableSortedMap.Builder<String, Parameters> vectors =
+        ImmutableSortedMap.naturalOrder();
+
+    private final ImmutableSortedMap.Builder<String, String> values =
         ImmutableSortedMap.naturalOrder();
 
     private Builder(long step, String run) {
@@ -117,6 +141,14 @@ public record Checkpoint(long step, String run, ImmutableSortedMap<String, Param
       return this;
     }
 
+    /** Adds a state's values, and copies of its vectors. */
+    @Internal
+    public Builder putAll(State state) {
+      state.vectors().forEach(this::put);
+      values.putAll(state.json());
+      return this;
+    }
+
     /** Adds vectors under a prefix, each as by {@link #put(String, Parameters)}. */
     public Builder putAll(String prefix, Map<String, Parameters> all) {
       all.forEach((name, vector) -> put(prefix + "/" + name, vector));
@@ -129,7 +161,7 @@ public record Checkpoint(long step, String run, ImmutableSortedMap<String, Param
      * @throws IllegalArgumentException if two vectors have the same name
      */
     public Checkpoint build() {
-      return new Checkpoint(step, run, vectors.buildOrThrow());
+      return new Checkpoint(step, run, vectors.buildOrThrow(), values.buildOrThrow());
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.garrison.runner.state;
 
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Streams;
 import dev.garrison.experiments.Graphs;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.process.SessionConfig;
@@ -11,6 +12,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.tensorflow.Graph;
 import org.tensorflow.Operand;
@@ -35,8 +37,11 @@ final class CheckpointTensors {
   private static final String RUN = "garrison/run";
   private static final String NAMES = "garrison/tensors";
 
+  /** Lists the values, each of which is a string tensor of JSON. Absent before run format 9. */
+  private static final String VALUES = "garrison/values";
+
   /** Names of the tensors that are stored in addition to the vectors. */
-  static final ImmutableSet<String> RESERVED = ImmutableSet.of(STEP, RUN, NAMES);
+  static final ImmutableSet<String> RESERVED = ImmutableSet.of(STEP, RUN, NAMES, VALUES);
 
   private final ConfigProto config;
 
@@ -48,20 +53,25 @@ final class CheckpointTensors {
    * @throws RuntimeException from TensorFlow, if the files cannot be written
    */
   void write(Path prefix, Checkpoint checkpoint) {
-    // Include the reserved names, since a string tensor cannot be empty.
-    String[] names =
-        Stream.concat(RESERVED.stream(), checkpoint.vectors().keySet().stream())
-            .toArray(String[]::new);
-    try (TInt64 step = TInt64.scalarOf(checkpoint.step());
-        TString run = TString.scalarOf(checkpoint.run());
-        TString list = TString.vectorOf(names)) {
-      Map<String, TType> tensors = new LinkedHashMap<>();
-      tensors.put(STEP, step);
-      tensors.put(RUN, run);
-      tensors.put(NAMES, list);
+    Map<String, TType> own = new LinkedHashMap<>();
+    try {
+      own.put(STEP, TInt64.scalarOf(checkpoint.step()));
+      own.put(RUN, TString.scalarOf(checkpoint.run()));
+      own.put(NAMES, list(checkpoint.vectors().keySet()));
+      own.put(VALUES, list(checkpoint.values().keySet()));
+      checkpoint.values().forEach((name, json) -> own.put(name, TString.scalarOf(json)));
+      Map<String, TType> tensors = new LinkedHashMap<>(own);
       checkpoint.vectors().forEach((name, vector) -> tensors.put(name, vector.tensor()));
       write(prefix, tensors);
+    } finally {
+      own.values().forEach(TType::close);
     }
+  }
+
+  /** Includes the reserved names, since a string tensor cannot be empty. */
+  private static TString list(Set<String> names) {
+    return TString.vectorOf(
+        Stream.concat(RESERVED.stream(), names.stream()).toArray(String[]::new));
   }
 
   private void write(Path prefix, Map<String, TType> tensors) {
@@ -106,8 +116,15 @@ final class CheckpointTensors {
         step = ((TInt64) head.get(0)).getLong();
         run = ((TString) head.get(1)).getObject();
         ((TString) head.get(2)).scalars().forEach(name -> names.add(name.getObject()));
-        names.removeAll(RESERVED);
       }
+      ImmutableSortedMap.Builder<String, String> values = ImmutableSortedMap.naturalOrder();
+      if (names.contains(VALUES)) {
+        List<String> listed = texts(tf, session, prefix, List.of(VALUES));
+        listed.removeAll(RESERVED);
+        Streams.forEachPair(
+            listed.stream(), texts(tf, session, prefix, listed).stream(), values::put);
+      }
+      names.removeAll(RESERVED);
       ImmutableSortedMap.Builder<String, Parameters> vectors = ImmutableSortedMap.naturalOrder();
       if (!names.isEmpty()) {
         // Not closed: the checkpoint takes ownership of its tensors.
@@ -117,8 +134,27 @@ final class CheckpointTensors {
           vectors.put(names.get(i), new Parameters((TFloat32) result.get(i)));
         }
       }
-      return new Checkpoint(step, run, vectors.buildOrThrow());
+      return new Checkpoint(step, run, vectors.buildOrThrow(), values.buildOrThrow());
     }
+  }
+
+  /** Reads the elements of some string tensors. */
+  private static List<String> texts(Ops tf, Session session, Path prefix, List<String> names) {
+    List<String> texts = new ArrayList<>();
+    if (!names.isEmpty()) {
+      try (Result result =
+          restore(tf, session, prefix, names, Collections.nCopies(names.size(), TString.class))) {
+        for (int i = 0; i < names.size(); i++) {
+          TString tensor = (TString) result.get(i);
+          if (tensor.rank() == 0) {
+            texts.add(tensor.getObject());
+          } else {
+            tensor.scalars().forEach(text -> texts.add(text.getObject()));
+          }
+        }
+      }
+    }
+    return texts;
   }
 
   private static Result restore(

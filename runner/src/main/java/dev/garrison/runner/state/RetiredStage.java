@@ -97,7 +97,8 @@ public final class RetiredStage {
         vectors.put(state.group(1) + (stage - shift) + state.group(3), vector);
       }
     }
-    return new Checkpoint(checkpoint.step(), checkpoint.run(), vectors.buildOrThrow());
+    return new Checkpoint(
+        checkpoint.step(), checkpoint.run(), vectors.buildOrThrow(), checkpoint.values());
   }
 
   /** A run without a checkpoint has not decided, and clamping is the safe choice. */

@@ -1,11 +1,11 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.core.state.State;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.weights.StoredShift;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -47,7 +47,7 @@ final class LatestState implements AutoCloseable {
    * @return closed by the caller
    */
   Moment take() {
-    Map<String, float[]> beside = trainer.state();
+    State beside = State.fromArrays(trainer.state());
     Moment now = take(beside);
     if (changesDuringSteps(beside)) {
       keep(now.retain());
@@ -55,7 +55,7 @@ final class LatestState implements AutoCloseable {
     return now;
   }
 
-  private Moment take(Map<String, float[]> beside) {
+  private Moment take(State beside) {
     return new Moment(
         trainer.step(),
         trainer.snapshot(),
@@ -68,7 +68,7 @@ final class LatestState implements AutoCloseable {
       return;
     }
     long start = System.nanoTime();
-    Map<String, float[]> beside = trainer.state();
+    State beside = State.fromArrays(trainer.state());
     long values = 0;
     if (changesDuringSteps(beside)) {
       keep(take(beside));
@@ -80,13 +80,14 @@ final class LatestState implements AutoCloseable {
   }
 
   /** Who has which seat is valid at any time, and not worth a copy of the model. */
-  private static boolean changesDuringSteps(Map<String, float[]> beside) {
-    return !beside.keySet().stream().allMatch(name -> name.startsWith("workers/seats/"));
+  private static boolean changesDuringSteps(State beside) {
+    return !beside.names().stream().allMatch(name -> name.startsWith("workers/seats/"));
   }
 
   private static long values(Moment moment) {
     long slots = moment.vectors().slots().values().stream().mapToLong(Parameters::dimension).sum();
-    long beside = moment.beside().values().stream().mapToLong(array -> array.length).sum();
+    long beside =
+        moment.beside().vectors().values().stream().mapToLong(array -> array.length).sum();
     return moment.model().dimension() + slots + beside;
   }
 
@@ -105,7 +106,7 @@ final class LatestState implements AutoCloseable {
     if (!between && kept != null) {
       return Optional.of(kept.retain());
     }
-    Map<String, float[]> beside = saving ? trainer.state() : Map.of();
+    State beside = saving ? State.fromArrays(trainer.state()) : new State();
     // A part may have gained its first state in the step that failed.
     boolean whole =
         between || (trainer.phase() == StepPhase.COLLECTING && !changesDuringSteps(beside));

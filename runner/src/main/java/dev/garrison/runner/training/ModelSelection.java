@@ -1,13 +1,12 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.core.state.State;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Selection;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.validation.Validation;
 import dev.garrison.runner.weights.BestModel;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
@@ -110,15 +109,10 @@ final class ModelSelection {
     return best.filter(BestModel::isKept);
   }
 
-  /** A trainer's state, and what this needs to resume. */
-  Map<String, float[]> addTo(Map<String, float[]> state) {
-    if (best.isEmpty()) {
-      return state;
-    }
-    Map<String, float[]> all = new HashMap<>(state);
-    all.putAll(best.get().arrays());
-    all.putAll(validation.orElseThrow().state());
-    return all;
+  /** Adds what this needs to resume to a trainer's state, and returns that. */
+  State addTo(State state) {
+    best.ifPresent(model -> state.putAll(model.state()).putAll(validation.orElseThrow().state()));
+    return state;
   }
 
   /** A line on why the run ended at a step, or which model it keeps; empty if it chose neither. */

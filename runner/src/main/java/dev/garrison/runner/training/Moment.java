@@ -1,19 +1,19 @@
 package dev.garrison.runner.training;
 
+import dev.garrison.core.state.State;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.state.Checkpoint;
-import java.util.Map;
 
 /**
  * A trainer's state between two steps, taken without copying. Every owner closes it.
  *
  * @param step updates made so far
  * @param vectors the model and the vectors beside it
- * @param beside all other state; the arrays never change. If it is left out, the model can be
- *     evaluated but the run not resumed
+ * @param beside all other state; it never changes. If it is left out, the model can be evaluated
+ *     but the run not resumed
  */
-record Moment(long step, Snapshot vectors, Map<String, float[]> beside) implements AutoCloseable {
+record Moment(long step, Snapshot vectors, State beside) implements AutoCloseable {
   /** The model. */
   Parameters model() {
     return vectors.parameters();
@@ -23,8 +23,7 @@ record Moment(long step, Snapshot vectors, Map<String, float[]> beside) implemen
     Checkpoint.Builder builder =
         Checkpoint.builder(step, identity).put(Checkpoint.PARAMETERS, vectors.parameters());
     vectors.slots().forEach(builder::put);
-    beside.forEach(builder::put);
-    return builder.build();
+    return builder.putAll(beside).build();
   }
 
   /** Adds an owner. */

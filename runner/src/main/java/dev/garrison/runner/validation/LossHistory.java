@@ -1,13 +1,13 @@
 package dev.garrison.runner.validation;
 
 import com.google.common.primitives.Floats;
+import dev.garrison.core.state.State;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.sites.federation.SiteLoss;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
 
 /** Each site's loss on the best model, and on every validated one. One thread. */
 final class LossHistory {
@@ -78,14 +78,14 @@ final class LossHistory {
     byMember.put(member, after);
   }
 
-  Map<String, float[]> state() {
-    return byMember.keySet().stream()
-        .collect(Collectors.toMap(member -> PREFIX + "/" + member, byMember::get));
+  State state() {
+    State state = new State();
+    byMember.forEach((member, losses) -> state.putValue(PREFIX + "/" + member, losses));
+    return state;
   }
 
   void restore(Checkpoint checkpoint) {
-    checkpoint
-        .arraysUnder(PREFIX)
-        .forEach((member, losses) -> byMember.put(Integer.valueOf(member), losses));
+    State state = checkpoint.stateUnder(PREFIX);
+    state.names().forEach(id -> byMember.put(Integer.valueOf(id), state.value(id, float[].class)));
   }
 }

@@ -2,6 +2,7 @@ package dev.garrison.runner.validation;
 
 import com.google.common.collect.Lists;
 import com.google.common.math.Quantiles;
+import dev.garrison.core.state.State;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.notes.RunNotes;
 import dev.garrison.runner.state.Checkpoint;
@@ -11,7 +12,6 @@ import dev.garrison.sites.federation.SiteLoss;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.logging.log4j.LogManager;
@@ -137,7 +137,7 @@ public final class MedianChange implements Validation {
   }
 
   @Override
-  public Map<String, float[]> state() {
+  public State state() {
     return history.state();
   }
 

@@ -1,10 +1,10 @@
 package dev.garrison.runner.validation;
 
+import dev.garrison.core.state.State;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.weights.BestModel;
-import java.util.Map;
 import java.util.Optional;
 
 /** Compares models with the best one so far. One thread. */
@@ -29,8 +29,8 @@ public interface Validation {
   void remember(boolean isBest);
 
   /** What a checkpoint stores; the arrays never change. */
-  default Map<String, float[]> state() {
-    return Map.of();
+  default State state() {
+    return new State();
   }
 
   /** Takes up the {@link #state} in a checkpoint. */

@@ -3,6 +3,7 @@ package dev.garrison.runner.weights;
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.UserException;
+import dev.garrison.core.state.State;
 import dev.garrison.experiments.calibration.BiasShift;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.state.Checkpoint;
@@ -21,13 +22,13 @@ public final class StoredShift {
 
   private StoredShift() {}
 
-  /** Returns a run's state with the arrays that hold a shift. */
-  public static Map<String, float[]> addTo(Map<String, float[]> state, BiasShift shift) {
-    Map<String, float[]> all = new HashMap<>(state);
+  /** Adds the vectors that hold a shift to a run's state, and returns that. */
+  public static State addTo(State state, BiasShift shift) {
     shift
         .byStart()
-        .forEach((start, amounts) -> all.put(PREFIX + "/" + start, Floats.toArray(amounts)));
-    return all;
+        .forEach(
+            (start, amounts) -> state.putVector(PREFIX + "/" + start, Floats.toArray(amounts)));
+    return state;
   }
 
   /** Returns a checkpoint's shift, which is empty for most runs. */

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.garrison.core.state.State;
 import dev.garrison.results.records.EvaluationFile;
 import dev.garrison.results.records.EvaluationLine;
 import dev.garrison.results.records.EventRecords;
@@ -54,6 +55,9 @@ public final class RunFiles {
             vector.copyTo(values);
             all.put(name, values);
           });
+      State typed = new State();
+      checkpoint.values().forEach(typed::putJson);
+      all.putAll(typed.toArrays());
       return all;
     }
   }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import dev.garrison.core.state.State;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Selection;
 import dev.garrison.runner.state.Checkpoint;
@@ -11,7 +12,6 @@ import dev.garrison.runner.trainers.DivergedException;
 import dev.garrison.runner.validation.LowestLoss;
 import dev.garrison.runner.weights.BestModel;
 import dev.garrison.runner.weights.StoredModel;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
@@ -47,7 +47,7 @@ class ModelSelectionTest {
         step(selection, step, losses[step], last);
         if (last) {
           Checkpoint.Builder saved = Checkpoint.builder(step, "");
-          selection.addTo(Map.of()).forEach(saved::put);
+          saved.putAll(selection.addTo(new State()));
           selection = selection(patience, delta);
           try (Checkpoint checkpoint = saved.build()) {
             selection.restore(checkpoint);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.core.OptionValues;
+import dev.garrison.core.state.State;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Selection;
 import dev.garrison.runner.notes.RunNotes;
@@ -73,7 +74,7 @@ class SiteSelectionTest {
       }
       if (step % 3 == 0) {
         Checkpoint.Builder saved = Checkpoint.builder(step, "");
-        selection.addTo(Map.of()).forEach(saved::put);
+        saved.putAll(selection.addTo(new State()));
         selection = fresh.get();
         try (Checkpoint checkpoint = saved.build()) {
           selection.restore(checkpoint);

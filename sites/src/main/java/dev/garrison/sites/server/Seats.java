@@ -1,12 +1,9 @@
 package dev.garrison.sites.server;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Streams;
-import com.google.common.primitives.Bytes;
-import com.google.common.primitives.Floats;
+import dev.garrison.core.state.State;
 import dev.garrison.sites.federation.Member;
 import dev.garrison.sites.federation.SiteScores;
 import dev.garrison.sites.federation.SiteStatus;
@@ -286,28 +283,24 @@ final class Seats {
             List.copyOf(statuses.values())));
   }
 
-  /** Checkpoints hold only floats, so a text takes one for each byte. */
-  private static float[] encode(String text) {
-    return Floats.toArray(Bytes.asList(text.getBytes(UTF_8)));
-  }
-
-  private static String decode(float[] values) {
-    return new String(Bytes.toArray(Floats.asList(values)), UTF_8);
-  }
-
   synchronized Map<String, float[]> state() {
-    float[] flags = new float[count];
-    vacated.forEach(seat -> flags[seat] = 1);
-    return Map.of(TENURES, encode(text()), VACATED, flags, RUN, encode(run));
+    boolean[] flags = new boolean[count];
+    vacated.forEach(seat -> flags[seat] = true);
+    return new State()
+        .putValue(TENURES, text())
+        .putValue(VACATED, flags)
+        .putValue(RUN, run)
+        .toArrays();
   }
 
   /** Restores the seats; returns the rest of the state. A rehearsal's state has no seats. */
   synchronized Map<String, float[]> restore(Map<String, float[]> state) {
-    if (state.containsKey(TENURES)) {
-      SitesFile file = SitesFile.JSON.parse(Path.of(TENURES), decode(state.get(TENURES)));
+    State saved = State.fromArrays(state);
+    if (saved.names().contains(TENURES)) {
+      SitesFile file = SitesFile.JSON.parse(Path.of(TENURES), saved.value(TENURES, String.class));
       file.statuses().forEach(status -> statuses.put(status.member(), status));
       // A checkpoint of 0.2.0 has no identity
-      run = state.containsKey(RUN) ? decode(state.get(RUN)) : run;
+      run = saved.find(RUN, String.class).orElse(run);
       for (Tenure tenure : file.sites()) {
         if (tenure.until().isPresent()) {
           former.add(tenure);
@@ -315,8 +308,8 @@ final class Seats {
           held.put(tenure.seat(), tenure.with(false, tenure.examples()));
         }
       }
-      float[] flags = Arrays.copyOf(state.get(VACATED), count);
-      IntStream.range(0, count).filter(seat -> flags[seat] > 0).forEach(vacated::add);
+      boolean[] flags = Arrays.copyOf(saved.value(VACATED, boolean[].class), count);
+      IntStream.range(0, count).filter(seat -> flags[seat]).forEach(vacated::add);
     }
     return Maps.filterKeys(state, name -> !name.startsWith("seats/"));
   }

@@ -13,7 +13,6 @@ import dev.garrison.results.records.ChecksumChain;
 import dev.garrison.results.records.MetricsFile;
 import dev.garrison.results.records.RunChange;
 import dev.garrison.results.records.StepMetrics;
-import dev.garrison.results.scores.Scorecard;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.notes.ResetWarning;
 import dev.garrison.runner.options.Flags;
@@ -84,7 +83,8 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
             .findFirst();
     Optional<String> difference =
         firstDifferent.flatMap(step -> difference(step, claimed.get(step), again.get(step)));
-    boolean followsReset = firstDifferent.isPresent() && reportResets(start, firstDifferent.get());
+    boolean followsReset =
+        firstDifferent.isPresent() && reportResets(store, start, firstDifferent.get());
     if (difference.isPresent()
         && (run.options().has("use-gpu") || run.options().has("reuse-gpu"))) {
       throw UserException.option(
@@ -258,23 +258,21 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
   /**
    * Prints the resets after {@code start} that can explain a step; returns whether there are any.
    */
-  private boolean reportResets(long start, long differentStep) {
-    List<String> warnings;
-    try {
-      warnings = Scorecard.read(dir).map(Scorecard::warnings).orElse(List.of());
+  private static boolean reportResets(CheckpointStore store, long start, long differentStep)
+      throws IOException {
+    try (Checkpoint latest = store.latest().orElse(null)) {
+      List<ResetWarning> resets =
+          latest == null
+              ? List.of()
+              : ResetWarning.in(latest.stateUnder(ResetWarning.PART)).stream()
+                  .filter(reset -> reset.step() > start && reset.step() <= differentStep)
+                  .toList();
+      resets.forEach(reset -> System.out.println(Escape.oneLine(reset.text())));
+      return !resets.isEmpty();
     } catch (UserException e) {
       System.out.println("not known: whether workers were reset; " + e.getMessage());
       return false;
     }
-    boolean found = false;
-    for (String warning : warnings) {
-      long step = ResetWarning.step(warning).orElse(0);
-      if (step > start && step <= differentStep) {
-        System.out.println(Escape.oneLine(warning));
-        found = true;
-      }
-    }
-    return found;
   }
 
   /** Gives no verdict on a step that an earlier release computed in another way than today's. */

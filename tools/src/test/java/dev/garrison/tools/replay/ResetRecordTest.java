@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Whole runs whose only node fails after step 3. */
 @Tag("gate")
 class ResetRecordTest {
-  private static final String RESET = ResetWarning.of(4, "workers 0, 1, 2");
+  private static final String RESET = ResetWarning.of(4, "workers 0, 1, 2").text();
 
   @TempDir private Path folder;
   private final PluginRegistry registry = PluginRegistry.load(Kinds.ALL, List.of());

@@ -19,9 +19,9 @@ import dev.garrison.core.Plugin;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
-import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
-import java.util.HashMap;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -36,7 +36,7 @@ import java.util.stream.IntStream;
     name = "robust",
     summary = "any aggregation rule over a node's own model and its neighbours'")
 @KeepsOutliers
-public final class Robust implements MixingRule, Stateful {
+public final class Robust implements MixingRule, TypedStateful {
   private final PluginSpec rule;
   private final PluginRegistry registry;
   private final Seed seed;
@@ -89,26 +89,20 @@ public final class Robust implements MixingRule, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
-    rules.forEach((key, one) -> {
-      if (one instanceof Stateful memory) {
-        all.putAll(StateNames.prefix(Joiner.on('-').join(key), memory.state()));
-      }
-    });
+  public State save() {
+    State all = new State();
+    rules.forEach((key, rule) -> all.putAll(Joiner.on('-').join(key), State.of(rule)));
     return all;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
+  public void load(State state) {
     rules.values().removeIf(Stateful.class::isInstance);
     // Names without a part are those of a sparse codec that the run had before
-    for (String name : Sets.filter(state.keySet(), one -> one.contains("/"))) {
+    for (String name : Sets.filter(state.names(), one -> one.contains("/"))) {
       String part = name.substring(0, name.indexOf('/'));
       List<Integer> key = Splitter.on('-').splitToStream(part).map(Integer::valueOf).toList();
-      if (rule(key) instanceof Stateful memory) {
-        memory.restore(StateNames.unprefix(part, state));
-      }
+      state.under(part).loadInto(rule(key));
     }
   }
 

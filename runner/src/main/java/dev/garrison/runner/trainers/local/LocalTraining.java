@@ -13,15 +13,13 @@ import dev.garrison.cluster.RowBuffers;
 import dev.garrison.cluster.WorkerOutcome;
 import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.codec.Payload;
-import dev.garrison.core.StateNames;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.ParameterBuffers;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.runner.config.Paces;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +34,7 @@ import java.util.function.ObjIntConsumer;
  * The nodes' local steps, several nodes at a time. The number of threads affects only the speed.
  * One caller at a time.
  */
-public final class LocalTraining implements Stateful, AutoCloseable {
+public final class LocalTraining implements TypedStateful, AutoCloseable {
   /** Changes a model by a gradient. Several nodes at a time. */
   @FunctionalInterface
   public interface Step {
@@ -205,15 +203,15 @@ public final class LocalTraining implements Stateful, AutoCloseable {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
-    nodes.forEach(node -> all.putAll(StateNames.prefix("worker" + node.id(), node.state())));
+  public State save() {
+    State all = new State();
+    nodes.forEach(node -> all.putAll("worker" + node.id(), State.of(node)));
     return all;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    nodes.forEach(node -> node.restore(StateNames.unprefix("worker" + node.id(), state)));
+  public void load(State state) {
+    nodes.forEach(node -> state.under("worker" + node.id()).loadInto(node));
   }
 
   @Override

@@ -17,11 +17,10 @@ import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.attack.ColludersModel;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -29,7 +28,7 @@ import java.util.function.Supplier;
  * The colluding adversary of a run: one attack that forges the proposals of all real Byzantine
  * workers, or the models of all lying servers. One thread.
  */
-public final class Adversary implements Stateful {
+public final class Adversary implements TypedStateful {
   private final ColludingAttack attack;
   private final Colluders colluders;
   private final Cohort cohort;
@@ -183,19 +182,12 @@ public final class Adversary implements Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> state = new LinkedHashMap<>(defence.learnt());
-    if (attack instanceof Stateful memory) {
-      state.putAll(memory.state());
-    }
-    return state;
+  public State save() {
+    return defence.learnt().putAll(State.of(attack));
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    Map<String, float[]> ofAttack = defence.restoreLearnt(state);
-    if (attack instanceof Stateful memory) {
-      memory.restore(ofAttack);
-    }
+  public void load(State state) {
+    defence.restoreLearnt(state).loadInto(attack);
   }
 }

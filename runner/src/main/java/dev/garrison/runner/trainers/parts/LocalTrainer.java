@@ -4,15 +4,14 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.WorkerCounts;
-import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
 import dev.garrison.runner.optimizers.Snapshot;
 import dev.garrison.runner.schedules.StepsPerEpoch;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.StepPhase;
 import dev.garrison.runner.trainers.Trainer;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.logging.log4j.LogManager;
@@ -68,25 +67,23 @@ public abstract class LocalTrainer implements Trainer {
   /** Returns a new map, to which a subclass may add its models. */
   @Override
   public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
-    stateful.forEach((name, part) -> all.putAll(StateNames.prefix(name, part.state())));
-    attacks.forEach((name, part) -> all.putAll(StateNames.prefix(name, part.state())));
-    return all;
+    State all = new State();
+    stateful.forEach((name, part) -> all.putAll(name, State.of(part)));
+    attacks.forEach((name, part) -> all.putAll(name, State.of(part)));
+    return all.toArrays();
   }
 
   @Override
   public void restore(Checkpoint checkpoint, boolean withChanges) {
-    stateful.forEach((name, part) -> part.restore(checkpoint.arraysUnder(name)));
-    attacks
-        .keySet()
-        .forEach(name -> restoreAttack(name, checkpoint.arraysUnder(name), withChanges));
+    stateful.forEach((name, part) -> checkpoint.stateUnder(name).loadInto(part));
+    attacks.keySet().forEach(name -> restoreAttack(name, checkpoint.stateUnder(name), withChanges));
     step = checkpoint.step();
   }
 
-  private void restoreAttack(String name, Map<String, float[]> saved, boolean withChanges) {
+  private void restoreAttack(String name, State saved, boolean withChanges) {
     try {
-      if (!saved.isEmpty()) {
-        attacks.get(name).restore(saved);
+      if (!saved.names().isEmpty()) {
+        saved.loadInto(attacks.get(name));
       }
     } catch (IllegalArgumentException e) {
       if (!withChanges) {

@@ -11,9 +11,10 @@ import dev.garrison.cluster.WorkerResult;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
-import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
 import dev.garrison.experiments.tensors.NamedTensors;
@@ -21,9 +22,7 @@ import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.state.Checkpoint;
 import dev.garrison.runner.trainers.TrainerParts;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -37,7 +36,7 @@ import org.apache.logging.log4j.Logger;
  * decay ρ, a report counts 1 − ρ of 1 − ρ^t. Otherwise evaluations of short runs would be
  * meaningless.
  */
-public final class ModelState implements Stateful {
+public final class ModelState implements TypedStateful {
   private static final Logger LOG = LogManager.getLogger();
   private static final String OPTION = Flags.STATE_AGGREGATOR.name();
   private static final String UPDATES = "updates";
@@ -174,28 +173,22 @@ public final class ModelState implements Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
-    all.put(Checkpoint.AVERAGES, averages.clone());
-    all.put(UPDATES, new float[] {updates});
-    if (rule instanceof Stateful stateful) {
-      all.putAll(StateNames.prefix(RULE, stateful.state()));
-    }
-    return all;
+  public State save() {
+    return new State()
+        .putVector(Checkpoint.AVERAGES, averages.clone())
+        .putValue(UPDATES, updates)
+        .putAll(RULE, State.of(rule));
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    float[] saved = state.get(Checkpoint.AVERAGES);
-    float[] count = state.get(UPDATES);
-    if (saved == null || count == null || saved.length != averages.length || count.length != 1) {
+  public void load(State state) {
+    float[] saved = state.vectors().get(Checkpoint.AVERAGES);
+    if (saved == null || saved.length != averages.length) {
       throw new IllegalArgumentException("the model's running averages are missing or others");
     }
+    updates = state.value(UPDATES, Long.class);
     System.arraycopy(saved, 0, averages, 0, saved.length);
-    updates = (long) count[0];
-    if (rule instanceof Stateful stateful) {
-      stateful.restore(StateNames.unprefix(RULE, state));
-    }
+    state.under(RULE).loadInto(rule);
   }
 
   @Override

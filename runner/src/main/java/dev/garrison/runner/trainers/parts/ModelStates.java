@@ -2,12 +2,10 @@ package dev.garrison.runner.trainers.parts;
 
 import com.google.common.collect.Maps;
 import dev.garrison.aggregators.kernels.RowMeans;
-import dev.garrison.core.StateNames;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.state.Checkpoint;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -23,7 +21,7 @@ import java.util.stream.IntStream;
  * @param counted selects the owners whose mean is taken
  */
 public record ModelStates(SortedMap<Integer, ModelState> byOwner, IntPredicate counted)
-    implements Stateful {
+    implements TypedStateful {
   /** Gives each owner what {@code create} returns. */
   public static ModelStates of(
       IntStream owners, IntPredicate counted, Supplier<Optional<ModelState>> create) {
@@ -59,17 +57,14 @@ public record ModelStates(SortedMap<Integer, ModelState> byOwner, IntPredicate c
 
   /** The mean has the name under which readers of any checkpoint find running averages. */
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
-    byOwner.forEach((owner, one) -> all.putAll(StateNames.prefix("of" + owner, one.state())));
-    if (!byOwner.isEmpty()) {
-      all.put(Checkpoint.AVERAGES, mean());
-    }
-    return all;
+  public State save() {
+    State all = new State();
+    byOwner.forEach((owner, one) -> all.putAll("of" + owner, one.save()));
+    return byOwner.isEmpty() ? all : all.putVector(Checkpoint.AVERAGES, mean());
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    byOwner.forEach((owner, one) -> one.restore(StateNames.unprefix("of" + owner, state)));
+  public void load(State state) {
+    byOwner.forEach((owner, one) -> one.load(state.under("of" + owner)));
   }
 }

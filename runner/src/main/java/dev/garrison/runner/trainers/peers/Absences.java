@@ -1,28 +1,27 @@
 package dev.garrison.runner.trainers.peers;
 
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 
 /**
  * Counts the exchanges in a row that each neighbour of a node has missed. Some algorithms use a
  * neighbour's last message at every local step. They must let go of one that is gone, or it holds
  * all models where they were. One thread writes at a time.
  */
-final class Absences implements Stateful {
+final class Absences implements TypedStateful {
   /** So many that a line which only loses some messages keeps its edge. */
   static final int LIMIT = 8;
 
   private final Network network;
 
-  /** By node and by the neighbour's id; floats, as in a checkpoint. */
-  private final float[][] missed;
+  /** By node and by the neighbour's id. */
+  private final int[][] missed;
 
   Absences(Network network) {
     this.network = network;
-    this.missed = new float[network.nodes()][];
-    restore(Map.of());
+    this.missed = new int[network.nodes()][];
+    load(new State());
   }
 
   /** Notes an exchange that was due, and whether a usable message came. */
@@ -35,20 +34,20 @@ final class Absences implements Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
+  public State save() {
+    State all = new State();
     for (int node : network.here()) {
-      all.put("missed" + node, missed[node].clone());
+      all.putValue("missed" + node, missed[node].clone());
     }
     return all;
   }
 
   /** Without saved counts, nobody has missed anything. */
   @Override
-  public void restore(Map<String, float[]> state) {
+  public void load(State state) {
     for (int node : network.here()) {
-      missed[node] =
-          Arrays.copyOf(state.getOrDefault("missed" + node, new float[0]), network.nodes());
+      int[] saved = state.find("missed" + node, int[].class).orElse(new int[0]);
+      missed[node] = Arrays.copyOf(saved, network.nodes());
     }
   }
 }

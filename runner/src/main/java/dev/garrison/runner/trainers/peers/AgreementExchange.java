@@ -2,7 +2,7 @@ package dev.garrison.runner.trainers.peers;
 
 import dev.garrison.aggregators.gossip.AgreementMethod;
 import dev.garrison.aggregators.kernels.Vectors;
-import java.util.Map;
+import dev.garrison.core.state.State;
 import java.util.Optional;
 
 /** Nodes agree on their steps before they make them, and then on their models. */
@@ -52,12 +52,12 @@ final class AgreementExchange implements CollectiveExchange {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return exchange.state();
+  public State save() {
+    return exchange.save();
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    exchange.restore(state);
+  public void load(State state) {
+    exchange.load(state);
   }
 }

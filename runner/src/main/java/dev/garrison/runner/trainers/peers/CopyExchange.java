@@ -4,8 +4,7 @@ import dev.garrison.aggregators.gossip.CopyMethod;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.Vectors;
-import java.util.HashMap;
-import java.util.Map;
+import dev.garrison.core.state.State;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -118,21 +117,20 @@ final class CopyExchange implements Exchange {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>(absences.state());
-    network
-        .computing()
-        .forEach(
-            node -> known(node).forEach(id -> all.put(name(node, id), copies[node][id].clone())));
+  public State save() {
+    State all = absences.save();
+    for (int node : network.computing().toArray()) {
+      known(node).forEach(id -> all.putVector(name(node, id), copies[node][id].clone()));
+    }
     return all;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    network
-        .computing()
-        .forEach(node -> neighbours(node).forEach(id -> keep(node, id, state.get(name(node, id)))));
-    absences.restore(state);
+  public void load(State state) {
+    for (int node : network.computing().toArray()) {
+      neighbours(node).forEach(id -> keep(node, id, state.vectors().get(name(node, id))));
+    }
+    absences.load(state);
   }
 
   private static String name(int node, int neighbour) {

@@ -3,10 +3,9 @@ package dev.garrison.runner.trainers.peers;
 import dev.garrison.aggregators.gossip.DualMethod;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.UserException;
+import dev.garrison.core.state.State;
 import dev.garrison.runner.options.Flags;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -250,42 +249,32 @@ final class DualExchange implements Exchange {
     }
   }
 
-  private static float[] flags(boolean... set) {
-    float[] flags = new float[set.length];
-    for (int k = 0; k < set.length; k++) {
-      flags[k] = set[k] ? 1 : 0;
-    }
-    return flags;
-  }
-
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>(absences.state());
+  public State save() {
+    State all = absences.save();
     for (int node : network.here()) {
       for (int k = 0; k < duals[node].length; k++) {
-        all.put("dual%d/%d".formatted(node, k), duals[node][k].clone());
+        all.putVector("dual%d/%d".formatted(node, k), duals[node][k].clone());
       }
-      all.put("fresh" + node, flags(fresh[node]));
+      all.putValue("fresh" + node, fresh[node].clone());
     }
     return all;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
+  public void load(State state) {
     for (int node : network.here()) {
       for (int k = 0; k < duals[node].length; k++) {
-        float[] saved = state.get("dual%d/%d".formatted(node, k));
+        float[] saved = state.vectors().get("dual%d/%d".formatted(node, k));
         if (saved == null || saved.length != duals[node][k].length) {
           throw new IllegalArgumentException("a dual variable of node " + node + " is missing");
         }
         System.arraycopy(saved, 0, duals[node][k], 0, saved.length);
       }
-      float[] flags = state.get("fresh" + node);
-      for (int k = 0; k < fresh[node].length; k++) {
-        fresh[node][k] = flags != null && flags[k] != 0;
-      }
+      boolean[] flags = state.find("fresh" + node, boolean[].class).orElse(new boolean[0]);
+      fresh[node] = Arrays.copyOf(flags, fresh[node].length);
     }
-    absences.restore(state);
+    absences.load(state);
     network.computing().forEach(this::pull);
   }
 

@@ -1,11 +1,11 @@
 package dev.garrison.runner.trainers.peers;
 
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.TypedStateful;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /** What nodes send each other at the end of a round, and what they make of it. One thread. */
-interface Exchange extends Stateful {
+interface Exchange extends TypedStateful {
   /**
    * Makes one local step of a node. Several nodes at a time.
    *

@@ -16,6 +16,8 @@ import dev.garrison.attacks.KnownDefence;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.PeerView;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -32,7 +34,7 @@ import java.util.stream.IntStream;
  * each neighbourhood as if its node were one: the honest rows are the node's own model and its
  * honest neighbours'. One thread.
  */
-final class Liars implements Stateful {
+final class Liars implements TypedStateful {
   private static final int ALL = -1;
 
   private final Attack attack;
@@ -147,15 +149,13 @@ final class Liars implements Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return attack instanceof Stateful memory ? memory.state() : Map.of();
+  public State save() {
+    return State.of(attack);
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    if (attack instanceof Stateful memory) {
-      memory.restore(state);
-    }
+  public void load(State state) {
+    state.loadInto(attack);
   }
 
   private AdversaryView view(long round, int victim, float[][] models) {

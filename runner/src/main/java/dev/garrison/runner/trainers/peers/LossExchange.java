@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.peers;
 import dev.garrison.aggregators.gossip.LossMethod;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.core.state.State;
 import dev.garrison.runner.trainers.local.LocalTraining;
 import java.util.Map;
 import java.util.Optional;
@@ -97,10 +98,10 @@ final class LossExchange implements CollectiveExchange {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return Map.of();
+  public State save() {
+    return new State();
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {}
+  public void load(State state) {}
 }

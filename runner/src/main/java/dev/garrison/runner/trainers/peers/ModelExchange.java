@@ -3,10 +3,9 @@ package dev.garrison.runner.trainers.peers;
 import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.core.Stateful;
 import dev.garrison.core.checks.PluginGuard;
+import dev.garrison.core.state.State;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
@@ -117,9 +116,9 @@ final class ModelExchange implements Exchange {
   private BiConsumer<float[], float[]> rehearsal(
       Hearing hearing, int node, int[] neighbours, float[] own) {
     return (lie, out) -> {
-      Map<String, float[]> before = state();
+      State before = save();
       PluginGuard.trial(() -> mix(hearing.at(node, neighbours, own, id -> lie), out));
-      restore(before);
+      load(before);
     };
   }
 
@@ -144,14 +143,12 @@ final class ModelExchange implements Exchange {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return rule instanceof Stateful memory ? memory.state() : Map.of();
+  public State save() {
+    return State.of(rule);
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    if (rule instanceof Stateful memory) {
-      memory.restore(state);
-    }
+  public void load(State state) {
+    state.loadInto(rule);
   }
 }

@@ -18,6 +18,8 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.parts.RunRules;
@@ -34,7 +36,7 @@ import java.util.stream.IntStream;
  * difference from the node's own, so clipping bounds a neighbour's pull instead of shrinking the
  * models. Any thread.
  */
-final class PreAggregatedMixing implements MixingRule, Stateful {
+final class PreAggregatedMixing implements MixingRule, TypedStateful {
 
   private final MixingRule rule;
   private final RuleContext context;
@@ -189,14 +191,12 @@ final class PreAggregatedMixing implements MixingRule, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return rule instanceof Stateful memory ? memory.state() : Map.of();
+  public State save() {
+    return State.of(rule);
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    if (rule instanceof Stateful memory) {
-      memory.restore(state);
-    }
+  public void load(State state) {
+    state.loadInto(rule);
   }
 }

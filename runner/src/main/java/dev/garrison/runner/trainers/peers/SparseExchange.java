@@ -4,8 +4,8 @@ import com.google.common.collect.HashBasedTable;
 import com.google.common.collect.Table;
 import dev.garrison.cluster.codec.SparseCodec;
 import dev.garrison.core.Seed;
+import dev.garrison.core.state.State;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -194,20 +194,20 @@ final class SparseExchange implements Exchange {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>(whole.state());
+  public State save() {
+    State all = whole.save();
     if (!codec.sharesMask()) {
       for (Table.Cell<Integer, Integer, Edge> edge : edges.cellSet()) {
         edge.getValue().settle();
-        all.put(name(edge), edge.getValue().told.clone());
+        all.putVector(name(edge), edge.getValue().told.clone());
       }
     }
     return all;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    Map<String, float[]> rest = new HashMap<>(state);
+  public void load(State state) {
+    Map<String, float[]> rest = state.toArrays();
     for (Table.Cell<Integer, Integer, Edge> edge : edges.cellSet()) {
       float[] saved = rest.remove(name(edge));
       // A run that had another codec has told nothing yet

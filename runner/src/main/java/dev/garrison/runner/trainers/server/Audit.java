@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedSet;
+import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Disagreement;
 import dev.garrison.aggregators.redundancy.Copies;
 import dev.garrison.cluster.StepRequest;
@@ -10,8 +11,9 @@ import dev.garrison.cluster.StepResults;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.core.Seed;
-import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import dev.garrison.runner.config.AuditOptions;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
@@ -44,7 +46,7 @@ import org.apache.logging.log4j.Logger;
  * <p>One thread. After Gupta and Vaidya 2019, Randomized Reactive Redundancy for Byzantine
  * Fault-Tolerance in Parallelized Learning.
  */
-final class Audit implements Stateful {
+final class Audit implements TypedStateful {
   private static final Logger LOG = LogManager.getLogger();
   private static final String PROVEN = "proven";
   private static final String LEFT_OUT = "left-out-after";
@@ -61,10 +63,10 @@ final class Audit implements Stateful {
   private final Roundings roundings;
 
   /** Steps at which a worker was proven wrong, by id. */
-  private final float[] proven;
+  private final int[] proven;
 
   /** The step after which a worker is left out of the run, counted from 1; 0 for none. */
-  private final float[] leftOutAfter;
+  private final int[] leftOutAfter;
 
   private int logged;
 
@@ -93,8 +95,8 @@ final class Audit implements Stateful {
             "audits cannot check it, and others compute its batches if at least %d of them are alike"
                 .formatted(enough));
     this.seed = seed;
-    this.proven = new float[workers];
-    this.leftOutAfter = new float[workers];
+    this.proven = new int[workers];
+    this.leftOutAfter = new int[workers];
   }
 
   /** How many equal answers prove a batch's gradient, among them an honest one. */
@@ -274,7 +276,7 @@ final class Audit implements Stateful {
       return;
     }
     if (spares.test(excluded().size() + 1)) {
-      leftOutAfter[worker] = step + 1;
+      leftOutAfter[worker] = Ints.saturatedCast(step + 1);
       sayLeftOut(worker);
     } else {
       LOG.warn(
@@ -288,8 +290,8 @@ final class Audit implements Stateful {
         "worker {} ({}) is left out of the run after step {}: it computed {} steps wrongly",
         worker,
         pool.place(worker),
-        (long) leftOutAfter[worker],
-        (long) proven[worker]);
+        leftOutAfter[worker],
+        proven[worker]);
   }
 
   /** The workers that are left out of the run. */
@@ -301,18 +303,18 @@ final class Audit implements Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return Map.of(PROVEN, proven.clone(), LEFT_OUT, leftOutAfter.clone());
+  public State save() {
+    return new State().putValue(PROVEN, proven.clone()).putValue(LEFT_OUT, leftOutAfter.clone());
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    restore(state.get(PROVEN), proven);
-    restore(state.get(LEFT_OUT), leftOutAfter);
+  public void load(State state) {
+    restore(state.find(PROVEN, int[].class).orElse(null), proven);
+    restore(state.find(LEFT_OUT, int[].class).orElse(null), leftOutAfter);
     excluded().forEach(this::sayLeftOut);
   }
 
-  private void restore(float[] saved, float[] into) {
+  private void restore(int[] saved, int[] into) {
     if (saved == null || saved.length != workers) {
       throw new IllegalArgumentException("the workers' proven faults are missing or of others");
     }

@@ -1,22 +1,23 @@
 package dev.garrison.runner.trainers.server;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerResult;
-import dev.garrison.core.Stateful;
-import dev.garrison.runner.stored.StoredCounts;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import dev.garrison.runner.trainers.Attendance;
 import dev.garrison.runner.trainers.StepReport;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Counts whose proposals were in an asynchronous server's buffers. A worker that is still computing
  * is neither on time nor missing, so metrics.csv cannot tell, and the checkpoint does. One thread.
  */
-final class BufferAccount implements Stateful {
+final class BufferAccount implements TypedStateful {
   private static final String COUNTED = "counted";
 
   private final WorkerPool pool;
@@ -63,15 +64,15 @@ final class BufferAccount implements Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return Map.of(COUNTED, StoredCounts.of(counted));
+  public State save() {
+    return new State().putValue(COUNTED, counted.clone());
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
+  public void load(State state) {
     // A stored run that kept no account has one from the step at which it is resumed
-    if (state.containsKey(COUNTED)) {
-      StoredCounts.read(state.get(COUNTED), counted);
-    }
+    long[] saved = state.find(COUNTED, long[].class).orElse(counted);
+    checkArgument(saved.length == counted.length, "it counts other workers");
+    System.arraycopy(saved, 0, counted, 0, counted.length);
   }
 }

@@ -24,9 +24,10 @@ import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
-import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.defence.DefenceProperties;
 import dev.garrison.runner.options.Flags;
@@ -48,7 +49,7 @@ import java.util.stream.Collectors;
  * @param minimum least number of proposals that meets all their declared requirements
  */
 public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> parts, int minimum)
-    implements Stateful {
+    implements TypedStateful {
 
   /**
    * @param cohort n and f of the rows that come
@@ -163,23 +164,15 @@ public record Defence(Cohort cohort, Aggregator pipeline, Map<String, Object> pa
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>();
-    parts.forEach((name, part) -> {
-      if (part instanceof Stateful stateful) {
-        all.putAll(StateNames.prefix(name, stateful.state()));
-      }
-    });
+  public State save() {
+    State all = new State();
+    parts.forEach((name, part) -> all.putAll(name, State.of(part)));
     return all;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    parts.forEach((name, part) -> {
-      if (part instanceof Stateful stateful) {
-        stateful.restore(StateNames.unprefix(name, state));
-      }
-    });
+  public void load(State state) {
+    parts.forEach((name, part) -> state.under(name).loadInto(part));
   }
 
   /**

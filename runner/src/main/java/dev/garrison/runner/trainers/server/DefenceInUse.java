@@ -3,9 +3,9 @@ package dev.garrison.runner.trainers.server;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Ledger;
-import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
-import java.util.Map;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -14,7 +14,7 @@ import java.util.function.IntSupplier;
  * The run's defence, built anew for fewer workers when an audit has left some out: these were
  * Byzantine, so each takes one from n and from f. One thread.
  */
-final class DefenceInUse implements Stateful {
+final class DefenceInUse implements TypedStateful {
   private final Function<Cohort, Defence> build;
   private final IntSupplier leftOut;
   private final Cohort all;
@@ -68,15 +68,15 @@ final class DefenceInUse implements Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return now.state();
+  public State save() {
+    return now.save();
   }
 
   /** After the state that says how many workers are left out. */
   @Override
-  public void restore(Map<String, float[]> state) {
+  public void load(State state) {
     pipeline();
-    now.restore(state);
+    now.load(state);
   }
 
   /** The pre-aggregator that keeps a record of each worker, if any. */

@@ -1,8 +1,8 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableSortedMap;
-import dev.garrison.core.StateNames;
 import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.notes.ResetWarning;
 import dev.garrison.runner.optimizers.Snapshot;
@@ -50,9 +50,9 @@ final class ServerState {
   }
 
   /** The state of workers, defence and attack. */
-  Map<String, float[]> beside() {
-    Map<String, float[]> all = new LinkedHashMap<>();
-    stateful.forEach((name, part) -> all.putAll(StateNames.prefix(name, part.state())));
+  State beside() {
+    State all = new State();
+    stateful.forEach((name, part) -> all.putAll(name, State.of(part)));
     return all;
   }
 
@@ -70,7 +70,7 @@ final class ServerState {
     restore(
         OPTIMIZER, withChanges, () -> parts.graph.restore(parameters, checkpoint.under(OPTIMIZER)));
     stateful.forEach((name, part) ->
-        restore(name, withChanges, () -> part.restore(checkpoint.arraysUnder(name))));
+        restore(name, withChanges, () -> checkpoint.stateUnder(name).loadInto(part)));
   }
 
   private static void restore(String name, boolean withChanges, Runnable restore) {

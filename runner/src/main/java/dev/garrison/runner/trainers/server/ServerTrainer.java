@@ -207,7 +207,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
     if (step() >= lastStep) {
       parts.remote.ifPresent(RestoringPool::expectLastState);
     }
-    return state.beside();
+    return state.beside().toArrays();
   }
 
   @Override

@@ -14,13 +14,14 @@ import dev.garrison.cluster.WaitTimes;
 import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerResult;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.runner.config.Arrivals;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.VirtualWorkers;
 import dev.garrison.runner.config.Windows;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +32,9 @@ import java.util.TreeMap;
  * Workers of an asynchronous server in this process. Each computes at the parameters that it had
  * got when it began, which the server may have left behind since. One thread.
  */
-final class StaleWorkers implements WorkerPool {
+final class StaleWorkers implements TypedStateful, WorkerPool {
   private static final String CLOCK = "clock";
-  private static final String SENT = "sent/";
+  private static final String SENT = "sent";
 
   private final WorkerPool workers;
   private final Arrivals arrivals;
@@ -167,26 +168,21 @@ final class StaleWorkers implements WorkerPool {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    Map<String, float[]> all = new HashMap<>(workers.state());
-    sent.forEach((step, parameters) -> all.put(SENT + step, parameters.toArray()));
-    all.put(CLOCK, windows.state());
+  public State save() {
+    State all = State.of(workers).putValue(CLOCK, windows.state());
+    sent.forEach((step, parameters) -> all.putVector(SENT + "/" + step, parameters.toArray()));
     return all;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
-    Map<String, float[]> theirs = new HashMap<>();
-    state.forEach((name, values) -> {
-      if (name.startsWith(SENT)) {
-        keep(Long.parseLong(name.substring(SENT.length())), Parameters.copyOf(values));
-      } else if (!name.equals(CLOCK)) {
-        theirs.put(name, values);
-      }
-    });
-    workers.restore(theirs);
+  public void load(State state) {
+    state
+        .under(SENT)
+        .vectors()
+        .forEach((step, values) -> keep(Long.parseLong(step), Parameters.copyOf(values)));
+    state.loadInto(workers);
     // Without it, the clock is counted out from step 0
-    Optional.ofNullable(state.get(CLOCK)).ifPresent(windows::restore);
+    state.find(CLOCK, Windows.Clock.class).ifPresent(windows::restore);
   }
 
   @Override

@@ -1,18 +1,17 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.base.Joiner;
-import com.google.common.primitives.Floats;
+import com.google.common.primitives.Ints;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.pools.RestoringPool;
 import dev.garrison.cluster.pools.SeatedPool;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.State;
+import dev.garrison.core.state.TypedStateful;
 import dev.garrison.runner.notes.ResetWarning;
 import dev.garrison.runner.notes.RunNotes;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.logging.log4j.LogManager;
@@ -21,18 +20,16 @@ import org.apache.logging.log4j.LogManager;
  * Warns of workers that go on from an outdated state. Checkpoints hold the warnings, so a resume
  * keeps those of earlier steps, and drops those of the steps that it repeats. Not thread-safe.
  */
-final class WorkerResets implements Stateful {
+final class WorkerResets implements TypedStateful {
   /** A node that keeps reconnecting must not crowd out the run's other warnings. */
   private static final int MAX_WARNINGS = 20;
 
-  private static final String WARNINGS = "warnings";
   private static final String OUTDATED = "outdated";
-  private static final float[] EMPTY = {};
 
   private final WorkerPool pool;
   private final int workers;
   private final RunNotes notes;
-  private final List<String> warnings = new ArrayList<>();
+  private final List<ResetWarning> warnings = new ArrayList<>();
 
   /** The senders whose state was outdated in the checkpoint, until their next proposal. */
   private final Set<Integer> outdated = new TreeSet<>();
@@ -58,11 +55,14 @@ final class WorkerResets implements Stateful {
     if (reset.isEmpty()) {
       return;
     }
-    String warning = ResetWarning.of(step, names(reset));
-    LogManager.getLogger().warn(warning);
+    ResetWarning warning = ResetWarning.of(step, names(reset));
+    LogManager.getLogger().warn(warning.text());
     if (warnings.size() < MAX_WARNINGS) {
       boolean isLast = warnings.size() == MAX_WARNINGS - 1;
-      keep(isLast ? warning + "; any later resets are only in the log" : warning);
+      keep(
+          isLast
+              ? new ResetWarning(step, warning.text() + "; any later resets are only in the log")
+              : warning);
     }
   }
 
@@ -80,40 +80,33 @@ final class WorkerResets implements Stateful {
     return (ids.size() == 1 ? "worker " : "workers ") + Joiner.on(", ").join(ids);
   }
 
-  private void keep(String warning) {
+  private void keep(ResetWarning warning) {
     warnings.add(warning);
-    notes.warnUntilResume(warning);
+    notes.warnUntilResume(warning.text());
   }
 
   /** Must follow the pool's own {@code state()}. Returns nothing for an undisturbed run. */
   @Override
-  public Map<String, float[]> state() {
+  public State save() {
     Set<Integer> senders = new TreeSet<>(outdated);
     if (pool instanceof RestoringPool remote) {
       senders.addAll(remote.outdatedWorkers());
     }
-    Map<String, float[]> state = new HashMap<>();
+    State state = new State();
     if (!senders.isEmpty()) {
-      state.put(OUTDATED, Floats.toArray(senders));
+      state.putValue(OUTDATED, Ints.toArray(senders));
     }
     if (!warnings.isEmpty()) {
-      List<Integer> characters = String.join("\n", warnings).chars().boxed().toList();
-      state.put(WARNINGS, Floats.toArray(characters));
+      state.putValue(ResetWarning.NAME, warnings.toArray(ResetWarning[]::new));
     }
     return state;
   }
 
   @Override
-  public void restore(Map<String, float[]> state) {
+  public void load(State state) {
     outdated.clear();
-    for (float sender : state.getOrDefault(OUTDATED, EMPTY)) {
-      outdated.add((int) sender);
-    }
-    StringBuilder text = new StringBuilder();
-    for (float character : state.getOrDefault(WARNINGS, EMPTY)) {
-      text.append((char) character);
-    }
+    state.find(OUTDATED, int[].class).map(Ints::asList).ifPresent(outdated::addAll);
     warnings.clear();
-    text.toString().lines().forEach(this::keep);
+    ResetWarning.in(state).forEach(this::keep);
   }
 }
