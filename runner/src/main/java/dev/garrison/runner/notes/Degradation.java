@@ -3,7 +3,6 @@ package dev.garrison.runner.notes;
 import com.google.common.base.Ascii;
 import dev.garrison.core.files.Json;
 import dev.garrison.runner.stored.SavedRun;
-import java.util.Arrays;
 import java.util.Optional;
 
 /**
@@ -46,26 +45,8 @@ public record Degradation(Kind kind, String why) {
         Optional.ofNullable(json.get(KEY)).map(stored -> Json.parse(stored, Degradation.class)));
   }
 
-  /**
-   * The one whose {@link #line} is in a summary, if any. Only for the released {@code RunResult},
-   * which has no other place for it.
-   */
-  public static Optional<Degradation> in(String summary) {
-    return Arrays.stream(Kind.values())
-        .flatMap(kind ->
-            summary
-                .lines()
-                .filter(line -> line.startsWith(prefix(kind)))
-                .map(line -> new Degradation(kind, line.substring(prefix(kind).length()))))
-        .findFirst();
-  }
-
   /** Its line in a run's summary. */
   public String line() {
-    return prefix(kind) + why + "\n";
-  }
-
-  private static String prefix(Kind kind) {
-    return KEY + " (" + kind.label() + "): ";
+    return KEY + " (" + kind.label() + "): " + why + "\n";
   }
 }

@@ -205,6 +205,7 @@ final class Conclusion {
         skipped(),
         dir,
         summary.toString(),
-        workers);
+        workers,
+        reached.degradation());
   }
 }

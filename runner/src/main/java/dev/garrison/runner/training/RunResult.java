@@ -3,6 +3,7 @@ package dev.garrison.runner.training;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Streams;
 import dev.garrison.core.files.UncheckedIo;
+import dev.garrison.core.marks.Internal;
 import dev.garrison.core.text.Escape;
 import dev.garrison.experiments.Evaluation;
 import dev.garrison.experiments.privacy.PrivacyBounds;
@@ -37,6 +38,7 @@ import java.util.stream.Collectors;
  * @param dir the run's folder, if it has one
  * @param timing AggregaThor's timing report, as human-readable lines
  * @param workers the totals of every worker's proposals, by worker id
+ * @param degradation why the run did not do its work; empty if it did
  */
 public record RunResult(
     long step,
@@ -47,8 +49,33 @@ public record RunResult(
     long skipped,
     Optional<Path> dir,
     String timing,
-    ImmutableList<WorkerTotals> workers) {
+    ImmutableList<WorkerTotals> workers,
+    @Internal Optional<Degradation> degradation) {
   static final String NOT_JUDGED = "not judged: ";
+
+  /** Describes a run that did its work. */
+  public RunResult(
+      long step,
+      Evaluation evaluation,
+      OptionalDouble bestAccuracy,
+      boolean text,
+      double stepsPerSecond,
+      long skipped,
+      Optional<Path> dir,
+      String timing,
+      ImmutableList<WorkerTotals> workers) {
+    this(
+        step,
+        evaluation,
+        bestAccuracy,
+        text,
+        stepsPerSecond,
+        skipped,
+        dir,
+        timing,
+        workers,
+        Optional.empty());
+  }
 
   /** {@code top1-X-acc 0.9731}, or {@code test loss 0.1123} for a regression. */
   static String quality(Evaluation evaluation) {
@@ -79,7 +106,7 @@ public record RunResult(
    * #report()} has the details.
    */
   public Optional<String> degraded() {
-    return Degradation.in(timing).map(found -> found.kind().label());
+    return degradation.map(found -> found.kind().label());
   }
 
   /** What a program prints at the end of the run. */

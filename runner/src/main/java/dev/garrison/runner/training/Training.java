@@ -337,7 +337,7 @@ public final class Training implements AutoCloseable {
         .outcome()
         .map(RunOutcome::degradation)
         // Without an outcome, a caller has brought the result of another training
-        .orElseGet(() -> Degradation.in(result.timing()))
+        .orElseGet(result::degradation)
         // A server that a signal stops can resume at any time, but a peer's neighbours do not wait
         .filter(found ->
             found.kind() != Degradation.Kind.NEVER_STARTED || run.config.peers().isPresent())

@@ -174,8 +174,9 @@ public class RunOutcomeTest {
               1,
               2,
               result.dir(),
-              "all is well\n",
+              "degraded (alone): only a note\n",
               result.workers());
+      assertEquals(Optional.empty(), reworded.degraded());
       assertEquals(
           3,
           assertThrows(DivergedException.class, () -> training.requireProgress(reworded)).status());
