@@ -178,37 +178,48 @@ public final class Main extends ConsoleProgram {
       throws InterruptedException {
     PluginPages pages = new PluginPages(registry);
     int columns = Terminal.width(0);
-    if (request.action() instanceof Request.Help help) {
-      System.out.print(
-          help.all() ? HelpPage.text(Terminal.pageWidth()) : HelpPage.brief(Terminal.pageWidth()));
-    } else if (request.action() instanceof Request.Version) {
-      System.out.printf(
-          "garrison %s (%s), TensorFlow %s%n",
-          Build.read().version(), Build.read().revision(), Devices.tensorFlowVersion());
-    } else if (request.action() instanceof Request.ListPlugins list) {
-      warnOfProblems(registry);
-      System.out.print(Wrapped.text(pages.list(list.kind()), PluginPages.SUMMARY, columns));
-    } else if (request.action() instanceof Request.Describe describe) {
-      warnOfProblems(registry);
-      System.out.print(Wrapped.text(pages.describe(describe.name()), PluginPages.HELP, columns));
-    } else if (request.action() instanceof Request.DescribeAssignment describe) {
-      System.out.print(AssignmentPage.text(registry, describe.assignment(), describe.workers()));
-    } else if (request.action() instanceof Request.CheckData check) {
-      DataCheck.thorough(
-          check.experiment().name(),
-          () -> Experiment.create(registry, check.experiment(), check.seed()),
-          System.out);
-    } else if (request.action() instanceof Request.Run run) {
-      int status =
-          train(
-              Training.prepare(registry, run.config(), stop, columns), request, registry, fallback);
-      if (status != 0) {
-        return status;
+    switch (request.action()) {
+      case Request.Help help ->
+          System.out.print(
+              help.all()
+                  ? HelpPage.text(Terminal.pageWidth())
+                  : HelpPage.brief(Terminal.pageWidth()));
+      case Request.Version _ ->
+          System.out.printf(
+              "garrison %s (%s), TensorFlow %s%n",
+              Build.read().version(), Build.read().revision(), Devices.tensorFlowVersion());
+      case Request.ListPlugins list -> {
+        warnOfProblems(registry);
+        System.out.print(Wrapped.text(pages.list(list.kind()), PluginPages.SUMMARY, columns));
       }
-      if (run.config().behaviour().waitAtEnd()) {
-        System.err.println("the run is over; waiting for a signal (--no-wait to exit at once)");
-        stop.await();
+      case Request.Describe describe -> {
+        warnOfProblems(registry);
+        System.out.print(Wrapped.text(pages.describe(describe.name()), PluginPages.HELP, columns));
       }
+      case Request.DescribeAssignment describe ->
+          System.out.print(
+              AssignmentPage.text(registry, describe.assignment(), describe.workers()));
+      case Request.CheckData check ->
+          DataCheck.thorough(
+              check.experiment().name(),
+              () -> Experiment.create(registry, check.experiment(), check.seed()),
+              System.out);
+      case Request.Run run -> {
+        int status =
+            train(
+                Training.prepare(registry, run.config(), stop, columns),
+                request,
+                registry,
+                fallback);
+        if (status != 0) {
+          return status;
+        }
+        if (run.config().behaviour().waitAtEnd()) {
+          System.err.println("the run is over; waiting for a signal (--no-wait to exit at once)");
+          stop.await();
+        }
+      }
+      case Request.Client _ -> throw new IllegalStateException("a client needs no plugins");
     }
     return 0;
   }

@@ -10,19 +10,13 @@ import java.util.function.Supplier;
  * thread-safe.
  */
 public final class PluginCopies implements AutoCloseable {
-  private static final ThreadLocal<PluginCopies> BUILDING = new ThreadLocal<>();
+  private static final ScopedValue<PluginCopies> BUILDING = ScopedValue.newInstance();
 
   private final List<PluginGuard> guards = new ArrayList<>();
 
   /** Runs a factory, and takes over the checked plugins that it builds. */
   public <T> T build(Supplier<T> factory) {
-    PluginCopies outer = BUILDING.get();
-    BUILDING.set(this);
-    try {
-      return factory.get();
-    } finally {
-      BUILDING.set(outer);
-    }
+    return ScopedValue.where(BUILDING, this).call(factory::get);
   }
 
   /**
@@ -30,8 +24,7 @@ public final class PluginCopies implements AutoCloseable {
    * none.
    */
   static boolean adopt(PluginGuard guard) {
-    PluginCopies copies = BUILDING.get();
-    return copies != null && copies.guards.add(guard);
+    return BUILDING.isBound() && BUILDING.get().guards.add(guard);
   }
 
   @Override

@@ -24,7 +24,7 @@ public final class PluginGuard {
   private static final Map<Object, PluginGuard> OPEN =
       new MapMaker().weakKeys().weakValues().makeMap();
 
-  private static final ThreadLocal<Boolean> IN_TRIAL = ThreadLocal.withInitial(() -> false);
+  private static final ScopedValue<Boolean> IN_TRIAL = ScopedValue.newInstance();
 
   private final Object plugin;
   private final Supplier<?> factory;
@@ -62,18 +62,12 @@ public final class PluginGuard {
 
   /** Runs an attack's trial of the defence, in which undeclared state is refused. */
   public static void trial(Runnable trial) {
-    boolean outer = IN_TRIAL.get();
-    IN_TRIAL.set(true);
-    try {
-      trial.run();
-    } finally {
-      IN_TRIAL.set(outer);
-    }
+    ScopedValue.where(IN_TRIAL, true).run(trial);
   }
 
   /** Returns whether this thread is within {@link #trial}. */
   public static boolean isInTrial() {
-    return IN_TRIAL.get();
+    return IN_TRIAL.isBound();
   }
 
   /** Warns once in a run, with the name of the plugin's class. */

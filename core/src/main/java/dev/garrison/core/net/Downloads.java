@@ -5,26 +5,23 @@ import java.util.function.Supplier;
 
 /** Lets a program load data sets only if they are on this machine. Each thread by itself. */
 public final class Downloads {
-  private static final ThreadLocal<Boolean> FORBIDDEN = ThreadLocal.withInitial(() -> false);
+  private static final ScopedValue<Boolean> FORBIDDEN = ScopedValue.newInstance();
 
   private Downloads() {}
 
   /** The result of {@code load}; empty if it would have to download a file. */
   public static <T> Optional<T> without(Supplier<T> load) {
-    boolean before = FORBIDDEN.get();
-    FORBIDDEN.set(true);
+
     try {
-      return Optional.of(load.get());
+      return Optional.of(ScopedValue.where(FORBIDDEN, true).call(load::get));
     } catch (ForbiddenException e) {
       return Optional.empty();
-    } finally {
-      FORBIDDEN.set(before);
     }
   }
 
   /** To be called before each download. Inside {@link #without}, it abandons the loading. */
   public static void announce() {
-    if (FORBIDDEN.get()) {
+    if (FORBIDDEN.isBound()) {
       throw new ForbiddenException();
     }
   }

@@ -104,16 +104,16 @@ public record RemoteRun(
 
   private static int run(RunClient client, ClientCommand errand, Screen screen, PrintStream err)
       throws SubmissionException {
-    if (errand instanceof ClientCommand.Submit submit) {
-      return client.submit(submit.options().toJson().toString(), screen);
-    } else if (errand instanceof ClientCommand.Attach attach) {
-      return client.attach(attach.run(), screen);
-    } else if (errand instanceof ClientCommand.Stop end) {
-      RunClient.Stopped stopped = client.stop(end.run());
-      err.println(
-          "run " + stopped.run() + (stopped.before() ? " is over already" : " is asked to stop"));
-      return 0;
-    }
-    throw new AssertionError(errand);
+    return switch (errand) {
+      case ClientCommand.Submit submit ->
+          client.submit(submit.options().toJson().toString(), screen);
+      case ClientCommand.Attach attach -> client.attach(attach.run(), screen);
+      case ClientCommand.Stop end -> {
+        RunClient.Stopped stopped = client.stop(end.run());
+        err.println(
+            "run " + stopped.run() + (stopped.before() ? " is over already" : " is asked to stop"));
+        yield 0;
+      }
+    };
   }
 }

@@ -33,25 +33,28 @@ public final class Plot extends ConsoleProgram {
         words,
         given -> {
           PlotRequest request = PlotRequest.of(given);
-          if (request instanceof PlotRequest.Grid grid) {
-            GridFigure figure = new GridFigure(grid);
-            write(out(grid), grid.view(), figure::draw);
-            figure.missing().forEach(line -> System.err.println("missing: " + line));
-          } else if (request instanceof PlotRequest.Runs runs) {
-            write(
-                runs.out().orElse(Path.of("runs", "plot")),
-                runs.view(),
-                new RunsFigure(runs)::draw);
-          } else if (request instanceof PlotRequest.RedTeams redTeams) {
-            PlotRequest.Runs reports = redTeams.reports();
-            write(
-                reports.out().orElse(Path.of("runs", "redteams")),
-                reports.view(),
-                () ->
-                    redTeams.byParent()
-                        ? Comparison.drawByParent(
-                            reports.folders(), names(reports), reports.title())
-                        : Comparison.draw(reports.folders(), names(reports), reports.title()));
+          switch (request) {
+            case PlotRequest.Grid grid -> {
+              GridFigure figure = new GridFigure(grid);
+              write(out(grid), grid.view(), figure::draw);
+              figure.missing().forEach(line -> System.err.println("missing: " + line));
+            }
+            case PlotRequest.Runs runs ->
+                write(
+                    runs.out().orElse(Path.of("runs", "plot")),
+                    runs.view(),
+                    new RunsFigure(runs)::draw);
+            case PlotRequest.RedTeams redTeams -> {
+              PlotRequest.Runs reports = redTeams.reports();
+              write(
+                  reports.out().orElse(Path.of("runs", "redteams")),
+                  reports.view(),
+                  () ->
+                      redTeams.byParent()
+                          ? Comparison.drawByParent(
+                              reports.folders(), names(reports), reports.title())
+                          : Comparison.draw(reports.folders(), names(reports), reports.title()));
+            }
           }
           return 0;
         });

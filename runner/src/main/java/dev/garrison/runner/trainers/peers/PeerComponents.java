@@ -193,17 +193,16 @@ final class PeerComponents implements AutoCloseable {
 
   private Exchange exchange(PeerAlgorithm algorithm) {
     int dimension = replica.dimension();
-    if (algorithm instanceof DualMethod method) {
-      return new DualExchange(network, method, localSteps, dimension);
-    } else if (algorithm instanceof AgreementMethod method) {
-      return new AgreementExchange(network, method, dimension);
-    } else if (algorithm instanceof CopyMethod method) {
-      return new CopyExchange(network, method, dimension);
-    } else if (algorithm instanceof LossMethod method) {
-      judges = Optional.of(plan.judges());
-      return new LossExchange(network, method, judges.get(), dimension);
-    }
-    return new ModelExchange(network, (MixingRule) algorithm);
+    return switch (algorithm) {
+      case DualMethod method -> new DualExchange(network, method, localSteps, dimension);
+      case AgreementMethod method -> new AgreementExchange(network, method, dimension);
+      case CopyMethod method -> new CopyExchange(network, method, dimension);
+      case LossMethod method -> {
+        judges = Optional.of(plan.judges());
+        yield new LossExchange(network, method, judges.get(), dimension);
+      }
+      case MixingRule rule -> new ModelExchange(network, rule);
+    };
   }
 
   /** The course of the one node in this process. */
