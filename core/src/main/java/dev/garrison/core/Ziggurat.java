@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
  * <p>The random bits are used in the same order as by {@code nextGaussian} of JDK 17, so that seeds
  * keep the results that they had there. Later JDKs sample the tail differently.
  */
-final class Ziggurat {
+public final class Ziggurat {
   private static final int SIZE = 256;
   private static final Ziggurat NORMAL = new Ziggurat("normal", x -> -0.5 * x * x, 1);
   private static final Ziggurat EXPONENTIAL = new Ziggurat("exponential", x -> -x, 0);
@@ -47,7 +47,7 @@ final class Ziggurat {
   }
 
   /** Returns a standard normal number. */
-  static double nextNormal(RandomGenerator random) {
+  public static double nextNormal(RandomGenerator random) {
     long bits = random.nextLong();
     double width = NORMAL.widths[index(bits)];
     if (width > 0) {

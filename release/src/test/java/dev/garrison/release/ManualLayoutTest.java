@@ -26,9 +26,6 @@ class ManualLayoutTest {
   private static final Path README = Desk.ROOT.resolve("README.md");
   private static final String INDEX = "docs/README.md";
 
-  /** This page only keeps a link in the help of 0.8.0 working. */
-  private static final String REDIRECT = "docs/running.md";
-
   private static final int MAX_README_WORDS = 900;
   private static final int MAX_GUIDE_WORDS = 1000;
 
@@ -56,7 +53,6 @@ class ManualLayoutTest {
     List<String> missing =
         Desk.pages().stream()
             .filter(page -> page.startsWith("docs/") && !page.equals(INDEX))
-            .filter(page -> !page.equals(REDIRECT))
             .filter(page -> !index.contains("(" + page.substring("docs/".length()) + ")"))
             .toList();
     assertEquals(List.of(), missing);

@@ -10,7 +10,7 @@ import dev.garrison.compare.leaderboard.Leaderboard;
 import dev.garrison.compare.redteam.CompareDefences;
 import dev.garrison.compare.redteam.RedTeam;
 import dev.garrison.compare.sweep.Sweep;
-import dev.garrison.core.NormalGenerator;
+import dev.garrison.core.Ziggurat;
 import dev.garrison.runner.Main;
 import dev.garrison.runner.Resume;
 import dev.garrison.testing.Architecture;
@@ -82,13 +82,13 @@ class ArchitectureTest {
   void nothingDrawsByAnAlgorithmThatJdksChange() {
     noClasses()
         .that()
-        .doNotBelongToAnyOf(NormalGenerator.class)
+        .doNotBelongToAnyOf(Ziggurat.class)
         .should()
         .accessTargetWhere(
             method("(?!java\\.util\\.Random\\.nextGaussian\\(\\)).*\\.next(Gaussian|Exponential)"))
         .orShould()
         .accessTargetWhere(method("java\\.util\\.random\\..*\\.getDefault"))
-        .because("NormalGenerator.PORTABLE gives the same numbers on every JDK")
+        .because("Ziggurat.nextNormal gives the same numbers on every JDK")
         .check(CLASSES);
   }
 

@@ -1,7 +1,7 @@
 package dev.garrison.runner.trainers.peers;
 
-import dev.garrison.core.NormalGenerator;
 import dev.garrison.core.Seed;
+import dev.garrison.core.Ziggurat;
 import dev.garrison.experiments.TorchRandom;
 import dev.garrison.experiments.Weight;
 import java.util.List;
@@ -16,7 +16,7 @@ final class FirstModels {
     float[] model = parameters.clone();
     SplittableRandom random = seed.random();
     for (int k = 0; deviation > 0 && k < model.length; k++) {
-      model[k] += (float) (deviation * NormalGenerator.PORTABLE.next(random));
+      model[k] += (float) (deviation * Ziggurat.nextNormal(random));
     }
     return model;
   }

@@ -6,7 +6,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-class NormalGeneratorTest {
+class ZigguratTest {
   /** JDK 17 and 25 agree on the first 3,018,945 numbers of seed 1. */
   private static final int DRAWS = 5_000_000;
 
@@ -16,7 +16,7 @@ class NormalGeneratorTest {
     long floatHash = 0;
     long doubleHash = 0;
     for (int i = 0; i < DRAWS; i++) {
-      double value = NormalGenerator.PORTABLE.next(random);
+      double value = Ziggurat.nextNormal(random);
       floatHash = 31 * floatHash + Float.floatToIntBits((float) value);
       doubleHash = 31 * doubleHash + Double.doubleToLongBits(value);
     }
