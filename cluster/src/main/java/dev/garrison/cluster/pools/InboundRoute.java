@@ -27,13 +27,6 @@ public interface InboundRoute extends Route {
   /** Whether the model's running averages precede each step. */
   boolean needsAverages();
 
-  /**
-   * Whether the latest worker to attach sends its momentum itself, whatever the run's stages say.
-   */
-  default boolean sendsPlainMomentum() {
-    return false;
-  }
-
   @Override
   default ManagedChannel channel() {
     throw new IllegalStateException(this + " dials by itself");

@@ -203,8 +203,7 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     reader.skipOpening();
     next.start(reader::receive, this::ended);
     state = State.READY;
-    boolean isPlain = node instanceof InboundRoute site && site.sendsPlainMomentum();
-    receptions.values().forEach(reception -> reception.backup().sendsPlainMomentum(isPlain));
+
     if (resumes) {
       sendMemory();
     } else {

@@ -36,9 +36,6 @@ final class WorkerBackup {
   private StateKind kind;
   private boolean isAttacker;
 
-  private Optional<LookAhead> runLookAhead = Optional.empty();
-
-  /** The run's look-ahead, unless this worker does without. */
   private Optional<LookAhead> lookAhead = Optional.empty();
 
   /** The state as it was last collected or restored, advanced by any look-aheads since. */
@@ -86,23 +83,8 @@ final class WorkerBackup {
 
   /** Notes the run's look-ahead, before any request; empty if proposals are the momentum. */
   synchronized void sends(Optional<LookAhead> ofRun) {
-    runLookAhead = ofRun;
-    lookAhead = ofRun;
-  }
 
-  /** Notes whether the worker does without the run's look-ahead on its new connection. */
-  synchronized void sendsPlainMomentum(boolean isPlain) {
-    Optional<LookAhead> next = isPlain ? Optional.empty() : runLookAhead;
-    if (next.equals(lookAhead)) {
-      return;
-    }
-    lacksProposals = !isCurrent();
-    replaceState(state());
-    if (pending != null) {
-      // It has the earlier form, so it counts like a row with lost values
-      pending = new Pending(pending.row(), false, pending.followsReset());
-    }
-    lookAhead = next;
+    lookAhead = ofRun;
   }
 
   /** Whether the copy advances by every row, and so also needs those that come too late. */

@@ -124,7 +124,7 @@ class LookAheadBackupTest {
 
   private void reconnect(UpdateSpec spec) {
     receiver.lost();
-    backup.sendsPlainMomentum(spec.lookAhead().isEmpty());
+
     Map<String, float[]> state = backup.resume();
     worker = newWorker(spec);
     if (!state.isEmpty()) {
@@ -181,18 +181,6 @@ class LookAheadBackupTest {
       endStep();
       assertArrayEquals(expected, momentum());
       assertFalse(backup.isOutdated());
-    }
-  }
-
-  @Test
-  void aSiteKeepsItsMomentumWhenItChangesItsRelease() {
-    for (int round = 0; round < 40; round++) {
-      step(D + 1);
-      // A plain row that is not finite hides the momentum until it is collected
-      if (backup.isOutdated()) {
-        backup.collect(worker.state());
-      }
-      assertReturnsExactly(random.nextBoolean() ? PLAIN : AHEAD);
     }
   }
 

@@ -612,7 +612,7 @@ public final class Flags {
           .choice(
               "look-ahead",
               "always|auto|never",
-              "workers send Nesterov's look-ahead of their momentum, which damps oscillations; auto also admits sites of earlier releases, which send the momentum itself, and is what the recommended defence chooses for SGD")
+              "workers send Nesterov's look-ahead of their momentum, which damps oscillations; auto means always, and is what the recommended defence chooses for SGD")
           .orElse("never");
 
   public static final RunOption<Boolean> FLUSH_MOMENTUM =

@@ -34,8 +34,6 @@ final class Handshake {
   /** Present if the run is complete: the sites that are still to get its model. */
   private volatile Optional<Set<String>> recipients = Optional.empty();
 
-  private volatile boolean admitsPlainMomentum;
-
   private final Seats seats;
   private final SpentSites spent;
   private final List<SeatRoute> routes;
@@ -56,11 +54,6 @@ final class Handshake {
   void extend(UnaryOperator<Task.Builder> more) {
     offer =
         new TaskOffer(more.apply(offer.task().toBuilder()).build(), offer.files(), offer.frozen());
-  }
-
-  /** Lets sites that cannot look ahead join, before any site has the task. */
-  void admitPlainMomentum() {
-    admitsPlainMomentum = true;
   }
 
   /** From now on only these sites can join, and they take no seat. Any thread. */
@@ -129,8 +122,7 @@ final class Handshake {
     Negotiation negotiation =
         new Negotiation(
             hello,
-            offer.task().toBuilder().setRun(seats.run()).setCurrentStep(seats.step()).build(),
-            admitsPlainMomentum);
+            offer.task().toBuilder().setRun(seats.run()).setCurrentStep(seats.step()).build());
     session.negotiation = negotiation;
     if (recipients.filter(names -> !names.contains(session.member.name())).isPresent()) {
       return Optional.of(
@@ -211,11 +203,6 @@ final class Handshake {
         .filter(line -> recipients.isEmpty())
         .ifPresent(line -> log.remark(member, line));
     session.negotiation.missingBias().ifPresent(line -> log.remark(member, line));
-    if (session.seat.isPresent() && session.negotiation.lacksLookAhead()) {
-      log.remark(
-          member,
-          "sends its momentum without the look-ahead, which weakens the defence; upgrade it to Garrison 0.8.0 or later");
-    }
     if (joined.getKernelFallback() && fallenBack.add("site " + member.name())) {
       log.info(member, "oneDNN failed its check there, so it computes without, which is slower");
     }

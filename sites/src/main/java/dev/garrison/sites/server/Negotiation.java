@@ -12,12 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Compares what a site can do with what a task needs.
- *
- * @param admitsPlainMomentum whether a site may take part without the task's look-ahead
- */
-record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
+/** Compares what a site can do with what a task needs. */
+record Negotiation(Hello hello, Task task) {
   private static final ImmutableSet<String> FEATURES =
       ImmutableSet.of(
           SiteFeatures.LABELS,
@@ -95,7 +91,7 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
   }
 
   /** Whether the task's momentum looks ahead, and the site cannot do that. */
-  boolean lacksLookAhead() {
+  private boolean lacksLookAhead() {
     return !has(SiteFeatures.LOOK_AHEAD)
         && task.getStagesList().stream()
             .anyMatch(stage -> stage.containsArguments(SiteFeatures.LOOK_AHEAD));
@@ -116,9 +112,9 @@ record Negotiation(Hello hello, Task task, boolean admitsPlainMomentum) {
           "the site requires the feature %s, which the server lacks; upgrade the server"
               .formatted(PeerText.clean(String.join(", ", unknown))));
     }
-    if (lacksLookAhead() && !admitsPlainMomentum && !evaluatesOnly()) {
+    if (lacksLookAhead() && !evaluatesOnly()) {
       return Optional.of(
-          "the run needs the feature look-ahead, which the site lacks; upgrade the site to Garrison 0.8.0 or later, or ask for a run with --look-ahead auto");
+          "the run needs the feature look-ahead, which the site lacks; upgrade the site to Garrison 0.8.0 or later, or ask for a run with --look-ahead never");
     }
     if (wantsClassCounts() && !has(SiteFeatures.CLASS_COUNTS)) {
       return Optional.of(

@@ -8,7 +8,6 @@ final class SeatRoute implements InboundRoute {
   private final Seats seats;
   private final boolean needsAverages;
   private InboundRoute.Link link;
-  private volatile boolean sendsPlainMomentum;
 
   SeatRoute(int seat, Seats seats, boolean needsAverages) {
     this.seat = seat;
@@ -19,7 +18,6 @@ final class SeatRoute implements InboundRoute {
   /** Seats a site, and hands its call to the pool. */
   void attach(SiteSession session, long examples) {
     session.call.claimsTo(later -> seats.claim(seat, session.member, saturated(later)));
-    sendsPlainMomentum = session.negotiation.lacksLookAhead();
     link.attach(
         session.call,
         session.call.account(),
@@ -38,11 +36,6 @@ final class SeatRoute implements InboundRoute {
   @Override
   public boolean needsAverages() {
     return needsAverages;
-  }
-
-  @Override
-  public boolean sendsPlainMomentum() {
-    return sendsPlainMomentum;
   }
 
   @Override

@@ -181,11 +181,6 @@ public final class SitePool implements SeatedPool, TensorSites, RestoringPool {
     return seats.classCounts();
   }
 
-  /** Admits sites that cannot look ahead, which then send their momentum itself. */
-  public void admitPlainMomentum() {
-    handshake.admitPlainMomentum();
-  }
-
   /** The validation losses that sites claim, within the time limits of {@link #namedScores}. */
   public List<SiteLoss> validationLosses(long step, Parameters model) {
     return evaluations.validate(step, model, modelBytes);

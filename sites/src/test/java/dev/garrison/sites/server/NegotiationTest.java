@@ -28,7 +28,7 @@ class NegotiationTest {
   }
 
   private static void assertNeeds(String what, Task.Builder task) {
-    String refusal = new Negotiation(PLAIN, task.build(), false).refusal().orElseThrow();
+    String refusal = new Negotiation(PLAIN, task.build()).refusal().orElseThrow();
     assertTrue(refusal.startsWith("the run needs " + what), refusal);
   }
 
@@ -36,7 +36,7 @@ class NegotiationTest {
   void aSiteThatFitsNoBiasStillJoinsAndIsNamed() {
     Task task = task().addFeatures(SiteFeatures.OWN_BIAS).build();
     Hello earlier = Hello.newBuilder().addProtocols(2).addCodecs("top-k").build();
-    Negotiation negotiation = new Negotiation(earlier, task, false);
+    Negotiation negotiation = new Negotiation(earlier, task);
 
     assertTrue(negotiation.refusal().isEmpty());
     assertEquals(0, negotiation.agreed().getFeaturesCount());
@@ -48,25 +48,31 @@ class NegotiationTest {
     Task task = task().addFeatures(SiteFeatures.CLASS_COUNTS).build();
     Hello earlier = Hello.newBuilder().addProtocols(2).addCodecs("top-k").build();
 
-    assertTrue(
-        new Negotiation(earlier, task, false).refusal().orElseThrow().contains("class-counts"));
+    assertTrue(new Negotiation(earlier, task).refusal().orElseThrow().contains("class-counts"));
+  }
+
+  @Test
+  void aSiteThatCannotLookAheadIsRefused() {
+    Task.Builder task = task("sample", "gradient", "momentum", "codec");
+    task.getStagesBuilder(2).putArguments(SiteFeatures.LOOK_AHEAD, "true");
+
+    assertNeeds("the feature look-ahead", task);
   }
 
   @Test
   void onlyASiteThatKnowsTheOrderOfTensorsGetsIt() {
     Task task = task().addOrder(1).addOrder(0).build();
     Hello knowing = Hello.newBuilder().addProtocols(2).addFeatures("order").build();
-    assertEquals(
-        task.getOrderList(), new Negotiation(knowing, task, false).agreed().getOrderList());
+    assertEquals(task.getOrderList(), new Negotiation(knowing, task).agreed().getOrderList());
     Hello earlier = knowing.toBuilder().clearFeatures().build();
-    assertEquals(0, new Negotiation(earlier, task, false).agreed().getOrderCount());
+    assertEquals(0, new Negotiation(earlier, task).agreed().getOrderCount());
   }
 
   @Test
   void aSiteGetsNoTaskThatItWouldMisread() {
     assertEquals(
         Optional.empty(),
-        new Negotiation(PLAIN, task("sample", "gradient", "codec").build(), false).refusal());
+        new Negotiation(PLAIN, task("sample", "gradient", "codec").build()).refusal());
     assertNeeds(
         "the stage poisson and the stage private-gradient",
         task("poisson", "private-gradient", "codec"));

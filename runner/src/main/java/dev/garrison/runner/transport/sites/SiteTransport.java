@@ -200,9 +200,6 @@ public final class SiteTransport implements Transport {
       if (config.balancing().isUndone()) {
         pool.offerOwnBias();
       }
-      if (Flags.LOOK_AHEAD.get(config.options()).equals("auto")) {
-        pool.admitPlainMomentum();
-      }
       if (server.minSites().isEmpty()) {
         pool.skipDeclinedSteps();
       }
