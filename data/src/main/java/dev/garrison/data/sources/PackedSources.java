@@ -67,7 +67,7 @@ public record PackedSources(
                     found.setApart()))
             .toList();
     long[] sizes = findings.stream().mapToLong(SourceFinding::rows).toArray();
-    IntPredicate suspected = source -> findings.get(source).setApart();
+    IntPredicate suspected = source -> findings.get(source).isFaulty();
     SourceWorkers size = SourceWorkers.bySize(sizes, suspected, workers, f);
     return new PackedSources(
         column,

@@ -17,15 +17,12 @@ import java.util.Optional;
 
 /**
  * Keeps each source's rows with one worker, so that f counts sources. Unless the packing is hashed,
- * the sources that the screening suspects share one worker. Immutable.
+ * the sources that look faulty share one worker. Immutable.
  */
 @Plugin(name = BySource.NAME, summary = "each source's rows stay with one worker; see --source")
 public final class BySource implements Partition {
   /** The plugin's name. */
   public static final String NAME = "by-source";
-
-  /** The partition in which the checked findings decide who is suspected. */
-  public static final String CHECKED = NAME + ",checked:true";
 
   private final boolean hashed;
   private final boolean checked;
@@ -39,18 +36,19 @@ public final class BySource implements Partition {
           boolean hashed,
       @Arg(
               name = "checked",
-              value = "false",
+              value = "true",
+              earlier = "false",
               help =
-                  "whether the sources that look faulty share a worker, instead of those that the screening suspects")
+                  "whether the sources that look faulty share a worker, instead of those that the screening suspects; hashed follows neither")
           boolean checked) {
-    checkArgument(!hashed || !checked, "by-source: hashed follows no findings; leave checked out");
+
     this.hashed = hashed;
     this.checked = checked;
   }
 
-  /** Returns whether a partition's text, with any partitions around it, has that argument. */
+  /** Returns whether a partition's text, with any partitions around it, leaves that argument on. */
   public static boolean isChecked(String partition) {
-    return findIn(partition).filter(spec -> "true".equals(spec.args().get("checked"))).isPresent();
+    return findIn(partition).filter(spec -> "false".equals(spec.args().get("checked"))).isEmpty();
   }
 
   /** Finds this partition in a partition's text, within any others; an empty text has none. */

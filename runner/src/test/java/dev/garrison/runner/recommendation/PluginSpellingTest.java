@@ -11,7 +11,6 @@ import dev.garrison.experiments.bundled.Csv;
 import dev.garrison.experiments.models.HeResnet;
 import dev.garrison.experiments.models.Logistic;
 import dev.garrison.experiments.partitions.BySource;
-import dev.garrison.experiments.partitions.Iid;
 import dev.garrison.runner.cli.Request;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.optimizers.Adam;
@@ -116,8 +115,8 @@ class PluginSpellingTest {
     String checked = BySource.class.getName() + ",checked=true";
 
     assertTrue(BySource.isChecked("validation-split,of:(" + checked + "),share:0.1"));
-    assertFalse(BySource.isChecked("own,checked:true,of:by-source"));
-    assertFalse(BySource.isChecked(Iid.class.getName()));
+    assertFalse(BySource.isChecked("own,checked:true,of:(by-source,checked:false)"));
+    assertTrue(BySource.isChecked("own,checked:false,of:by-source"));
   }
 
   @Test

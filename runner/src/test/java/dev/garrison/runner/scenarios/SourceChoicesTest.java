@@ -401,7 +401,7 @@ class SourceChoicesTest {
             + folder.resolve("run");
     for (int run = 0; run < 2; run++) {
       String output = train(options).out();
-      assertHas(output, "--partition by-source,checked:true");
+      assertLacks(output, "checked:false");
       assertHas(output, "with whole sources in 9 workers");
     }
   }

@@ -12,6 +12,7 @@ import dev.garrison.experiments.bundled.Npz;
 import dev.garrison.experiments.models.JvmLogistic;
 import dev.garrison.experiments.models.LinearRegression;
 import dev.garrison.experiments.models.Logistic;
+import dev.garrison.experiments.partitions.BySource;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.optimizers.Distsgd;
 import dev.garrison.runner.optimizers.Optimizer;
@@ -188,13 +189,14 @@ final class ChosenOptions {
   /** Returns the workers and f for a table with sources, as far as the user has left them open. */
   static SourceWorkers sourceWorkers(OptionValues given, DataSummary data) {
     Optional<Integer> workers = Flags.NB_WORKERS.find(given);
+    String key = Flags.PARTITION.name();
+    String partition = given.text(key).orElse(data.experiment().args().getOrDefault(key, ""));
     Function<Optional<Integer>, SourceWorkers> choice =
         f ->
             Abilities.ofTrainer(given).declares(Feature.ENSEMBLE)
                 ? SourceWorkers.byName(
                     data.train().rowSources().orElseThrow().names().size(), workers, f)
-                : SourceWorkers.of(
-                    data.allRows(), PackingChoice.isChecked(given, data), workers, f);
+                : SourceWorkers.of(data.allRows(), BySource.isChecked(partition), workers, f);
     SourceWorkers usual = choice.apply(Flags.NB_DECL_BYZ_WORKERS.find(given));
     int attackers = Flags.NB_REAL_BYZ_WORKERS.get(given) + Flags.NB_LOCAL_BYZ_WORKERS.get(given);
     return attackers > usual.f() && !Flags.NB_DECL_BYZ_WORKERS.isGiven(given)

@@ -99,14 +99,14 @@ public final class ReplacedDefence {
       if (!data.hasSources()) {
         return stored;
       }
-      OptionValues packing = PackingChoice.addTo(OptionValues.none(), data, Optional.empty());
-      SourceWorkers workers = ChosenOptions.sourceWorkers(packing, data);
+
+      SourceWorkers workers = ChosenOptions.sourceWorkers(OptionValues.none(), data);
       OptionValues chosen =
-          packing
+          OptionValues.none()
               .with(Flags.NB_WORKERS.name(), workers.workers())
               .with(Flags.NB_DECL_BYZ_WORKERS.name(), workers.f());
       int batchSize =
-          new ChosenOptions(registry, packing, data, Optional.empty(), Optional.empty())
+          new ChosenOptions(registry, OptionValues.none(), data, Optional.empty(), Optional.empty())
               .batchSize();
       if (hasEnlargedBatch(stored, PooledTraining.batchSize(workers.workers(), batchSize))) {
         chosen = chosen.with(Flags.BATCH_SIZE.name(), batchSize);

@@ -61,15 +61,15 @@ public record TaskChoice(
       return search(registry, data, given);
     }
     List<String> reasons = new ArrayList<>(List.of("the reading and the model of the earlier run"));
-    OptionValues packed = PackingChoice.addTo(given, data, earlier);
+
     DataSummary labelled =
         earlier.get().resumed()
             ? data.named(earlier.get().withMajority(data.experiment()))
-            : new MajorityChoice(registry, packed, reasons::add).apply(data, Optional.empty());
+            : new MajorityChoice(registry, given, reasons::add).apply(data, Optional.empty());
     return new TaskChoice(
         new ChosenOptions(
                 registry,
-                GivenRate.after(packed, earlier.get()),
+                GivenRate.after(given, earlier.get()),
                 labelled,
                 Optional.empty(),
                 earlier)
@@ -121,7 +121,7 @@ public record TaskChoice(
       data = best.get().data();
     }
     Optional<Recipe> recipe = best.map(ModelSearch.Choice::recipe);
-    adapted = PackingChoice.addTo(adapted, data, Optional.empty());
+
     DataSummary labelled = new MajorityChoice(registry, adapted, reasons::add).apply(data, recipe);
     return new TaskChoice(
         new ChosenOptions(registry, adapted, labelled, recipe, Optional.empty()).all(),
