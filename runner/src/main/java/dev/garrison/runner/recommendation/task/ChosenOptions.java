@@ -261,7 +261,7 @@ final class ChosenOptions {
   }
 
   /** The workers' momentum takes the place of Adam's own. */
-  private static String adam(double weightDecay) {
+  static String adam(double weightDecay) {
     return "adam,adam-beta1:0,opt-epsilon:1e-6,weight-decay:"
         + FallingRate.roundedText(weightDecay);
   }

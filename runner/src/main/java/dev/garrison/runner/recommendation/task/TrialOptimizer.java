@@ -19,9 +19,10 @@ final class TrialOptimizer {
     updates = new double[dimension];
   }
 
-  void step(float[] weights, float[] gradient, double rate) {
+  /** Makes the update of a step, which counts from 1. */
+  void step(float[] weights, float[] gradient, double rate, int step) {
     accumulate(weights, gradient);
-    scale(rate);
+    scale(rate * Math.sqrt(1 - StrictMath.pow(0.999, step)));
     subtract(weights);
   }
 

@@ -137,11 +137,8 @@ record Trials(PluginRegistry registry, int threads, List<Fold> folds) {
         try (Parameters now = Parameters.copyOf(weights)) {
           lane.gradient(now, batch, SEED, gradient);
         }
-        double rate =
-            initialRate
-                * StrictMath.pow(0.5, (double) recipe.halvings() * step / steps)
-                * Math.sqrt(1 - StrictMath.pow(0.999, step));
-        optimizer.step(weights, gradient, rate);
+        double rate = initialRate * StrictMath.pow(0.5, (double) recipe.halvings() * step / steps);
+        optimizer.step(weights, gradient, rate, step);
       }
     }
   }
