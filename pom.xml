@@ -86,10 +86,10 @@
     <tcnative.version>2.0.87.Final</tcnative.version>
     <tensorflow.version>1.1.0</tensorflow.version>
 
-    <!-- JVM arguments of a test run; modules add to them. bin/jvm has the same limit, and says why.
+    <!-- JVM arguments of a test run; modules add to them.
          With a large metaspace, loading classes causes no full collections. Without a limit,
          JavaCPP does not read the process's size at each native allocation -->
-    <garrison.test.jvm>--add-modules jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:PerMethodTrapLimit=10000 -XX:+UseSerialGC -XX:MetaspaceSize=256m -Dorg.bytedeco.javacpp.maxphysicalbytes=0 ${garrison.test.loader} ${garrison.test.jit} ${garrison.test.agent}</garrison.test.jvm>
+    <garrison.test.jvm>--add-modules jdk.incubator.vector --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow -XX:+UseSerialGC -XX:MetaspaceSize=256m -Dorg.bytedeco.javacpp.maxphysicalbytes=0 ${garrison.test.loader} ${garrison.test.jit} ${garrison.test.agent}</garrison.test.jvm>
     <!-- Otherwise TensorFlow's loader searches all jars for CUDA's libraries -->
     <garrison.test.loader>-Dorg.bytedeco.javacpp.platform.extension=-cpu</garrison.test.loader>
     <garrison.test.agent/>

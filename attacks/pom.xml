@@ -47,8 +47,8 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <systemPropertyVariables>
-            <!-- The JIT of Java 17 makes objects of vectors until a kernel is hot, and on some runs
-                 for ever; what an attack itself allocates could not be told from that -->
+            <!-- Vectors are objects until a kernel is hot;
+                 what an attack itself allocates could not be told from that -->
             <garrison.kernels>scalar</garrison.kernels>
           </systemPropertyVariables>
         </configuration>

@@ -10,18 +10,7 @@ from pathlib import Path
 from garrison._errors import GarrisonError
 
 _MAIN = "dev.garrison.attacks.python.RuleServer"
-_KERNELS = "dev.garrison.aggregators.kernels.VectorKernels"
-# bin/jvm/compiler.options explains the compiler's options
-_OPTIONS = [
-    "--add-modules=jdk.incubator.vector",
-    "-XX:-UsePerfData",
-    "-XX:PerMethodTrapLimit=10000",
-    "-XX:CompileCommand=quiet",
-    *(
-        f"-XX:CompileCommand=dontinline,{_KERNELS}::{loop}"
-        for loop in ("allFinite", "clampAndProject", "add*", "*code", "squaredDistance*")
-    ),
-]
+_OPTIONS = ["--add-modules=jdk.incubator.vector", "-XX:-UsePerfData"]
 _VARIABLES = ("GARRISON_JAVA_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS")
 _CPU_INFO = Path("/proc/cpuinfo")
 _REMEDY = "install a JDK, 25 or newer, and set JAVA_HOME to its folder"

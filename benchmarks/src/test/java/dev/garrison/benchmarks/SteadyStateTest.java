@@ -36,8 +36,7 @@ class SteadyStateTest {
   @Tag("process")
   @Tag("long")
   void theVectorKernelsAllocateNoRowEither() throws Exception {
-    List<String> options =
-        List.of(OwnJvm.VECTORS, "-Xbatch", "-XX:PerMethodTrapLimit=10000", "-XX:+UseSerialGC");
+    List<String> options = List.of(OwnJvm.VECTORS, "-Xbatch", "-XX:+UseSerialGC");
     Outcome outcome = Outcome.of(OwnJvm.with(options, SteadyStateTest.class));
     assertEquals(0, outcome.status(), outcome.err());
     assertTrue(outcome.lastLine().startsWith("vector-"), outcome.out());

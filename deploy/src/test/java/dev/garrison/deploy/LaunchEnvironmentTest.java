@@ -5,9 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,16 +92,6 @@ class LaunchEnvironmentTest {
     boolean there = Files.exists(processors) && Files.readString(processors).contains(" avx512vl");
     assertEquals(there, called(Map.of()).contains(" -XX:UseAVX=3 "));
     assertFalse(called(Map.of("JAVA_TOOL_OPTIONS", "-XX:UseAVX=2")).contains("UseAVX=3"));
-  }
-
-  /** The tests of allocation hold for the programs only if both compile the kernels alike. */
-  @Test
-  void programsGetTheTrapLimitOfTheTests() throws Exception {
-    String limit =
-        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-            .getVMOption("PerMethodTrapLimit")
-            .getValue();
-    assertTrue(called(Map.of()).contains(" -XX:PerMethodTrapLimit=" + limit + " "), limit);
   }
 
   @Test

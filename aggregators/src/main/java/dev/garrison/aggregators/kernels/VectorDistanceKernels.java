@@ -9,9 +9,6 @@ import jdk.incubator.vector.VectorSpecies;
  * With {@code jdk.incubator.vector}. A panel has one strip of lanes after the other, each as wide
  * as a vector. A piece of one strip stays in the first-level cache while those of other panels pass
  * by.
- *
- * <p>The loops run at least once. With a path around them, JDK 17 often spills the sums, at half
- * the speed.
  */
 final class VectorDistanceKernels implements DistanceKernels {
   private static final VectorSpecies<Float> FLOATS = FloatVector.SPECIES_PREFERRED;
@@ -30,10 +27,7 @@ final class VectorDistanceKernels implements DistanceKernels {
    */
   private static final int PIECE = 3072;
 
-  /**
-   * The first sums. Also loaded after a loop. A zero from before it would hold a register, and sums
-   * would spill.
-   */
+  /** The first sums. */
   private static final float[] ZEROS = new float[ROWS * ROW];
 
   @Override
@@ -111,9 +105,8 @@ final class VectorDistanceKernels implements DistanceKernels {
         ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW + 2 * LANES) : sum00;
     FloatVector sum33 =
         ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW + 3 * LANES) : sum00;
-    int k = a;
     int gap = b - a;
-    do {
+    for (int k = a; k < a + length; k += ROWS * WIDTH) {
       FloatVector y0 = FloatVector.fromArray(FLOATS, panels, k + gap);
       FloatVector y1 = FloatVector.fromArray(FLOATS, panels, k + gap + WIDTH);
       FloatVector y2 = FloatVector.fromArray(FLOATS, panels, k + gap + 2 * WIDTH);
@@ -140,26 +133,24 @@ final class VectorDistanceKernels implements DistanceKernels {
         sum32 = x3.fma(y2, sum32);
         sum33 = x3.fma(y3, sum33);
       }
-      k += ROWS * WIDTH;
-    } while (k < a + length);
-    FloatVector none = FloatVector.fromArray(FLOATS, ZEROS, 0);
-    none.add(sum00).intoArray(sums, lane);
-    none.add(sum01).intoArray(sums, lane + LANES);
-    none.add(sum02).intoArray(sums, lane + 2 * LANES);
-    none.add(sum10).intoArray(sums, lane + ROW);
-    none.add(sum11).intoArray(sums, lane + ROW + LANES);
-    none.add(sum12).intoArray(sums, lane + ROW + 2 * LANES);
-    none.add(sum20).intoArray(sums, lane + 2 * ROW);
-    none.add(sum21).intoArray(sums, lane + 2 * ROW + LANES);
-    none.add(sum22).intoArray(sums, lane + 2 * ROW + 2 * LANES);
+    }
+    sum00.intoArray(sums, lane);
+    sum01.intoArray(sums, lane + LANES);
+    sum02.intoArray(sums, lane + 2 * LANES);
+    sum10.intoArray(sums, lane + ROW);
+    sum11.intoArray(sums, lane + ROW + LANES);
+    sum12.intoArray(sums, lane + ROW + 2 * LANES);
+    sum20.intoArray(sums, lane + 2 * ROW);
+    sum21.intoArray(sums, lane + 2 * ROW + LANES);
+    sum22.intoArray(sums, lane + 2 * ROW + 2 * LANES);
     if (ROWS > 3) {
-      none.add(sum03).intoArray(sums, lane + 3 * LANES);
-      none.add(sum13).intoArray(sums, lane + ROW + 3 * LANES);
-      none.add(sum23).intoArray(sums, lane + 2 * ROW + 3 * LANES);
-      none.add(sum30).intoArray(sums, lane + 3 * ROW);
-      none.add(sum31).intoArray(sums, lane + 3 * ROW + LANES);
-      none.add(sum32).intoArray(sums, lane + 3 * ROW + 2 * LANES);
-      none.add(sum33).intoArray(sums, lane + 3 * ROW + 3 * LANES);
+      sum03.intoArray(sums, lane + 3 * LANES);
+      sum13.intoArray(sums, lane + ROW + 3 * LANES);
+      sum23.intoArray(sums, lane + 2 * ROW + 3 * LANES);
+      sum30.intoArray(sums, lane + 3 * ROW);
+      sum31.intoArray(sums, lane + 3 * ROW + LANES);
+      sum32.intoArray(sums, lane + 3 * ROW + 2 * LANES);
+      sum33.intoArray(sums, lane + 3 * ROW + 3 * LANES);
     }
   }
 
@@ -186,9 +177,8 @@ final class VectorDistanceKernels implements DistanceKernels {
         ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW + 2 * LANES) : sum00;
     FloatVector sum33 =
         ROWS > 3 ? FloatVector.fromArray(FLOATS, before, lane + 3 * ROW + 3 * LANES) : sum00;
-    int k = a;
     int gap = b - a;
-    do {
+    for (int k = a; k < a + length; k += ROWS * WIDTH) {
       FloatVector y0 = FloatVector.fromArray(FLOATS, panels, k + gap);
       FloatVector y1 = FloatVector.fromArray(FLOATS, panels, k + gap + WIDTH);
       FloatVector y2 = FloatVector.fromArray(FLOATS, panels, k + gap + 2 * WIDTH);
@@ -231,26 +221,24 @@ final class VectorDistanceKernels implements DistanceKernels {
         FloatVector off33 = x3.sub(y3);
         sum33 = off33.fma(off33, sum33);
       }
-      k += ROWS * WIDTH;
-    } while (k < a + length);
-    FloatVector none = FloatVector.fromArray(FLOATS, ZEROS, 0);
-    none.add(sum00).intoArray(sums, lane);
-    none.add(sum01).intoArray(sums, lane + LANES);
-    none.add(sum02).intoArray(sums, lane + 2 * LANES);
-    none.add(sum10).intoArray(sums, lane + ROW);
-    none.add(sum11).intoArray(sums, lane + ROW + LANES);
-    none.add(sum12).intoArray(sums, lane + ROW + 2 * LANES);
-    none.add(sum20).intoArray(sums, lane + 2 * ROW);
-    none.add(sum21).intoArray(sums, lane + 2 * ROW + LANES);
-    none.add(sum22).intoArray(sums, lane + 2 * ROW + 2 * LANES);
+    }
+    sum00.intoArray(sums, lane);
+    sum01.intoArray(sums, lane + LANES);
+    sum02.intoArray(sums, lane + 2 * LANES);
+    sum10.intoArray(sums, lane + ROW);
+    sum11.intoArray(sums, lane + ROW + LANES);
+    sum12.intoArray(sums, lane + ROW + 2 * LANES);
+    sum20.intoArray(sums, lane + 2 * ROW);
+    sum21.intoArray(sums, lane + 2 * ROW + LANES);
+    sum22.intoArray(sums, lane + 2 * ROW + 2 * LANES);
     if (ROWS > 3) {
-      none.add(sum03).intoArray(sums, lane + 3 * LANES);
-      none.add(sum13).intoArray(sums, lane + ROW + 3 * LANES);
-      none.add(sum23).intoArray(sums, lane + 2 * ROW + 3 * LANES);
-      none.add(sum30).intoArray(sums, lane + 3 * ROW);
-      none.add(sum31).intoArray(sums, lane + 3 * ROW + LANES);
-      none.add(sum32).intoArray(sums, lane + 3 * ROW + 2 * LANES);
-      none.add(sum33).intoArray(sums, lane + 3 * ROW + 3 * LANES);
+      sum03.intoArray(sums, lane + 3 * LANES);
+      sum13.intoArray(sums, lane + ROW + 3 * LANES);
+      sum23.intoArray(sums, lane + 2 * ROW + 3 * LANES);
+      sum30.intoArray(sums, lane + 3 * ROW);
+      sum31.intoArray(sums, lane + 3 * ROW + LANES);
+      sum32.intoArray(sums, lane + 3 * ROW + 2 * LANES);
+      sum33.intoArray(sums, lane + 3 * ROW + 3 * LANES);
     }
   }
 }

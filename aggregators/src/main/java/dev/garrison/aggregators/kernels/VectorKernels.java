@@ -15,11 +15,8 @@ import jdk.incubator.vector.VectorSpecies;
  *
  * <p>The 32 logical lanes are summed in strips of the machine's width, one strip after the other.
  *
- * <p>The JIT of Java 17 turns vectors into objects, on some runs and not on others, when it cannot
- * tell the class of one or when a compiled method grows past a limit. So loops are small, and a sum
- * carried round a loop is only ever the argument of an operation on a vector just made. No method
- * takes or returns a vector, which would be an object wherever the JIT chose not to inline the
- * call. That is why each loop spells out {@link Kernels#flip(int)}.
+ * <p>No method takes or returns a vector, which would be an object wherever the JIT chose not to
+ * inline the call. That is why each loop spells out {@link Kernels#flip(int)}.
  */
 final class VectorKernels implements Kernels {
   private static final VectorSpecies<Float> FLOATS = FloatVector.SPECIES_PREFERRED;
@@ -92,8 +89,8 @@ final class VectorKernels implements Kernels {
         x1.intoArray(out, k + WIDTH);
         sum1 = x1.mul(FloatVector.fromArray(FLOATS, direction, from + k + WIDTH)).add(sum1);
       }
-      zero.add(sum0).intoArray(scratch, lane);
-      zero.add(sum1).intoArray(scratch, lane + WIDTH);
+      sum0.intoArray(scratch, lane);
+      sum1.intoArray(scratch, lane + WIDTH);
     }
     return Kernels.fold(scratch, 0);
   }
@@ -127,11 +124,11 @@ final class VectorKernels implements Kernels {
           sum3 = off3.mul(off3).add(sum3);
         }
       }
-      FloatVector.zero(FLOATS).add(sum0).intoArray(scratch, lane);
-      FloatVector.zero(FLOATS).add(sum1).intoArray(scratch, lane + WIDTH);
+      sum0.intoArray(scratch, lane);
+      sum1.intoArray(scratch, lane + WIDTH);
       if (2 * WIDTH < LANES) {
-        FloatVector.zero(FLOATS).add(sum2).intoArray(scratch, lane + 2 * WIDTH);
-        FloatVector.zero(FLOATS).add(sum3).intoArray(scratch, lane + 3 * WIDTH);
+        sum2.intoArray(scratch, lane + 2 * WIDTH);
+        sum3.intoArray(scratch, lane + 3 * WIDTH);
       }
     }
     return Kernels.fold(scratch, 0);
@@ -179,23 +176,23 @@ final class VectorKernels implements Kernels {
         sum11b = off11b.mul(off11b).add(sum11b);
       }
       if (2 * WIDTH == LANES) {
-        zero.add(sum00a).add(sum00b).intoArray(scratch, 0);
-        zero.add(sum01a).add(sum01b).intoArray(scratch, LANES);
-        zero.add(sum10a).add(sum10b).intoArray(scratch, 2 * LANES);
-        zero.add(sum11a).add(sum11b).intoArray(scratch, 3 * LANES);
+        sum00a.add(sum00b).intoArray(scratch, 0);
+        sum01a.add(sum01b).intoArray(scratch, LANES);
+        sum10a.add(sum10b).intoArray(scratch, 2 * LANES);
+        sum11a.add(sum11b).intoArray(scratch, 3 * LANES);
         for (int pair = 0; pair < 4; pair++) {
           scratch[pair] = foldHalved(scratch, pair * LANES);
         }
         return;
       }
-      zero.add(sum00a).intoArray(scratch, lane);
-      zero.add(sum00b).intoArray(scratch, lane + WIDTH);
-      zero.add(sum01a).intoArray(scratch, LANES + lane);
-      zero.add(sum01b).intoArray(scratch, LANES + lane + WIDTH);
-      zero.add(sum10a).intoArray(scratch, 2 * LANES + lane);
-      zero.add(sum10b).intoArray(scratch, 2 * LANES + lane + WIDTH);
-      zero.add(sum11a).intoArray(scratch, 3 * LANES + lane);
-      zero.add(sum11b).intoArray(scratch, 3 * LANES + lane + WIDTH);
+      sum00a.intoArray(scratch, lane);
+      sum00b.intoArray(scratch, lane + WIDTH);
+      sum01a.intoArray(scratch, LANES + lane);
+      sum01b.intoArray(scratch, LANES + lane + WIDTH);
+      sum10a.intoArray(scratch, 2 * LANES + lane);
+      sum10b.intoArray(scratch, 2 * LANES + lane + WIDTH);
+      sum11a.intoArray(scratch, 3 * LANES + lane);
+      sum11b.intoArray(scratch, 3 * LANES + lane + WIDTH);
     }
     for (int pair = 0; pair < 4; pair++) {
       scratch[pair] = Kernels.fold(scratch, pair * LANES);
@@ -229,10 +226,10 @@ final class VectorKernels implements Kernels {
         sum10 = x1.mul(y0).add(sum10);
         sum11 = x1.mul(y1).add(sum11);
       }
-      DoubleVector.zero(DOUBLES).add(sum00).intoArray(scratch, lane);
-      DoubleVector.zero(DOUBLES).add(sum01).intoArray(scratch, WIDE_LANES + lane);
-      DoubleVector.zero(DOUBLES).add(sum10).intoArray(scratch, 2 * WIDE_LANES + lane);
-      DoubleVector.zero(DOUBLES).add(sum11).intoArray(scratch, 3 * WIDE_LANES + lane);
+      sum00.intoArray(scratch, lane);
+      sum01.intoArray(scratch, WIDE_LANES + lane);
+      sum10.intoArray(scratch, 2 * WIDE_LANES + lane);
+      sum11.intoArray(scratch, 3 * WIDE_LANES + lane);
     }
     for (int pair = 0; pair < 4; pair++) {
       scratch[pair] = Kernels.fold(scratch, pair * WIDE_LANES);
@@ -248,7 +245,7 @@ final class VectorKernels implements Kernels {
             DoubleVector.fromArray(DOUBLES, a, i).sub(DoubleVector.fromArray(DOUBLES, b, i));
         sum = off.mul(off).add(sum);
       }
-      DoubleVector.zero(DOUBLES).add(sum).intoArray(scratch, lane);
+      sum.intoArray(scratch, lane);
     }
     return Kernels.fold(scratch, 0);
   }
@@ -291,7 +288,7 @@ final class VectorKernels implements Kernels {
       // 0 if both are finite, NaN otherwise
       zeros = x.sub(x).mul(y).add(zeros);
     }
-    boolean finite = FloatVector.zero(FLOATS).add(zeros).reduceLanes(VectorOperators.ADD) == 0;
+    boolean finite = zeros.reduceLanes(VectorOperators.ADD) == 0;
     for (; i < to; i++) {
       finite &= Float.isFinite(a[i]);
     }

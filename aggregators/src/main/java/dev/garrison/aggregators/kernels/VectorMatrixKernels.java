@@ -3,10 +3,7 @@ package dev.garrison.aggregators.kernels;
 import jdk.incubator.vector.FloatVector;
 import jdk.incubator.vector.VectorSpecies;
 
-/**
- * {@link MatrixKernels} with the Vector API. Sums are never the receiver of a call, since JDK 17
- * would then keep them on the heap.
- */
+/** {@link MatrixKernels} with the Vector API. */
 final class VectorMatrixKernels implements MatrixKernels {
   private static final VectorSpecies<Float> FLOATS = FloatVector.SPECIES_PREFERRED;
   private static final int WIDTH = FLOATS.length();
@@ -75,16 +72,16 @@ final class VectorMatrixKernels implements MatrixKernels {
       s40 = a0.mul(b4).add(s40);
       s41 = a1.mul(b4).add(s41);
     }
-    zero.add(s00).intoArray(lanes, lane);
-    zero.add(s01).intoArray(lanes, lane + LANES);
-    zero.add(s10).intoArray(lanes, lane + 2 * LANES);
-    zero.add(s11).intoArray(lanes, lane + 3 * LANES);
-    zero.add(s20).intoArray(lanes, lane + 4 * LANES);
-    zero.add(s21).intoArray(lanes, lane + 5 * LANES);
-    zero.add(s30).intoArray(lanes, lane + 6 * LANES);
-    zero.add(s31).intoArray(lanes, lane + 7 * LANES);
-    zero.add(s40).intoArray(lanes, lane + 8 * LANES);
-    zero.add(s41).intoArray(lanes, lane + 9 * LANES);
+    s00.intoArray(lanes, lane);
+    s01.intoArray(lanes, lane + LANES);
+    s10.intoArray(lanes, lane + 2 * LANES);
+    s11.intoArray(lanes, lane + 3 * LANES);
+    s20.intoArray(lanes, lane + 4 * LANES);
+    s21.intoArray(lanes, lane + 5 * LANES);
+    s30.intoArray(lanes, lane + 6 * LANES);
+    s31.intoArray(lanes, lane + 7 * LANES);
+    s40.intoArray(lanes, lane + 8 * LANES);
+    s41.intoArray(lanes, lane + 9 * LANES);
   }
 
   @Override
@@ -137,16 +134,16 @@ final class VectorMatrixKernels implements MatrixKernels {
     }
     int at = i * columns + j;
     int down = step * columns;
-    zero.add(s00).intoArray(c, at);
-    zero.add(s01).intoArray(c, at + WIDTH);
-    zero.add(s10).intoArray(c, at + down);
-    zero.add(s11).intoArray(c, at + down + WIDTH);
-    zero.add(s20).intoArray(c, at + 2 * down);
-    zero.add(s21).intoArray(c, at + 2 * down + WIDTH);
-    zero.add(s30).intoArray(c, at + 3 * down);
-    zero.add(s31).intoArray(c, at + 3 * down + WIDTH);
-    zero.add(s40).intoArray(c, at + 4 * down);
-    zero.add(s41).intoArray(c, at + 4 * down + WIDTH);
+    s00.intoArray(c, at);
+    s01.intoArray(c, at + WIDTH);
+    s10.intoArray(c, at + down);
+    s11.intoArray(c, at + down + WIDTH);
+    s20.intoArray(c, at + 2 * down);
+    s21.intoArray(c, at + 2 * down + WIDTH);
+    s30.intoArray(c, at + 3 * down);
+    s31.intoArray(c, at + 3 * down + WIDTH);
+    s40.intoArray(c, at + 4 * down);
+    s41.intoArray(c, at + 4 * down + WIDTH);
   }
 
   @Override
@@ -195,8 +192,8 @@ final class VectorMatrixKernels implements MatrixKernels {
         FloatVector off1 = FloatVector.fromArray(FLOATS, row, k + WIDTH).sub(x1);
         s1 = off1.mul(off1).add(s1);
       }
-      zero.add(s0).sqrt().mul(factor).add(x0).intoArray(centre, k);
-      zero.add(s1).sqrt().mul(factor).add(x1).intoArray(centre, k + WIDTH);
+      s0.sqrt().mul(factor).add(x0).intoArray(centre, k);
+      s1.sqrt().mul(factor).add(x1).intoArray(centre, k + WIDTH);
     }
     rest.addDeviation(rows, factor, k, to, centre);
   }
