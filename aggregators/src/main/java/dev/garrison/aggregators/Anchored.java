@@ -5,10 +5,9 @@ import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.Stateful;
+import dev.garrison.core.state.ForwardingStateful;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 
 /**
  * A step's robust mean, corrected so that the sum of all results follows the robust mean of the
@@ -47,7 +46,7 @@ import java.util.Map;
 @KeepsOutliers(onlyAtZeroF = true)
 @NeedsDenseRows(unless = "clamp:false")
 @Traits({Traits.Trait.CLAMPS_BY_ARGUMENT, Traits.Trait.REMEMBERS_ONLY_SUMS})
-public final class Anchored implements Aggregator, Stateful {
+public final class Anchored implements Aggregator, ForwardingStateful {
   /** The share of the gap to the balances' robust mean that one step closes. */
   private static final double GAIN = 0.1;
 
@@ -156,13 +155,8 @@ public final class Anchored implements Aggregator, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return balances.state();
-  }
-
-  @Override
-  public void restore(Map<String, float[]> state) {
-    balances.restore(state);
+  public Object memory() {
+    return balances;
   }
 
   @Override

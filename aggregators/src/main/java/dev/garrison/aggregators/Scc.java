@@ -11,8 +11,7 @@ import dev.garrison.aggregators.kernels.WeightedSums;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
-import dev.garrison.core.Stateful;
-import java.util.Map;
+import dev.garrison.core.state.ForwardingStateful;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
@@ -40,7 +39,7 @@ import java.util.stream.IntStream;
     summary = "centered clipping, bucket after bucket",
     paper = "Özfatura et al. 2023, Byzantines Can Also Learn from History, IEEE TIFS")
 @Requires(perF = 2, plus = 1)
-public final class Scc implements Aggregator, Stateful {
+public final class Scc implements Aggregator, ForwardingStateful {
   private final FiniteRows rows;
   private final Seed seed;
   private final double tau;
@@ -134,13 +133,8 @@ public final class Scc implements Aggregator, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return memory.state();
-  }
-
-  @Override
-  public void restore(Map<String, float[]> state) {
-    memory.restore(state);
+  public Object memory() {
+    return memory;
   }
 
   private float[][] members(int[] bucket, int d) {

@@ -4,8 +4,7 @@ import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
-import dev.garrison.core.Stateful;
-import java.util.Map;
+import dev.garrison.core.state.ForwardingStateful;
 
 /**
  * Keeps a momentum for each worker at the server. With the codec rand-k this is RoSDHB.
@@ -27,7 +26,7 @@ import java.util.Map;
     paper = "Gupta et al. 2026, RoSDHB, AISTATS")
 @KeepsOutliers
 @FillsRows
-public final class ServerMomentum implements PreAggregator, Stateful {
+public final class ServerMomentum implements PreAggregator, ForwardingStateful {
   private final float beta;
   private final WorkerRows momenta = new WorkerRows();
 
@@ -64,13 +63,8 @@ public final class ServerMomentum implements PreAggregator, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return momenta.state();
-  }
-
-  @Override
-  public void restore(Map<String, float[]> state) {
-    momenta.restore(state);
+  public Object memory() {
+    return momenta;
   }
 
   @Override

@@ -1,10 +1,9 @@
 package dev.garrison.attacks;
 
-import dev.garrison.core.Stateful;
-import java.util.Map;
+import dev.garrison.core.state.ForwardingStateful;
 
 /** An attack whose {@link GoalSearch} follows a running sum, which is all that it remembers. */
-abstract class SummingAttack implements ColludingAttack, Stateful {
+abstract class SummingAttack implements ColludingAttack, ForwardingStateful {
   final GoalSearch search;
   final RunningSum sum = new RunningSum();
 
@@ -13,12 +12,7 @@ abstract class SummingAttack implements ColludingAttack, Stateful {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return sum.state();
-  }
-
-  @Override
-  public void restore(Map<String, float[]> state) {
-    sum.restore(state);
+  public Object memory() {
+    return sum;
   }
 }

@@ -7,10 +7,9 @@ import dev.garrison.aggregators.RuleContext;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.Seed;
-import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
 import dev.garrison.core.checks.PluginGuard;
-import java.util.Map;
+import dev.garrison.core.state.ForwardingStateful;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
@@ -37,7 +36,7 @@ final class PythonPart {
   }
 
   /** Shows a part's memory as a plugin's own. */
-  abstract static class Remembering implements Stateful {
+  abstract static class Remembering implements ForwardingStateful {
     private final PythonMemory memory;
 
     Remembering(PythonPart part) {
@@ -45,13 +44,8 @@ final class PythonPart {
     }
 
     @Override
-    public Map<String, float[]> state() {
-      return memory.state();
-    }
-
-    @Override
-    public void restore(Map<String, float[]> state) {
-      memory.restore(state);
+    public Object memory() {
+      return memory;
     }
   }
 

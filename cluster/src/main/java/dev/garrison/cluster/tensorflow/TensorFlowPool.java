@@ -16,12 +16,12 @@ import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.state.ForwardingStateful;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -33,7 +33,7 @@ import java.util.stream.IntStream;
  * Workers on stock TensorFlow servers. Steps go on without a server that has failed. If too few
  * proposals are left, the step waits for servers to come back.
  */
-public final class TensorFlowPool implements WorkerPool {
+public final class TensorFlowPool implements WorkerPool, ForwardingStateful {
   private static final Duration GLANCE = Duration.ofMillis(200);
 
   /**
@@ -178,13 +178,8 @@ public final class TensorFlowPool implements WorkerPool {
   }
 
   @Override
-  public Map<String, float[]> state() {
-    return workers.state();
-  }
-
-  @Override
-  public void restore(Map<String, float[]> state) {
-    workers.restore(state);
+  public Object memory() {
+    return workers;
   }
 
   @Override

@@ -2,11 +2,11 @@ package dev.garrison.runner.trainers.peers;
 
 import dev.garrison.aggregators.gossip.AgreementMethod;
 import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.core.state.State;
+import dev.garrison.core.state.ForwardingStateful;
 import java.util.Optional;
 
 /** Nodes agree on their steps before they make them, and then on their models. */
-final class AgreementExchange implements CollectiveExchange {
+final class AgreementExchange implements CollectiveExchange, ForwardingStateful {
   private final AgreementMethod method;
   private final ModelExchange exchange;
   private final KeptSteps kept;
@@ -52,12 +52,7 @@ final class AgreementExchange implements CollectiveExchange {
   }
 
   @Override
-  public State save() {
-    return exchange.save();
-  }
-
-  @Override
-  public void load(State state) {
-    exchange.load(state);
+  public Object memory() {
+    return exchange;
   }
 }

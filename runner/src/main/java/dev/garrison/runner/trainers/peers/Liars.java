@@ -16,8 +16,7 @@ import dev.garrison.attacks.KnownDefence;
 import dev.garrison.attacks.NeighbourhoodAttack;
 import dev.garrison.attacks.PeerView;
 import dev.garrison.core.Stateful;
-import dev.garrison.core.state.State;
-import dev.garrison.core.state.TypedStateful;
+import dev.garrison.core.state.ForwardingStateful;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -34,7 +33,7 @@ import java.util.stream.IntStream;
  * each neighbourhood as if its node were one: the honest rows are the node's own model and its
  * honest neighbours'. One thread.
  */
-final class Liars implements TypedStateful {
+final class Liars implements ForwardingStateful {
   private static final int ALL = -1;
 
   private final Attack attack;
@@ -149,13 +148,8 @@ final class Liars implements TypedStateful {
   }
 
   @Override
-  public State save() {
-    return State.of(attack);
-  }
-
-  @Override
-  public void load(State state) {
-    state.loadInto(attack);
+  public Object memory() {
+    return attack;
   }
 
   private AdversaryView view(long round, int victim, float[][] models) {

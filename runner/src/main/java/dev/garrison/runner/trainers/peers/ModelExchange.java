@@ -4,6 +4,7 @@ import dev.garrison.aggregators.gossip.MixingRule;
 import dev.garrison.aggregators.gossip.Neighbourhood;
 import dev.garrison.aggregators.kernels.Vectors;
 import dev.garrison.core.checks.PluginGuard;
+import dev.garrison.core.state.ForwardingStateful;
 import dev.garrison.core.state.State;
 import java.util.List;
 import java.util.Optional;
@@ -12,7 +13,7 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Nodes send their models, and each mixes what it hears into its own. */
-final class ModelExchange implements Exchange {
+final class ModelExchange implements Exchange, ForwardingStateful {
   private final Network network;
   private final MixingRule rule;
   private final Optional<TiledGossip> tiled;
@@ -143,12 +144,7 @@ final class ModelExchange implements Exchange {
   }
 
   @Override
-  public State save() {
-    return State.of(rule);
-  }
-
-  @Override
-  public void load(State state) {
-    state.loadInto(rule);
+  public Object memory() {
+    return rule;
   }
 }

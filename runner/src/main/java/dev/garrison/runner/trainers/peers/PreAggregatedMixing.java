@@ -18,8 +18,7 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.UserException;
-import dev.garrison.core.state.State;
-import dev.garrison.core.state.TypedStateful;
+import dev.garrison.core.state.ForwardingStateful;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.trainers.parts.RunRules;
@@ -36,7 +35,7 @@ import java.util.stream.IntStream;
  * difference from the node's own, so clipping bounds a neighbour's pull instead of shrinking the
  * models. Any thread.
  */
-final class PreAggregatedMixing implements MixingRule, TypedStateful {
+final class PreAggregatedMixing implements MixingRule, ForwardingStateful {
 
   private final MixingRule rule;
   private final RuleContext context;
@@ -191,12 +190,7 @@ final class PreAggregatedMixing implements MixingRule, TypedStateful {
   }
 
   @Override
-  public State save() {
-    return State.of(rule);
-  }
-
-  @Override
-  public void load(State state) {
-    state.loadInto(rule);
+  public Object memory() {
+    return rule;
   }
 }
