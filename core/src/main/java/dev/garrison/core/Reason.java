@@ -37,32 +37,23 @@ public final class Reason {
     if (cause != null && (message == null || message.equals(cause.toString()))) {
       return words(cause);
     }
-    if (failure instanceof NoSuchFileException) {
-      return "no such file or folder";
-    } else if (failure instanceof FileNotFoundException && message != null) {
+    return switch (failure) {
+      case NoSuchFileException _ -> "no such file or folder";
       // The file, and in parentheses the reason
-      return message.replaceFirst("^.* \\((.*)\\)$", "$1");
-    } else if (failure instanceof AccessDeniedException) {
-      return "permission denied";
-    } else if (failure instanceof FileAlreadyExistsException) {
-      return "is there already";
-    } else if (failure instanceof NotDirectoryException) {
-      return "not a folder";
-    } else if (failure instanceof DirectoryNotEmptyException) {
-      return "a folder that is not empty";
-    } else if (failure instanceof FileSystemException other && other.getReason() != null) {
-      return other.getReason();
-    } else if (failure instanceof CharacterCodingException) {
-      return "not text in UTF-8";
-    } else if (failure instanceof EOFException) {
-      return "ends too early";
-    } else if (failure instanceof NoClassDefFoundError
-        || failure instanceof ClassNotFoundException) {
-      return "there is no class " + String.valueOf(message).replace('/', '.');
-    } else if (failure instanceof UnknownHostException) {
-      return "unknown host " + message;
-    }
-    return message == null || message.isBlank() ? name(failure) : message;
+      case FileNotFoundException _ when message != null ->
+          message.replaceFirst("^.* \\((.*)\\)$", "$1");
+      case AccessDeniedException _ -> "permission denied";
+      case FileAlreadyExistsException _ -> "is there already";
+      case NotDirectoryException _ -> "not a folder";
+      case DirectoryNotEmptyException _ -> "a folder that is not empty";
+      case FileSystemException other when other.getReason() != null -> other.getReason();
+      case CharacterCodingException _ -> "not text in UTF-8";
+      case EOFException _ -> "ends too early";
+      case NoClassDefFoundError _, ClassNotFoundException _ ->
+          "there is no class " + String.valueOf(message).replace('/', '.');
+      case UnknownHostException _ -> "unknown host " + message;
+      default -> message == null || message.isBlank() ? name(failure) : message;
+    };
   }
 
   /** The reason, behind the file that it is about where the failure knows one. */

@@ -11,7 +11,6 @@ public final class Downloads {
 
   /** The result of {@code load}; empty if it would have to download a file. */
   public static <T> Optional<T> without(Supplier<T> load) {
-
     try {
       return Optional.of(ScopedValue.where(FORBIDDEN, true).call(load::get));
     } catch (ForbiddenException e) {

@@ -27,7 +27,7 @@ enum ElementType {
 
   double get(ByteBuffer from) {
     return switch (this) {
-      case F16 -> HalfFloats.fromFloat16(from.getShort());
+      case F16 -> Float.float16ToFloat(from.getShort());
       case BF16 -> HalfFloats.fromBfloat16(from.getShort());
       case F32 -> from.getFloat();
       case F64 -> from.getDouble();
@@ -42,7 +42,7 @@ enum ElementType {
   /** Writes the nearest value of this type. A finite value stays finite. */
   void put(ByteBuffer to, float value) {
     switch (this) {
-      case F16 -> to.putShort(HalfFloats.toFloat16(within(value, HalfFloats.LARGEST_FLOAT16)));
+      case F16 -> to.putShort(Float.floatToFloat16(within(value, HalfFloats.LARGEST_FLOAT16)));
       case BF16 -> to.putShort(HalfFloats.toBfloat16(within(value, HalfFloats.LARGEST_BFLOAT16)));
       case F32 -> to.putFloat(value);
       case F64 -> to.putDouble(value);

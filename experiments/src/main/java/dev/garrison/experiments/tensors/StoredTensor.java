@@ -70,7 +70,7 @@ record StoredTensor(
         float value = Float.isNaN(forms[0][i]) ? Float.NaN : forms[0][i];
         forms[0][i] = value;
         forms[1][i] = HalfFloats.fromBfloat16(HalfFloats.toBfloat16(value));
-        forms[2][i] = HalfFloats.fromFloat16(HalfFloats.toFloat16(value));
+        forms[2][i] = Float.float16ToFloat(Float.floatToFloat16(value));
       }
       for (int form = 0; form < hashers.size(); form++) {
         hashed.asFloatBuffer().put(forms[form], 0, count);

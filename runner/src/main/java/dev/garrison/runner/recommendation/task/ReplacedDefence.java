@@ -99,7 +99,6 @@ public final class ReplacedDefence {
       if (!data.hasSources()) {
         return stored;
       }
-
       SourceWorkers workers = ChosenOptions.sourceWorkers(OptionValues.none(), data);
       OptionValues chosen =
           OptionValues.none()

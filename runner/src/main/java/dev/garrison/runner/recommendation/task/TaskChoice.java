@@ -61,7 +61,6 @@ public record TaskChoice(
       return search(registry, data, given);
     }
     List<String> reasons = new ArrayList<>(List.of("the reading and the model of the earlier run"));
-
     DataSummary labelled =
         earlier.get().resumed()
             ? data.named(earlier.get().withMajority(data.experiment()))
