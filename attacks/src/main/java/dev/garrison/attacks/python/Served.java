@@ -52,15 +52,13 @@ abstract class Served {
     for (int left = python.readInt(); left > 0; left--) {
       lengths.put(python.readText(), python.readInt());
     }
-    Map<String, float[]> state = new LinkedHashMap<>();
     try {
-      lengths.forEach((name, length) -> state.put(name, new float[length]));
+      lengths.forEach((name, length) -> whole.putVector(name, new float[length]));
     } catch (OutOfMemoryError e) {
       python.skipRows(lengths.values().stream().mapToLong(length -> length).sum());
       throw e;
     }
-    python.readRows(state.values().toArray(float[][]::new));
-    state.forEach(whole::putVector);
+    python.readRows(lengths.keySet().stream().map(whole::vector).toArray(float[][]::new));
     restore(whole);
     python.writeText(PythonConnection.OK);
   }

@@ -203,7 +203,6 @@ final class NodeLink implements InboundRoute.Link, AutoCloseable {
     reader.skipOpening();
     next.start(reader::receive, this::ended);
     state = State.READY;
-
     if (resumes) {
       sendMemory();
     } else {

@@ -83,7 +83,6 @@ final class WorkerBackup {
 
   /** Notes the run's look-ahead, before any request; empty if proposals are the momentum. */
   synchronized void sends(Optional<LookAhead> ofRun) {
-
     lookAhead = ofRun;
   }
 

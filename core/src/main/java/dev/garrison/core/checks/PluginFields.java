@@ -59,16 +59,13 @@ final class PluginFields {
   }
 
   private static Stream<?> children(Object value) {
-    Stream<?> children;
-    if (value instanceof Object[] array) {
-      children = Arrays.stream(array);
-    } else if (value instanceof Collection<?> items) {
-      children = items.stream();
-    } else if (value instanceof Map<?, ?> map) {
-      children = map.values().stream();
-    } else {
-      children = values(value.getClass(), value).values().stream();
-    }
+    Stream<?> children =
+        switch (value) {
+          case Object[] array -> Arrays.stream(array);
+          case Collection<?> items -> items.stream();
+          case Map<?, ?> map -> map.values().stream();
+          default -> values(value.getClass(), value).values().stream();
+        };
     return children.limit(MAX_ELEMENTS).filter(Objects::nonNull);
   }
 

@@ -41,7 +41,6 @@ public final class BySource implements Partition {
               help =
                   "whether the sources that look faulty share a worker, instead of those that the screening suspects; hashed follows neither")
           boolean checked) {
-
     this.hashed = hashed;
     this.checked = checked;
   }

@@ -48,11 +48,6 @@ public record Checkpoint(
     }
   }
 
-  /** Holds only vectors. */
-  public Checkpoint(long step, String run, ImmutableSortedMap<String, Parameters> vectors) {
-    this(step, run, vectors, ImmutableSortedMap.of());
-  }
-
   /** Starts a checkpoint. */
   public static Builder builder(long step, String run) {
     return new Builder(step, run);

@@ -145,12 +145,7 @@ final class CheckpointTensors {
       try (Result result =
           restore(tf, session, prefix, names, Collections.nCopies(names.size(), TString.class))) {
         for (int i = 0; i < names.size(); i++) {
-          TString tensor = (TString) result.get(i);
-          if (tensor.rank() == 0) {
-            texts.add(tensor.getObject());
-          } else {
-            tensor.scalars().forEach(text -> texts.add(text.getObject()));
-          }
+          ((TString) result.get(i)).scalars().forEach(text -> texts.add(text.getObject()));
         }
       }
     }

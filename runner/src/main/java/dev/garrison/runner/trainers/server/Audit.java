@@ -309,13 +309,13 @@ final class Audit implements TypedStateful {
 
   @Override
   public void load(State state) {
-    restore(state.find(PROVEN, int[].class).orElse(null), proven);
-    restore(state.find(LEFT_OUT, int[].class).orElse(null), leftOutAfter);
+    restore(state.value(PROVEN, int[].class), proven);
+    restore(state.value(LEFT_OUT, int[].class), leftOutAfter);
     excluded().forEach(this::sayLeftOut);
   }
 
   private void restore(int[] saved, int[] into) {
-    if (saved == null || saved.length != workers) {
+    if (saved.length != workers) {
       throw new IllegalArgumentException("the workers' proven faults are missing or of others");
     }
     System.arraycopy(saved, 0, into, 0, workers);

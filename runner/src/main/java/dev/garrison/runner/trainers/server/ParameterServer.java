@@ -208,7 +208,7 @@ final class ParameterServer implements AutoCloseable {
       return collect(otherState);
     }
     Audit.Outcome checked = check(request, results);
-    clock.collected();
+    clock.end(StepClock.COLLECT);
     return Optional.of(new Round(drawn, request, results, checked));
   }
 
@@ -225,7 +225,7 @@ final class ParameterServer implements AutoCloseable {
       List<WorkerResult> forged =
           watch.during(step, () -> forged(round.request(), answers, honest, unpacked));
       sparse.ifPresent(rows -> forged.forEach(answer -> rows.restrict(step, answer.row())));
-      clock.attacked();
+      clock.end(StepClock.ATTACK);
       return new Step(step, round.results(), honest, forged, buffers, unpacked);
     } catch (RuntimeException | Error e) {
       round.results().close();
@@ -236,7 +236,7 @@ final class ParameterServer implements AutoCloseable {
   /** Runs the pre-aggregators and the rule. */
   private Defended defend(Step now) {
     Defended defended = watch.during(step, () -> aggregate(now));
-    clock.aggregated();
+    clock.end(StepClock.AGGREGATE);
     return defended;
   }
 
@@ -254,7 +254,7 @@ final class ParameterServer implements AutoCloseable {
     }
     step++;
     phase = StepPhase.BETWEEN_STEPS;
-    clock.applied();
+    clock.end(StepClock.APPLY);
     return rate;
   }
 

@@ -2,15 +2,19 @@ package dev.garrison.runner.trainers.server;
 
 import dev.garrison.core.Timeline;
 import dev.garrison.runner.trainers.PhaseTimes;
+import java.util.HashMap;
+import java.util.Map;
 
 /** Times the phases of the server's steps, and notes them on the timeline. Not thread-safe. */
 final class StepClock {
+  static final String COLLECT = "wait for proposals";
+  static final String ATTACK = "attack";
+  static final String AGGREGATE = "aggregate";
+  static final String APPLY = "apply";
+
+  private final Map<String, Long> nanos = new HashMap<>();
   private long previousEnd;
   private long phaseStart;
-  private long compute;
-  private long attack;
-  private long aggregate;
-  private long apply;
 
   void start() {
     phaseStart = System.nanoTime();
@@ -19,34 +23,19 @@ final class StepClock {
     }
   }
 
-  void collected() {
-    compute = endPhase("wait for proposals");
-  }
-
-  void attacked() {
-    attack = endPhase("attack");
-  }
-
-  void aggregated() {
-    aggregate = endPhase("aggregate");
-  }
-
-  void applied() {
-    apply = endPhase("apply");
+  void end(String phase) {
+    long start = phaseStart;
+    phaseStart = System.nanoTime();
+    Timeline.note(phase, start, phaseStart);
+    nanos.put(phase, phaseStart - start);
   }
 
   /** Ends the step. Without an adversary, the attack's time is given as 0. */
   PhaseTimes finish(boolean hasAdversary) {
+    long attack = hasAdversary ? nanos.get(ATTACK) : 0;
     long start = previousEnd;
     previousEnd = System.nanoTime();
     return new PhaseTimes(
-        compute, hasAdversary ? attack : 0, aggregate, apply, previousEnd - start);
-  }
-
-  private long endPhase(String name) {
-    long start = phaseStart;
-    phaseStart = System.nanoTime();
-    Timeline.note(name, start, phaseStart);
-    return phaseStart - start;
+        nanos.get(COLLECT), attack, nanos.get(AGGREGATE), nanos.get(APPLY), previousEnd - start);
   }
 }
