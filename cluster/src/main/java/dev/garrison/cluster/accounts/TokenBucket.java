@@ -5,7 +5,7 @@ import java.time.Duration;
 
 /** Tokens that return at a steady rate, up to a capacity. It starts full. Not thread-safe. */
 public final class TokenBucket {
-  private final long capacity;
+  private final double capacity;
   private final double nanosPerToken;
   private final Ticker clock;
   private double tokens;
@@ -13,10 +13,10 @@ public final class TokenBucket {
 
   /** Creates a bucket that regains {@code refill} tokens in each {@code period}. */
   public TokenBucket(long capacity, long refill, Duration period, Ticker clock) {
-    this.capacity = capacity;
+    this.capacity = (double) capacity;
     this.nanosPerToken = (double) period.toNanos() / refill;
     this.clock = clock;
-    this.tokens = capacity;
+    this.tokens = this.capacity;
     this.refilledAt = clock.read();
   }
 

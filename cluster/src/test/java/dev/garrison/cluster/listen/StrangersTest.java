@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import com.google.common.net.InetAddresses;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,7 +17,11 @@ class StrangersTest {
 
   /** Adds a connection that is silent, waits for its handshake or is served: stage 0, 1 or 2. */
   private Caller add(int host, int stage) {
-    Caller caller = new Caller(null, new InetSocketAddress("127.0.0." + host, 1), Listener.SILENCE);
+    Caller caller =
+        new Caller(
+            null,
+            new InetSocketAddress(InetAddresses.forString("127.0.0." + host), 1),
+            Listener.SILENCE);
     strangers.add(caller);
     if (stage >= 1) {
       strangers.spoke(caller);

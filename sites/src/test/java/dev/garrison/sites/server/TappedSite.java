@@ -55,7 +55,7 @@ final class TappedSite implements Closeable {
             .build();
     call = new ScriptedSite(channel, hello(), reads);
     call.answered.join();
-    socket.eventLoop().submit(this::tapPings).syncUninterruptibly();
+    var unused = socket.eventLoop().submit(this::tapPings).syncUninterruptibly();
   }
 
   private void tapPings() {
