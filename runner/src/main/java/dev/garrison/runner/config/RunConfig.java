@@ -83,7 +83,7 @@ public record RunConfig(
     Optional<PluginSpec> measuredAttack,
     WorkerRoles population,
     @Internal DataOptions data,
-    @Internal Momentum momentum,
+    Momentum momentum,
     @Internal Balancing balancing,
     @Internal Optional<PrivacyRequest> privacy,
     @Internal Selection selection,
