@@ -10,6 +10,8 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.Seed;
 import dev.garrison.core.UserException;
 import dev.garrison.core.marks.Internal;
+import dev.garrison.experiments.Experiment;
+import dev.garrison.experiments.sites.Federated;
 import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.optimizers.Optimizer;
 import dev.garrison.runner.options.Abilities;
@@ -139,6 +141,15 @@ public record RunConfig(
   @Internal
   public boolean isAssigned() {
     return !assignment.equals(Flags.ASSIGNMENT.get(OptionValues.none()));
+  }
+
+  /** Whether the sites of an experiment are to supply the validation losses. */
+  @Internal
+  public boolean sitesValidate(Experiment trained) {
+    return selection.isOn()
+        && !isPrivate()
+        && trained instanceof Federated federated
+        && (federated.recipe().isEmpty() || federated.validationShare() > 0);
   }
 
   /** Whether an attack replaces the updates of some real sites. */

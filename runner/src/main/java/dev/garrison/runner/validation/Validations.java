@@ -12,7 +12,6 @@ import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.sites.Federated;
 import dev.garrison.experiments.validation.ServerValidation;
 import dev.garrison.experiments.validation.ValidationSet;
-import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.trainers.Trainer;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.ClassBalance;
@@ -32,7 +31,7 @@ public final class Validations {
   public static Optional<Validation> of(TrainerParts parts, Trainer trainer) {
     if (!parts.config().selection().isOn()) {
       return Optional.empty();
-    } else if (areAtSites(parts.config(), parts.experiment())) {
+    } else if (parts.config().sitesValidate(parts.experiment())) {
       return Optional.of(
           new MedianChange(
               parts.transport() instanceof SiteTransport real
@@ -56,21 +55,13 @@ public final class Validations {
     return Optional.of(new LowestLoss(loss, loss.description(), loss.warning()));
   }
 
-  /** Returns whether sites are to supply the validation losses. */
-  public static boolean areAtSites(RunConfig config, Experiment experiment) {
-    return config.selection().isOn()
-        && !config.isPrivate()
-        && experiment instanceof Federated sites
-        && (sites.recipe().isEmpty() || sites.validationShare() > 0);
-  }
-
   /** Refuses a run that chooses a model and has no source of validation examples. */
   public static void check(TrainerParts parts) {
 
     Experiment data = parts.experiment();
 
     if (parts.config().selection().isOn()
-        && !areAtSites(parts.config(), data)
+        && !parts.config().sitesValidate(data)
         && !data.partition().holdsOut()
         && ServerValidation.of(data).isEmpty()) {
       throw lack(parts);

@@ -34,7 +34,6 @@ import dev.garrison.runner.stored.PrivacyClaim;
 import dev.garrison.runner.transport.Evaluator;
 import dev.garrison.runner.transport.Transport;
 import dev.garrison.runner.transport.TransportRun;
-import dev.garrison.runner.validation.Validations;
 import dev.garrison.sites.federation.Federation;
 import dev.garrison.sites.federation.SiteLoss;
 import dev.garrison.sites.federation.SiteMethods;
@@ -156,7 +155,7 @@ public final class SiteTransport implements Transport {
         .rounds()
         .localLearningRate()
         .ifPresent(rate -> refuseEpochs(run, Flags.LOCAL_LEARNING_RATE, rate));
-    boolean sitesValidate = Validations.areAtSites(config, experiment);
+    boolean sitesValidate = config.sitesValidate(experiment);
     boolean metrics = server.metrics();
     if (experiment.validationShare() > 0 && !sitesValidate) {
       throw Flags.VALIDATION_SHARE.refusal(
