@@ -6,7 +6,7 @@ from garrison._errors import GarrisonError
 
 # Java reads or writes these files too. A test compares the numbers with StoredFormat.java.
 RUN = 9
-SCHEMA = 6
+SCHEMA = 7
 OUTCOME = 4
 DIGESTS = 1
 HOME = 4

@@ -115,6 +115,8 @@ public final class Retired {
           "notation:whole-file",
           "csv",
           "findings:ignore",
+          "csv",
+          "guesses:lossy",
           "imagenet",
           "revision:1");
 

@@ -8,8 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
  */
 enum KnownFormat {
   INDEX("spark.json", 1),
-  RUN("run.json", 8),
-  SCHEMA("schema.json", 6),
+  RUN("run.json", 9),
+  SCHEMA("schema.json", 7),
   OUTCOME("outcome.json", 4);
 
   final String file;

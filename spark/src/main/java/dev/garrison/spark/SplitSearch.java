@@ -37,6 +37,10 @@ record SplitSearch(Columns columns, String schema, Installation programs, Consum
     String method = chosen.value().getOrDefault("split", "");
     List<Integer> column = positions(List.of(chosen.value().getOrDefault("split-by", "")));
     if (!chosen.value().containsKey("split-by") || column.isEmpty()) {
+      if (method.equals("blocks")) {
+        say.accept(
+            "warn: rows that are close in time have similar labels, so the scores may be too good, but the latest rows would take a class from training; give testFile");
+      }
       if (!method.equals("inputs")) {
         return Optional.empty();
       }

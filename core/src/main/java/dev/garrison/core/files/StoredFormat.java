@@ -40,7 +40,7 @@ public enum StoredFormat {
   /** A server's {@code status.json}. */
   STATUS(1),
   /** A schema's JSON. */
-  SCHEMA(6),
+  SCHEMA(7),
   /** A federation's list of sites, an invitation, and a run's {@code sites.json}. */
   SITES(1),
   /** A run's {@code outcome.json}. */

@@ -1,5 +1,6 @@
 package dev.garrison.data.leaks;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import com.google.common.primitives.ImmutableLongArray;
@@ -12,17 +13,19 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Runs the checks on one table, and keeps what they find. It never changes a row. One thread. */
 public final class LeakReview {
   /**
-   * A reason to test on the latest rows.
+   * A reason to test on the latest rows, or on blocks of neighbours.
    *
    * @param column for {@code split-by}; empty if {@code split:latest} finds the order by itself
    * @param finding a clause that says what shows the order
+   * @param isTime whether a column of time shows it, and not only the file
    */
-  public record TimeOrder(Optional<String> column, String finding) {}
+  public record TimeOrder(Optional<String> column, String finding, boolean isTime) {}
 
   private final List<String> doubts = new ArrayList<>();
   private final List<TableNote> warnings = new ArrayList<>();
@@ -48,8 +51,10 @@ public final class LeakReview {
    * #checkColumns}.
    *
    * @param hasKey whether the reader has warned of a person's key, which explains similar rows
+   * @param bySeries whether to look for a time that starts anew in each series
    */
-  public void checkSplit(RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey) {
+  public void checkSplit(
+      RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey, boolean bySeries) {
     replacedByGroups = TestSplit.inPlaceOfGroups(split.method(), split.column());
     int[] train = split.division().kept();
     int[] test = split.division().held();
@@ -57,7 +62,7 @@ public final class LeakReview {
     if (split.isLatest()) {
       times.forEach(time -> explained.add(time.name()));
     } else if (table.size() >= SerialCorrelation.LEAST_ROWS) {
-      checkTime(table, split, times, hasKey);
+      checkTime(table, split, times, hasKey, bySeries);
     }
     if (!hasKey && !partsCopies) {
       GroupColumns.doubt(table)
@@ -87,7 +92,8 @@ public final class LeakReview {
     }
   }
 
-  private void checkTime(RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey) {
+  private void checkTime(
+      RawTable table, TestSplit split, List<TimeColumn> times, boolean hasKey, boolean bySeries) {
     long[] units =
         split.column().isPresent()
             ? split.keys().toArray()
@@ -98,38 +104,38 @@ public final class LeakReview {
         times.stream()
             .filter(column -> column.ordersRows(times.size() == 1) && labels.along(column))
             .findFirst();
+    Supplier<Boolean> alongFile =
+        Suppliers.memoize(() -> !hasKey && split.column().isEmpty() && labels.alongFile());
+    if (time.isEmpty() && bySeries) {
+      time = TimeColumn.ofSeries(times, table).filter(_ -> alongFile.get());
+    }
     if (time.isPresent()) {
       explained.add(time.get().name());
-      adviseLatest(
+      Optional<String> column = time.equals(usual) ? Optional.empty() : time.map(TimeColumn::name);
+      String finding =
           "rows that are close in time, by column %s, have similar labels"
-              .formatted(Escape.excerpt(time.get().name())),
-          time.filter(column -> !time.equals(usual)).map(TimeColumn::name),
-          "if the model is to predict later rows",
+              .formatted(Escape.excerpt(time.get().name()));
+      advise(
+          new TimeOrder(column, finding, true),
+          "if the model is to predict later rows, test on the latest ones with split:latest"
+              + column.map(name -> " and " + ReaderArgument.of("split-by", name)).orElse(""),
           split);
-    } else if (!hasKey
-        && split.column().isEmpty()
+    } else if (!split.method().equals(Optional.of("blocks"))
         && times.stream().noneMatch(column -> column.dates() || column.isSorted())
-        && labels.alongFile()) {
-      adviseLatest(
-          "neighbouring rows have similar inputs and labels",
-          Optional.empty(),
-          "if they form groups, give split-by their column, and if they are in time order",
+        && alongFile.get()) {
+      advise(
+          new TimeOrder(
+              Optional.empty(), "neighbouring rows have similar inputs and labels", false),
+          "if they form groups, give split-by their column, and otherwise say split:blocks, or if they are in time order, split:latest",
           split);
     }
   }
 
-  private void adviseLatest(
-      String finding, Optional<String> column, String condition, TestSplit split) {
-    String doubt =
-        Escape.oneLine(
-            "%s, so the scores may be too good; %s, test on the latest ones with split:latest%s%s"
-                .formatted(
-                    finding,
-                    condition,
-                    column.map(name -> " and " + ReaderArgument.of("split-by", name)).orElse(""),
-                    TestSplit.inPlaceOf(split.method(), split.column())));
-    doubts.add(doubt);
-    timeOrder = Optional.of(new TimeOrder(column, finding));
+  private void advise(TimeOrder order, String remedy, TestSplit split) {
+    String replaced = TestSplit.inPlaceOf(split.method(), split.column());
+    doubts.add(
+        Escape.oneLine(order.finding() + ", so the scores may be too good; " + remedy + replaced));
+    timeOrder = Optional.of(order);
   }
 
   /**

@@ -18,7 +18,8 @@ import java.util.stream.DoubleStream;
  * The columns of whole numbers that may be codes, such as a store's number, but are read as
  * quantities.
  *
- * @param named those whose names say so, and which are worth a trial as categories
+ * @param named those whose names say so or that number series, which are worth a trial as
+ *     categories
  * @param warnings about those on which the label depends as it does on categories
  */
 record NumberedCodes(List<String> named, List<TableNote> warnings) {
@@ -61,7 +62,7 @@ record NumberedCodes(List<String> named, List<TableNote> warnings) {
           || codes.length > Math.min(TableLimits.CATEGORIES, rows.length / ROWS_PER_CODE)) {
         continue;
       }
-      if (column.namedAsCode()) {
+      if (column.namedAsCode() || Blocks.nameSeries(values)) {
         named.add(column.name());
       }
       if (commonValues(values) >= LEAST_VALUES && actAsCategories(values, codes, label)) {

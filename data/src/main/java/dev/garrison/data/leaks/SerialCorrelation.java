@@ -217,13 +217,7 @@ final class SerialCorrelation {
     double[] ranks = Series.ranks(values);
     return Series.sortedness(values) >= SORTED
         && Series.variogram(ranks, 1) < ALIKE * Series.variance(ranks)
-        && (!column.isCategory() || changes(values) <= 2L * Series.distinct(values).length);
-  }
-
-  private static long changes(double[] values) {
-    return IntStream.range(1, values.length)
-        .filter(k -> Double.compare(values[k], values[k - 1]) != 0)
-        .count();
+        && (!column.isCategory() || Series.changes(values) <= 2L * Series.distinct(values).length);
   }
 
   private static boolean countsRows(double[] values) {

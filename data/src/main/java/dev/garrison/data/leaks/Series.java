@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
 
 /** Statistics of a column's values, among which NaN is a missing one. */
 final class Series {
@@ -90,5 +91,11 @@ final class Series {
       sum += (values[k] - values[k - lag]) * (values[k] - values[k - lag]);
     }
     return sum / (2 * (values.length - lag));
+  }
+
+  static long changes(double[] values) {
+    return IntStream.range(1, values.length)
+        .filter(k -> Double.compare(values[k], values[k - 1]) != 0)
+        .count();
   }
 }

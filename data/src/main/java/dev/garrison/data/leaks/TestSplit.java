@@ -23,7 +23,7 @@ public record TestSplit(
 
   /** Ends a remedy that gives {@code split-by} a column of groups. */
   public static String inPlaceOfGroups(Optional<String> method, Optional<String> column) {
-    return method.orElse("").matches("latest|random") ? inPlaceOf(method, column) : "";
+    return method.orElse("").matches("latest|random|blocks") ? inPlaceOf(method, column) : "";
   }
 
   /** Ends a remedy that replaces the method, and perhaps the column. */

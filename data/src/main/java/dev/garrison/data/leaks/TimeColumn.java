@@ -4,6 +4,7 @@ import com.google.common.primitives.ImmutableDoubleArray;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * A column that may say when each row arose. It need not be an input.
@@ -41,6 +42,29 @@ public record TimeColumn(String name, boolean dates, ImmutableDoubleArray values
     return dates.size() == 1
         ? Optional.of(dates.get(0))
         : (dates.isEmpty() ? all : dates).stream().filter(TimeColumn::isSorted).findFirst();
+  }
+
+  /** Returns the column that runs one way within each series of a file, like each farm's years. */
+  public static Optional<TimeColumn> ofSeries(List<TimeColumn> all, RawTable table) {
+    List<RawColumn> series =
+        Blocks.series(table).stream()
+            .filter(column -> all.stream().noneMatch(time -> time.name.equals(column.name())))
+            .toList();
+    return all.stream()
+        .filter(time ->
+            !time.isSorted() && Series.distinct(time.values.toArray()).length >= LEAST_TIMES)
+        .filter(time -> series.stream().anyMatch(column -> time.isSortedWithin(table, column)))
+        .findFirst();
+  }
+
+  private boolean isSortedWithin(RawTable table, RawColumn series) {
+    return IntStream.range(1, table.size())
+            .filter(row -> table.value(row, series) == table.value(row - 1, series))
+            .mapToDouble(row -> Math.signum(values.get(row) - values.get(row - 1)))
+            .filter(step -> Math.abs(step) == 1)
+            .distinct()
+            .count()
+        == 1;
   }
 
   /** Whether it has several values. */

@@ -100,7 +100,9 @@ public final class SiteTable {
 
   private UnloggedTable read(TableRequest request, TableOptions options) {
     boolean isDefault =
-        request.testFile().isEmpty() && options.split().isEmpty() && !options.hashes();
+        request.testFile().isEmpty()
+            && (options.split().isEmpty() || options.is(Treatment.Method.BLOCKS))
+            && !options.hashes();
     memory = remembered.filter(file -> isDefault).map(file -> new SplitMemory(file, request));
     loader = new TableLoader(request, options, memory, true);
     return loader.unlogged(annotations);

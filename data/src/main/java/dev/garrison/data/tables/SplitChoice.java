@@ -22,9 +22,9 @@ import java.util.function.BiFunction;
 import org.apache.logging.log4j.LogManager;
 
 /**
- * Chooses a table's split where its arguments leave that open: by a person's key, by items, or by
- * time. A key that parts the rows of items, like that of a rater's page, gives way to them. Each
- * candidate is read anew, and only one is in memory at a time. Used once.
+ * Chooses a table's split where its arguments leave that open: by a person's key, by items, by time
+ * or in blocks. A key that parts the rows of items, like that of a rater's page, gives way to them.
+ * Each candidate is read anew, and only one is in memory at a time. Used once.
  */
 final class SplitChoice {
   /** With fewer groups, the test rows would be those of one or two. */
@@ -171,17 +171,29 @@ final class SplitChoice {
         .map(split -> split.because(reason));
   }
 
-  /** The latest rows are no test if they repeat earlier ones, or if a part has only one class. */
+  /** The latest rows are no test if they repeat earlier ones, or if training lacks a class. */
   private Optional<Split> byTime(Split plain) {
-    Optional<LeakReview.TimeOrder> order = plain.review().timeOrder();
-    if (order.isEmpty()) {
+    if (plain.review().timeOrder().isEmpty()) {
       return Optional.empty();
     }
-    String reason = "a split that tests on the latest rows, since " + order.get().finding();
-    return attempt(
-            given.withSplit(Optional.of(Method.LATEST), order.get().column()),
-            List.of(reason + undoing()))
-        .filter(split -> !split.review().partsCopies() && split.outline().labelsVary());
+    LeakReview.TimeOrder order = plain.review().timeOrder().get();
+    String since = ", since " + order.finding() + undoing();
+    Optional<Split> split = Optional.empty();
+    if (order.isTime() || !given.isLossless()) {
+      split =
+          attempt(
+                  given.withSplit(Optional.of(Method.LATEST), order.column()),
+                  List.of("a split that tests on the latest rows" + since))
+              .filter(latest -> latest.outline().labelsVary())
+              .filter(latest -> latest.outline().trainsEveryClass() || !given.isLossless());
+    }
+    if (split.isEmpty() && given.isLossless()) {
+      split =
+          attempt(
+              given.withSplit(Optional.of(Method.BLOCKS), Optional.empty()),
+              List.of("a split that tests on blocks of rows from all over the file" + since));
+    }
+    return split.filter(found -> !found.review().partsCopies());
   }
 
   /** Keeps each row's copies on one side, if rows repeat. */

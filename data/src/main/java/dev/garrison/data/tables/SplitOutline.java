@@ -1,6 +1,8 @@
 package dev.garrison.data.tables;
 
 import com.google.common.collect.HashMultimap;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
 import com.google.common.collect.SetMultimap;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.schema.TableInputs;
@@ -15,9 +17,15 @@ import java.util.stream.IntStream;
  * @param train the training rows without their values
  * @param test the test rows without their values
  * @param labelsVary whether each part has several labels
+ * @param trainsEveryClass whether training has each class that has several rows
  */
 record SplitOutline(
-    TableFindings findings, TableInputs inputs, Rows train, Rows test, boolean labelsVary) {
+    TableFindings findings,
+    TableInputs inputs,
+    Rows train,
+    Rows test,
+    boolean labelsVary,
+    boolean trainsEveryClass) {
   static SplitOutline of(Table table) {
     EncodedRows train = (EncodedRows) table.train();
     return new SplitOutline(
@@ -25,7 +33,18 @@ record SplitOutline(
         (TableInputs) table.schema().inputs(),
         train.withoutValues(),
         ((EncodedRows) table.test()).withoutValues(),
-        varies(train) && varies(table.test()));
+        varies(train) && varies(table.test()),
+        trainsEveryClass(train, table.test()));
+  }
+
+  private static boolean trainsEveryClass(Dataset train, Dataset test) {
+    if (!train.shape().isClassification()) {
+      return true;
+    }
+    Multiset<Float> untrained = HashMultiset.create();
+    IntStream.range(0, test.size()).forEach(row -> untrained.add(test.target(row)));
+    IntStream.range(0, train.size()).forEach(row -> untrained.setCount(train.target(row), 0));
+    return untrained.size() == untrained.elementSet().size();
   }
 
   private static boolean varies(Dataset rows) {

@@ -117,7 +117,7 @@ final class TableReview {
       throw notes.refusal(
           "%s: its %d different numbers look like codes; say task:classification if they are classes, or task:regression if they are amounts"
               .formatted(label, different));
-    } else if (recur || survey.holdsNumericCodes() || survey.holdsLiteralWords()) {
+    } else if (survey.holdsNumericCodes() || survey.holdsLiteralWords()) {
       notes.warn(
           "%s: its %d different values are read as quantities, so this is a regression; if they are classes, say task:classification, and otherwise task:regression"
               .formatted(label, different));
@@ -132,7 +132,7 @@ final class TableReview {
             options.split().map(Treatment.Method::argument),
             options.splitBy(),
             rows.keys());
-    leaks.checkSplit(raw(fields, rows, notes), split, times, !keys.isEmpty());
+    leaks.checkSplit(raw(fields, rows, notes), split, times, !keys.isEmpty(), options.isLossless());
     tell();
   }
 

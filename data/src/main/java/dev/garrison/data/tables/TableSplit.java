@@ -5,6 +5,7 @@ import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.Seed;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
+import dev.garrison.data.leaks.Blocks;
 import dev.garrison.data.leaks.StackedSeries;
 import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.notes.ReaderArgument;
@@ -36,6 +37,11 @@ final class TableSplit {
 
   /** Each row's position among those that {@link #add} has seen. */
   private int[] seen = {};
+
+  /** The hashes by which a site remembers its rows. */
+  private ImmutableLongArray hashes = ImmutableLongArray.of();
+
+  private Optional<Blocks> blocks = Optional.empty();
 
   private Optional<String> timeColumn = Optional.empty();
 
@@ -84,9 +90,19 @@ final class TableSplit {
   Rows keyed(Cleaning cleaned) {
     Rows rows = cleaned.rows();
     seen = cleaned.kept();
+    hashes = rows.keys();
     fields = cleaned.fields();
     if (options.is(Treatment.Method.LATEST)) {
       return rows.splitBy(ImmutableLongArray.of(), order(rows));
+    } else if (options.is(Treatment.Method.BLOCKS)) {
+      blocks =
+          Optional.of(
+              Blocks.of(
+                  TableReview.raw(fields, rows, notes),
+                  rows.sources(),
+                  request.testShare(),
+                  seed(request)));
+      return rows.splitBy(blocks.get().keys(), ImmutableDoubleArray.of());
     } else if (!options.is(Treatment.Method.INPUTS)) {
       return rows;
     }
@@ -104,6 +120,9 @@ final class TableSplit {
     List<TimeColumn> all = times(rows);
     Optional<TimeColumn> chosen =
         options.splitBy().isPresent() ? Optional.of(all.get(0)) : TimeColumn.usual(all);
+    if (chosen.isEmpty() && options.isLossless() && !options.isolated()) {
+      chosen = TimeColumn.ofSeries(all, TableReview.raw(fields, rows, notes));
+    }
     if (chosen.isEmpty()) {
       List<String> dates = all.stream().filter(TimeColumn::dates).map(TimeColumn::name).toList();
       if (!dates.isEmpty()) {
@@ -156,7 +175,9 @@ final class TableSplit {
     }
     Seed seed = seed(request);
     HeldOut division;
-    if (rowKeys.isPresent()) {
+    if (blocks.isPresent()) {
+      division = blocks.get().division();
+    } else if (rowKeys.isPresent()) {
       division = HeldOut.inBothParts(rowKeys.get().of(rows, seen), request.testShare(), seed);
     } else if (options.hashes() || options.is(Treatment.Method.INPUTS)) {
       division = HeldOut.byKey(size, rows.keys()::get, request.testShare(), seed);
@@ -166,7 +187,7 @@ final class TableSplit {
       division = HeldOut.atRandom(size, request.testShare(), seed);
     }
     if (memory.isPresent()) {
-      return memory.get().divide(rows.keys(), division, seed, notes);
+      return memory.get().divide(hashes, division, seed, notes);
     }
     checkParts(division, options.splitBy().isPresent(), notes);
     return division;

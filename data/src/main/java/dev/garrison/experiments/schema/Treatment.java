@@ -28,7 +28,8 @@ public record Treatment(
     RANDOM,
     HASH,
     INPUTS,
-    LATEST;
+    LATEST,
+    BLOCKS;
 
     /** Parses the argument. */
     public static Method of(String argument) {

@@ -36,7 +36,8 @@ class TableCacheTest {
           OptionalInt.empty(),
           TableOptions.NotationScope.BY_SOURCE,
           Treatment.Totals.DROP,
-          TableOptions.Findings.ACT);
+          TableOptions.Findings.ACT,
+          TableOptions.Guesses.LOSSLESS);
 
   @TempDir private Path folder;
   private final TableCache cache = new TableCache();

@@ -81,7 +81,8 @@ public final class Tables {
             text("text-buckets").stream().mapToInt(Integer::parseInt).findFirst(),
             constant("notation", TableOptions.NotationScope.BY_SOURCE),
             constant("totals", Treatment.Totals.DROP),
-            constant("findings", TableOptions.Findings.ACT)),
+            constant("findings", TableOptions.Findings.ACT),
+            constant("guesses", TableOptions.Guesses.LOSSLESS)),
         new TableCache());
   }
 

@@ -229,6 +229,12 @@ public final class SavedRun {
     return data.name().equals("csv") && !"act".equals(data.args().get("findings"));
   }
 
+  /** Returns whether the run read a table by guesses that may remove something. */
+  public boolean guessesLossily() {
+    PluginSpec data = experiment();
+    return data.name().equals("csv") && !"lossless".equals(data.args().get("guesses"));
+  }
+
   /** Returns the experiment of its identity, with all arguments. */
   public PluginSpec experiment() {
     return get(run -> identity().plugin(Flags.EXPERIMENT).orElseThrow(() -> damaged(file)));

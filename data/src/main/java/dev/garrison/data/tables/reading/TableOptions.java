@@ -29,12 +29,13 @@ import java.util.OptionalInt;
  * @param notation whose cells decide how a source's cells are read
  * @param totals what becomes of rows that hold sums
  * @param findings whether the reader acts on what it establishes
+ * @param guesses whether they may remove anything
  */
 public record TableOptions(
     @Arg(
             name = "split",
             help =
-                "how test rows are chosen; hash goes by all of a row's cells; inputs keeps rows with equal inputs together; latest holds out the latest rows; unset: by a person's key, repeated rows or time if the table has them, and otherwise so that an added row moves no other")
+                "how test rows are chosen; hash goes by all of a row's cells; inputs keeps rows with equal inputs together; latest holds out the latest rows; blocks holds out neighbours from all over the file; unset: by a person's key, repeated rows, time or similar neighbours if the table has them, and otherwise so that an added row moves no other")
         Optional<Method> split,
     @Arg(
             name = "split-by",
@@ -107,7 +108,20 @@ public record TableOptions(
             earlier = "ignore",
             help =
                 "ignore, which only stored runs may have, reads a table's rows as they are, and splits them at random")
-        Findings findings) {
+        Findings findings,
+    @Arg(
+            name = "guesses",
+            value = "lossless",
+            earlier = "lossy",
+            help =
+                "lossy, which only stored runs may have, lets guesses remove values, rows and columns, and takes the file's order for time")
+        Guesses guesses) {
+
+  /** Whether a guess may remove anything. */
+  public enum Guesses {
+    LOSSLESS,
+    LOSSY
+  }
 
   /** Whether the reader acts on totals, placeholders, keys, time series and the label's codes. */
   public enum Findings {
@@ -132,6 +146,10 @@ public record TableOptions(
     if (splitBy.isPresent() && split.equals(Optional.of(Method.RANDOM))) {
       throw new UserException("csv: split-by splits by a hash; leave split:random out");
     }
+    if (split.equals(Optional.of(Method.BLOCKS)) && (splitBy.isPresent() || isolated)) {
+      throw new UserException(
+          "csv: split:blocks goes by the order of all rows, so it does not go with split-by or isolated:true; leave one out");
+    }
     if (excludeSources.isPresent() && source.isEmpty()) {
       throw new UserException(
           "csv: exclude-sources needs the sources' column; name it with --source");
@@ -144,6 +162,11 @@ public record TableOptions(
 
   public boolean acts() {
     return findings == Findings.ACT;
+  }
+
+  /** Returns false for the readings of earlier releases, which stored runs keep. */
+  public boolean isLossless() {
+    return acts() && guesses == Guesses.LOSSLESS;
   }
 
   /** Whether some rows may decide that others are totals or hold placeholders. */
@@ -179,7 +202,8 @@ public record TableOptions(
         textBuckets,
         notation,
         totals,
-        findings);
+        findings,
+        guesses);
   }
 
   /** Returns the arguments that give this split, where other options lack them. */

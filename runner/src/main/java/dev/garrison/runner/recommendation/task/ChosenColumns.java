@@ -4,8 +4,6 @@ import com.google.common.base.CharMatcher;
 import com.google.common.base.Splitter;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.data.leaks.LeakReview;
-import dev.garrison.data.tables.TableFindings;
-import dev.garrison.runner.options.Flags;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -33,18 +31,16 @@ public final class ChosenColumns {
     return columns.isEmpty() ? spec : spec.set(CATEGORY, String.join("+", all.toList()));
   }
 
-  /** Reads codes and the source as an earlier run did, unless the user now says otherwise. */
+  /** Reads categories as an earlier run did, unless the user now says otherwise. */
   static PluginSpec inherit(PluginSpec spec, PluginSpec earlier) {
     List<String> decided =
         Stream.of(CATEGORY, "number", "date", DROP, "split-by")
             .flatMap(key -> listed(spec.args(), key))
             .toList();
-    String source = earlier.args().get(Flags.SOURCE.name());
+
     List<String> categories =
-        listed(earlier.args(), CATEGORY)
-            .filter(name -> TableFindings.isNamedAsCode(name) || name.equals(source))
-            .filter(name -> !decided.contains(name))
-            .toList();
+        listed(earlier.args(), CATEGORY).filter(name -> !decided.contains(name)).toList();
+
     return asCategories(spec, categories);
   }
 

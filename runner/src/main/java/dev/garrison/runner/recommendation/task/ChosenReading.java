@@ -31,6 +31,10 @@ final class ChosenReading {
         && !spec.args().containsKey("findings")
         && earlier.filter(run -> run.resumed() && run.saved().ignoresFindings()).isPresent()) {
       return complete(spec.set("findings", "ignore"), given, earlier);
+    } else if (spec.isOneOf(Csv.class)
+        && !spec.args().containsKey("guesses")
+        && earlier.filter(run -> run.resumed() && run.saved().guessesLossily()).isPresent()) {
+      return complete(spec.set("guesses", "lossy"), given, earlier);
     } else if (!isOpen(spec)) {
       return spec;
     }

@@ -1,0 +1,108 @@
+package dev.garrison.data.tables;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.garrison.experiments.Dataset;
+import dev.garrison.experiments.datasets.CsvTable;
+import java.nio.file.Path;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A file's order is no time. */
+class FileOrderTest {
+  @TempDir Path folder;
+  private final Random random = new Random(1);
+
+  private static Set<Integer> seen(Dataset rows, IntUnaryOperator ofRow) {
+    return IntStream.range(0, rows.size())
+        .mapToObj(k -> ofRow.applyAsInt(Integer.parseInt(rows.source(k).orElseThrow()) - 2))
+        .collect(Collectors.toSet());
+  }
+
+  private static void assertOnBothSides(CsvTable table, int count, IntUnaryOperator ofRow) {
+    assertEquals(count, seen(table.split().train(), ofRow).size());
+    assertEquals(count, seen(table.split().test(), ofRow).size());
+  }
+
+  private double noise() {
+    return random.nextDouble();
+  }
+
+  @Test
+  void aFileThatIsSortedByClassHasEveryClassOnBothSides() {
+    double[] sheens = random.doubles(30).toArray();
+    Path file =
+        Tables.write(
+            folder,
+            "x,sheen,stone",
+            300,
+            k -> noise() + "," + (sheens[k / 10] + noise() / 20) + ",s" + k / 60);
+
+    CsvTable table = Tables.read(file, "");
+
+    assertOnBothSides(table, 5, row -> row / 60);
+    Tables.assertSays("blocks of rows from all over the file", table.notes());
+    assertEquals(60, table.split().test().size());
+    assertEquals(
+        Set.of(4), seen(Tables.read(file, "guesses:lossy").split().test(), row -> row / 60));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"shop,8", "'',50"})
+  void shortSeriesAndNumberedOnesAreOnBothSides(String prefix, int length) {
+    double[] levels = random.doubles(15).toArray();
+    double[] sizes = random.doubles(15).toArray();
+    Path file =
+        Tables.write(
+            folder,
+            "outlet,size,sales",
+            15 * length,
+            k ->
+                "%s%d,%s,%s"
+                    .formatted(
+                        prefix,
+                        k / length,
+                        sizes[k / length] + noise() / 50,
+                        levels[k / length] + noise() / 50));
+
+    assertOnBothSides(Tables.read(file, ""), 15, row -> row / length);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", "split:latest"})
+  void seriesWithTheirNewestRowsFirstAreTestedOnTheirLastYears(String arguments) {
+    double[] walk = new double[2];
+    Path file =
+        Tables.write(
+            folder,
+            "farm,year,soil,harvest",
+            450,
+            k -> {
+              for (int column = 0; column < 2; column++) {
+                walk[column] = k % 15 == 0 ? 30 * noise() : walk[column] + noise() - 0.5;
+              }
+              return "f%d,%d,%s,%s".formatted(k / 15, 2023 - k % 15, walk[0], walk[1]);
+            });
+
+    assertEquals(
+        Set.of(2021, 2022, 2023),
+        seen(Tables.read(file, arguments).split().test(), row -> 2023 - row % 15));
+  }
+
+  @Test
+  void aClassThatComesOnlyAtTheEndOfTimeIsTrainedOn() {
+    Path file =
+        Tables.write(folder, "year,x,era", 200, k -> (1800 + k) + "," + noise() + ",e" + k / 30);
+
+    assertTrue(seen(Tables.read(file, "").split().train(), row -> row / 30).contains(6));
+  }
+}
