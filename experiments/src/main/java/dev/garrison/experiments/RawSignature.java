@@ -113,7 +113,9 @@ final class RawSignature {
         adjacent.clear();
         if (column instanceof Column.Categorical words) {
           parts.add(
-              marks.containsKey(column.name()) ? mark(marks.get(column.name())) : oneHot(words));
+              marks.containsKey(column.name())
+                  ? mark(marks.get(column.name()), MissingMarks.values(words))
+                  : oneHot(words));
         } else {
           // TFLite can neither split nor hash a text, so the caller does
           parts.add(input(keys.get(column.name()), TFloat32.class, Shape.of(-1, column.width())));
@@ -140,14 +142,14 @@ final class RawSignature {
             each(columns, column -> column.scaling().deviation())));
   }
 
-  private Operand<TFloat32> cells(String column) {
+  private Operand<TFloat32> given(String column) {
     return numberInputs.computeIfAbsent(
-        keys.get(column), key -> blanked(column, input(key, TFloat32.class, Shape.of(-1))));
+        keys.get(column), key -> input(key, TFloat32.class, Shape.of(-1)));
   }
 
   /** Turns a column's placeholders into NaN. */
-  private Operand<TFloat32> blanked(String column, Operand<TFloat32> given) {
-    Operand<TFloat32> cells = given;
+  private Operand<TFloat32> cells(String column) {
+    Operand<TFloat32> cells = given(column);
     for (double value : annotations.treatment().placeholdersOf(column)) {
       cells =
           tf.select(
@@ -156,7 +158,12 @@ final class RawSignature {
     return cells;
   }
 
-  private Operand<TFloat32> mark(String column) {
+  private Operand<TFloat32> mark(String column, List<Double> placeholders) {
+    if (!placeholders.isEmpty()) {
+      Operand<TFloat32> cells = tf.expandDims(given(column), tf.constant(1));
+      return tf.dtypes.cast(
+          tf.math.equal(cells, tf.constant(Floats.toArray(placeholders))), TFloat32.class);
+    }
     return tf.expandDims(
         tf.dtypes.cast(tf.math.isNan(cells(column)), TFloat32.class), tf.constant(1));
   }

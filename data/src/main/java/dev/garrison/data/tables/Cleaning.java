@@ -2,6 +2,7 @@ package dev.garrison.data.tables;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Sets;
 import dev.garrison.data.leaks.Subtotals;
 import dev.garrison.data.splits.HeldOut;
@@ -15,32 +16,37 @@ import dev.garrison.data.tables.reading.RowCount;
 import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.data.tables.reading.TableOptions;
 import dev.garrison.data.tables.reading.TableRequest;
+import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.schema.Treatment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 /**
- * Leaves out a table's rows of totals, and makes its placeholders missing values. Where no row may
- * decide about another, it only warns of them. It changes the rows' values. Used once.
+ * Leaves out a table's rows of totals, and sets its placeholders and outliers apart. Where no row
+ * may decide about another, it only warns of them. It changes the rows' values. Used once.
  */
 final class Cleaning {
+  private static final int MAX_MARKS = 10;
+
   private final TableFile file;
   private final TableRequest request;
   private final TableOptions options;
   private final Treatment recorded;
   private final boolean keepsTotals;
   private final Map<String, ImmutableList<Double>> placeholders;
-  private final List<Placeholders.Found> blanked = new ArrayList<>();
+  private final Set<Field> blanked = new LinkedHashSet<>();
+  private boolean mayAsk = true;
   private Fields fields;
   private Rows rows;
   private int[] kept;
@@ -87,6 +93,12 @@ final class Cleaning {
     return this;
   }
 
+  /** Keeps a label's unusual values, since the caller's user has no argument to decide with. */
+  Cleaning withoutQuestions() {
+    mayAsk = false;
+    return this;
+  }
+
   /** Treats the placeholders. One that is gone may reveal the next, as -9999 hides -999. */
   Cleaning ofPlaceholders(TableInputs.Missing missing) {
     return ofPlaceholders(missing, UnaryOperator.identity());
@@ -99,14 +111,28 @@ final class Cleaning {
         Sets.union(
             request.listed(Kind.NUMBER, file.names()), request.listed(Kind.DATE, file.names()));
     boolean changed = true;
-    while (changed) {
-      int before = blanked.size();
-      List<Placeholders.Found> candidates = Placeholders.find(fields, rows);
+    for (int round = 0; changed && (round < MAX_MARKS || !options.isLossless()); round++) {
+      changed = false;
+      List<Placeholders.Found> candidates = Placeholders.find(fields, rows, options.isLossless());
       List<Placeholders.Found> confirmed = vote.apply(candidates);
       for (Placeholders.Found found : candidates) {
-        treat(found, listed.contains(found.field().position()), confirmed.contains(found));
+        Field field = found.field();
+        // What only a few sources write is evidence about them
+        boolean agreed =
+            confirmed.contains(found)
+                && rows.sources().stream()
+                    .allMatch(all -> 2 * found.sources().size() > all.count());
+        if (options.acts()
+            && (listed.contains(field.position()) || recorded.keepsAll(field.name()))) {
+          placeholders.putIfAbsent(field.name(), ImmutableList.of());
+          field.suspects().add(found.value());
+        } else if (options.comparesRows() && agreed && mayBlank(found)) {
+          changed = true;
+          setApart(field, List.of(found.value()), found.evidence());
+        } else {
+          found.warn(fields, file.notes());
+        }
       }
-      changed = blanked.size() > before;
       if (changed) {
         blank(missing);
       }
@@ -114,22 +140,89 @@ final class Cleaning {
     return this;
   }
 
-  private void treat(Placeholders.Found found, boolean listed, boolean confirmed) {
+  /** Returns whether a value can count as missing without a loss. Refuses an unclear label. */
+  private boolean mayBlank(Placeholders.Found found) {
     Field field = found.field();
-    // What only a few sources write is evidence about them
-    boolean common =
-        rows.sources().stream().allMatch(all -> 2 * found.sources().size() > all.count());
-    if (options.acts() && (listed || recorded.keepsAll(field.name()))) {
-      placeholders.putIfAbsent(field.name(), ImmutableList.of());
-      field.suspects().add(found.value());
-    } else if (options.comparesRows() && common && confirmed) {
-      field.addPlaceholders(List.of(found.value()));
-      placeholders.put(field.name(), ImmutableList.copyOf(field.placeholders()));
-      blanked.add(found);
-      found.tell(file.notes());
-    } else {
-      found.warn(fields, file.notes());
+    if (!options.isLossless() || found.isCode() || canMark(field)) {
+      return true;
     }
+    if (field.equals(fields.label()) && field.learns() && mayAsk) {
+      throw file.notes()
+          .refusal(
+              "%s; say %s if it is a real value, or %s and missing:mean if it stands for a missing one"
+                  .formatted(
+                      found.evidence(),
+                      field.argument(field.kind()),
+                      fields.missingValuesWith(found.listed())));
+    }
+    return false;
+  }
+
+  private boolean canMark(Field field) {
+    return options.isLossless()
+        && field.learns()
+        && !field.equals(fields.label())
+        && file.names().find(MissingMarks.ofPlaceholders(field.name())).isEmpty();
+  }
+
+  /** Marks the few inputs that would scale the rest of their column to nothing. */
+  Cleaning ofOutliers() {
+    if (!options.isLossless() || options.isolated() || rows.sources().isPresent()) {
+      return this;
+    }
+    for (Outliers found : Outliers.find(fields, rows)) {
+      Field field = found.field();
+      if (field.isGuessed() && field.equals(fields.label())) {
+        throw file.notes()
+            .refusal(
+                "%s; correct it if it is mistyped, or say %s if it is a real value"
+                    .formatted(found.evidence(), field.argument(field.kind())));
+      } else if (field.isGuessed()
+          && canMark(field)
+          && found.values().size() <= MAX_MARKS
+          && Outliers.canSpare(found.rows(), rows, fields)) {
+        setApart(field, found.values(), found.evidence());
+      }
+    }
+    blank(TableInputs.Missing.MEAN);
+    return this;
+  }
+
+  private void setApart(Field field, List<Double> values, String evidence) {
+    field.addPlaceholders(values);
+    placeholders.put(field.name(), ImmutableList.copyOf(field.placeholders()));
+    blanked.add(field);
+    boolean marks = canMark(field);
+    if (marks) {
+      put(field.mark(placeholders.get(field.name())), _ -> Double.NaN);
+    }
+    // Each finding has its own line, also if a column has several
+    file.notes()
+        .info(
+            "%s, so it %s; %s keeps it"
+                .formatted(
+                    evidence,
+                    marks ? "gets a mark of its own" : "counts as missing",
+                    field.argument(field.kind())));
+  }
+
+  /** Replaces the mark of the same name, or else adds this one with its value in each row. */
+  private void put(Field mark, ToDoubleFunction<double[]> value) {
+    List<Field> all = new ArrayList<>(fields.all());
+    int index = Iterables.indexOf(all, field -> field.name().equals(mark.name()));
+    if (index >= 0) {
+      all.set(index, mark);
+    } else {
+      all.add(all.size() - 1, mark);
+      rows.values()
+          .replaceAll(raw -> {
+            double[] wider = Arrays.copyOf(raw, raw.length + 1);
+            wider[raw.length] = raw[raw.length - 1];
+            wider[raw.length - 1] = value.applyAsDouble(raw);
+            return wider;
+          });
+    }
+    fields = new Fields(all, fields.ignored());
   }
 
   private void blank(TableInputs.Missing missing) {
@@ -147,31 +240,18 @@ final class Cleaning {
     leaveOut(lost);
   }
 
-  /** Gives a mark to each input whose placeholders make enough missing cells for one. */
+  /** Marks the missing cells of each input whose placeholders have no marks of their own. */
   Cleaning withMarks() {
-    Set<String> names = new HashSet<>();
-    fields.all().forEach(field -> names.add(field.name()));
-    for (Placeholders.Found found : blanked) {
-      Field mark = found.field().mark();
-      int column = fields.inputs().indexOf(found.field());
+    for (Field field : blanked) {
+      int column = fields.inputs().indexOf(field);
       if (column >= 0
+          && !canMark(field)
           && rows.size() - rows.present(column).length >= Inference.MARKED_FROM
-          && file.names().find(mark.name()).isEmpty()
-          && names.add(mark.name())) {
-        List<Field> all = new ArrayList<>(fields.all());
-        all.add(all.size() - 1, mark);
-        fields = new Fields(all, fields.ignored());
-        rows.values().replaceAll(raw -> withMark(raw, column));
+          && file.names().find(field.mark().name()).isEmpty()) {
+        put(field.mark(), raw -> Double.isNaN(raw[column]) ? 0 : Double.NaN);
       }
     }
     return this;
-  }
-
-  private static double[] withMark(double[] raw, int column) {
-    double[] wider = Arrays.copyOf(raw, raw.length + 1);
-    wider[raw.length] = raw[raw.length - 1];
-    wider[raw.length - 1] = Double.isNaN(raw[column]) ? 0 : Double.NaN;
-    return wider;
   }
 
   private void leaveOut(BitSet lost) {

@@ -34,17 +34,16 @@ final class Placeholders {
    * @param sources of its rows
    * @param listed as {@code missing-values} would list it
    * @param evidence a clause that names the column, the cell and the other cells' range
+   * @param isCode whether it is conventional, like -999, so that it is no real value
    */
   record Found(
-      Field field, double value, int count, List<String> sources, String listed, String evidence) {
-    void tell(Notes notes) {
-      notes.infoOnColumn(
-          field.name(),
-          "%s, so it counts as missing; %s keeps it",
-          evidence,
-          field.argument(field.kind()));
-    }
-
+      Field field,
+      double value,
+      int count,
+      List<String> sources,
+      String listed,
+      String evidence,
+      boolean isCode) {
     void warn(Fields fields, Notes notes) {
       field.suspects().add(value);
       notes.warnOfColumn(
@@ -57,8 +56,12 @@ final class Placeholders {
 
   private Placeholders() {}
 
-  /** Looks at the least and the greatest value of each column of numbers or dates. */
-  static List<Found> find(Fields fields, Rows rows) {
+  /**
+   * Looks at the least and the greatest value of each column of numbers or dates.
+   *
+   * @param pastSuspects whether to pass over those that were found before, and stay
+   */
+  static List<Found> find(Fields fields, Rows rows, boolean pastSuspects) {
     List<Found> found = new ArrayList<>();
     double[] values = new double[rows.size()];
     for (int k = 0; k < fields.all().size(); k++) {
@@ -66,6 +69,10 @@ final class Placeholders {
       if (field.kind().isQuantity()) {
         int column = k;
         Arrays.setAll(values, row -> rows.values().get(row)[column]);
+        if (pastSuspects && !field.suspects().isEmpty()) {
+          Arrays.setAll(
+              values, row -> field.suspects().contains(values[row]) ? Double.NaN : values[row]);
+        }
         DoubleSummaryStatistics all =
             DoubleStream.of(values).filter(Double::isFinite).summaryStatistics();
         judge(field, rows, values, all.getMin()).ifPresent(found::add);
@@ -128,6 +135,14 @@ final class Placeholders {
                 sources.contains("") ? "" : ", from " + Notes.sources(sources),
                 field.show(others.getMin()),
                 field.show(others.getMax()));
-    return Optional.of(new Found(field, extreme, count, sources, listed, evidence));
+    return Optional.of(
+        new Found(
+            field,
+            extreme,
+            count,
+            sources,
+            listed,
+            evidence,
+            usual && (date || extreme < 0 || listed.startsWith("-"))));
   }
 }

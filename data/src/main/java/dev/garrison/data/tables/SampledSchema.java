@@ -147,13 +147,16 @@ public final class SampledSchema {
       PlaceholderVote placeholders =
           new PlaceholderVote(accepted, path -> open(request, root, path), vote.f(files.size()));
       // Shards are streamed with all their rows
-      Cleaning cleaned =
-          review
-              .clean(file, fields, rows, Treatment.NONE, false)
-              .ofPlaceholders(request.missing(), placeholders::confirm);
-      review.ofLabel(fields, cleaned.rows(), inference);
-      review.ofColumns(fields, cleaned.rows());
-      review.ofOutliers(fields, cleaned.rows());
+      Cleaning cleaned = review.clean(file, fields, rows, Treatment.NONE, false);
+      if (origin == ShardOrigin.FILES) {
+        review.ofClasses(file, fields.label());
+      } else {
+        cleaned.withoutQuestions();
+      }
+      cleaned.ofPlaceholders(request.missing(), placeholders::confirm);
+      review.ofLabel(cleaned.fields(), cleaned.rows(), inference);
+      review.ofColumns(cleaned.fields(), cleaned.rows());
+      review.ofOutliers(cleaned.fields(), cleaned.rows());
       return fit.apply(file, cleaned);
     }
   }

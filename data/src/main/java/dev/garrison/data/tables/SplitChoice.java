@@ -10,6 +10,7 @@ import dev.garrison.core.UserException;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.leaks.LeakReview;
 import dev.garrison.data.notes.ReaderArgument;
+import dev.garrison.data.tables.inference.KeyColumn;
 import dev.garrison.data.tables.reading.TableOptions;
 import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.schema.Column;
@@ -27,8 +28,6 @@ import org.apache.logging.log4j.LogManager;
  * Each candidate is read anew, and only one is in memory at a time. Used once.
  */
 final class SplitChoice {
-  /** With fewer groups, the test rows would be those of one or two. */
-  private static final int MIN_GROUPS = 10;
 
   private final TableRequest request;
   private final TableOptions given;
@@ -128,7 +127,7 @@ final class SplitChoice {
   private Optional<Split> byKey(Split plain) {
     Optional<TableFindings.Key> key = plain.outline().findings().key();
     if (key.isEmpty()
-        || key.get().groups() < MIN_GROUPS
+        || key.get().groups() < KeyColumn.MIN_GROUPS
         || (!key.get().isNamed() && plain.outline().hasInput(key.get().column()))) {
       return Optional.empty();
     }

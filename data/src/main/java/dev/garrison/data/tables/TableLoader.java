@@ -141,11 +141,13 @@ final class TableLoader {
     Inferred inferred = infer(file -> new Inference(file, request, options).ofSummary());
     Fields fields = inferred.fields();
     try (TableFile file = open(notes).without(inferred.totals())) {
-      Rows rows =
+      Cleaning cleaned =
           read(file, fields, request.missing(), Treatment.NONE, _ -> {})
-              .ofPlaceholders(request.missing())
-              .rows();
+              .ofPlaceholders(request.missing());
+      fields = cleaned.fields();
+      Rows rows = cleaned.rows();
       file.warnOfUnusedValues();
+      review.ofClasses(file, fields.label());
       review.ofLabel(fields, rows, inferred.inference());
       review.ofColumns(fields, rows);
       review.ofOutliers(fields, rows);
@@ -208,15 +210,20 @@ final class TableLoader {
       Cleaning cleaned =
           read(file, fields, request.missing(), Treatment.NONE, split::add)
               .ofPlaceholders(request.missing());
-      review.ofLabel(fields, cleaned.rows(), inferred.inference());
-      fields = cleaned.withMarks().fields();
+      review.ofClasses(file, fields.label());
+      review.ofLabel(cleaned.fields(), cleaned.rows(), inferred.inference());
+      fields = cleaned.ofOutliers().withMarks().fields();
       if (options.mapping().isPresent()) {
         String argument = ReaderArgument.of("mapping", options.mapping().get().toString());
         notes.info(
             "to predict from a file like this one, give garrison predict --table " + argument);
       }
       file.warnOfUnusedValues();
-      Parts parts = withoutOutliers(fields, split(split, cleaned));
+      Parts all = split(split, cleaned);
+      boolean drops = !options.isLossless() && !options.isolated() && source.isEmpty();
+      Parts parts =
+          new Parts(review.ofOutliers(fields, all.train(), drops), all.test(), all.timeColumn());
+      review.ofOutliers(fields, parts.test());
       boolean dropsConstants = !request.format().literal();
       SchemaFit fit =
           new SchemaFit(
@@ -244,17 +251,6 @@ final class TableLoader {
   private SchemaAnnotations withSource(SchemaAnnotations annotations) {
     Optional<String> column = source.map(SourceColumn::name).or(annotations::sourceColumn);
     return annotations.withSourceColumn(column.filter(name -> options.readsBySource()));
-  }
-
-  /**
-   * Test rows all stay, since new rows will have such cells too. So do rows with sources: they are
-   * evidence, and no source may decide about another's rows.
-   */
-  private Parts withoutOutliers(Fields fields, Parts parts) {
-    boolean drops = !options.isolated() && source.isEmpty();
-    Rows train = review.ofOutliers(fields, parts.train(), field -> drops && field.isGuessed());
-    review.ofOutliers(fields, parts.test());
-    return new Parts(train, parts.test(), parts.timeColumn());
   }
 
   private TableFormat format(SchemaAnnotations annotations) {

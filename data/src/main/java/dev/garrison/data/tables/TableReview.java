@@ -24,11 +24,14 @@ import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.data.tables.reading.TableOptions;
 import dev.garrison.data.tables.reading.TableRequest;
 import dev.garrison.experiments.schema.Treatment;
+import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
@@ -96,6 +99,27 @@ final class TableReview {
     return new Cleaning(file, request, options, recorded, fields, rows).ofTotals(droppable, totals);
   }
 
+  /** Asks whether classes that differ only in letter case are one. */
+  void ofClasses(TableFile file, Field label) {
+    if (!options.isLossless()
+        || request.listed(Kind.CATEGORY, file.names()).contains(label.position())) {
+      return;
+    }
+    Map<String, String> first = new HashMap<>();
+    for (String name : label.vocabulary().words()) {
+      String other = first.putIfAbsent(name.toLowerCase(Locale.ROOT), name);
+      if (other != null) {
+        throw notes.refusal(
+            "%s: %s and %s differ only in case; say %s if they are different classes, or ignore-case:true if they are one"
+                .formatted(
+                    label,
+                    Escape.quoted(other),
+                    Escape.quoted(name),
+                    label.argument(Kind.CATEGORY)));
+      }
+    }
+  }
+
   /** Asks for the task if a label of numbers may hold codes, and warns if it may hold classes. */
   void ofLabel(Fields fields, Rows rows, Inference inference) {
     Field label = fields.label();
@@ -148,13 +172,31 @@ final class TableReview {
     tell();
   }
 
-  /** Warns of outliers, and returns the rows without those in the droppable columns. */
-  Rows ofOutliers(Fields fields, Rows rows, Predicate<Field> droppable) {
-    return Outliers.without(fields, rows, droppable, totals, notes);
+  /** Warns of outliers. A stored run's reading may leave out their rows, and gets the others. */
+  Rows ofOutliers(Fields fields, Rows rows, boolean drops) {
+    BitSet dropped = new BitSet();
+    for (Outliers found : Outliers.find(fields, rows)) {
+      Field field = found.field();
+      // A placeholder or a total has its own warning, with a better remedy
+      boolean explained =
+          field.suspects().containsAll(found.values())
+              || found.rows().stream().allMatch(row -> totals.contains(rows.lines().get(row)));
+      found.rows().or(dropped);
+      if (drops && field.isGuessed() && Outliers.canSpare(found.rows(), rows, fields)) {
+        dropped = found.rows();
+        notes.warnOfColumn(field.name(), "%s; such rows are not trained on", found.evidence());
+      } else if (!explained) {
+        notes.warnOfColumn(
+            field.name(),
+            "%s; one such cell can spoil a model or its score, so correct it if it is mistyped",
+            found.evidence());
+      }
+    }
+    return dropped.isEmpty() ? rows : rows.only(HeldOut.exactly(rows.size(), dropped).kept());
   }
 
   void ofOutliers(Fields fields, Rows rows) {
-    ofOutliers(fields, rows, _ -> false);
+    ofOutliers(fields, rows, false);
   }
 
   void ofTestFile(Fields fields, Rows train, Rows test) {
@@ -164,7 +206,7 @@ final class TableReview {
 
   /** Warns of placeholders in rows that cannot change how a model reads them. */
   static void ofFixedRows(Fields fields, Rows rows, Notes notes, Treatment recorded) {
-    for (Placeholders.Found found : Placeholders.find(fields, rows)) {
+    for (Placeholders.Found found : Placeholders.find(fields, rows, false)) {
       if (!recorded.keepsAll(found.field().name())) {
         found.warn(fields, notes);
       }

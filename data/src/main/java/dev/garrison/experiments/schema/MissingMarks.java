@@ -1,13 +1,18 @@
 package dev.garrison.experiments.schema;
 
-import com.google.common.collect.ImmutableList;
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Maps;
+import com.google.common.primitives.Doubles;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 
 /**
  * Inputs that are 1 where a number or date is missing. In a schema, the mark of the column {@code
- * x} is the column {@code missing(x)} with the one category {@code missing}.
+ * x} is the column {@code missing(x)} with the one category {@code missing}. The column {@code
+ * placeholder(x)} has a category for each placeholder of {@code x}, so that a model can still tell
+ * them apart.
  */
 public final class MissingMarks {
   /** A mark's only category. */
@@ -20,15 +25,29 @@ public final class MissingMarks {
     return "missing(" + column + ")";
   }
 
+  /** Returns the name of the mark of a column's placeholders. */
+  public static String ofPlaceholders(String column) {
+    return "placeholder(" + column + ")";
+  }
+
+  /** Returns the values of a mark's categories; none if it marks missing cells. */
+  public static List<Double> values(Column.Categorical mark) {
+    return mark.categories().stream().map(Doubles::tryParse).filter(Objects::nonNull).toList();
+  }
+
   /** The marked columns, by the names of their marks. */
   public static Map<String, String> sources(TableInputs table) {
-    Set<Column> all = Set.copyOf(table.columns());
+    Map<String, Column> all = Maps.uniqueIndex(table.columns(), Column::name);
     Map<String, String> sources = new HashMap<>();
-    for (Column column : table.columns()) {
-      String mark = name(column.name());
-      if (column instanceof Column.Numeric
-          && all.contains(new Column.Categorical(mark, ImmutableList.of(CATEGORY)))) {
-        sources.put(mark, column.name());
+    for (Column column : Iterables.filter(table.columns(), Column.Numeric.class)) {
+      if (all.get(name(column.name())) instanceof Column.Categorical mark
+          && mark.categories().equals(List.of(CATEGORY))) {
+        sources.put(mark.name(), column.name());
+      }
+      if (all.get(ofPlaceholders(column.name())) instanceof Column.Categorical mark
+          && mark.width() > 0
+          && values(mark).size() == mark.width()) {
+        sources.put(mark.name(), column.name());
       }
     }
     return sources;

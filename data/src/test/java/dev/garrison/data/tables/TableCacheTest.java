@@ -36,6 +36,7 @@ class TableCacheTest {
           OptionalInt.empty(),
           TableOptions.NotationScope.BY_SOURCE,
           Treatment.Totals.DROP,
+          false,
           TableOptions.Findings.ACT,
           TableOptions.Guesses.LOSSLESS);
 

@@ -81,6 +81,7 @@ public final class Tables {
             text("text-buckets").stream().mapToInt(Integer::parseInt).findFirst(),
             constant("notation", TableOptions.NotationScope.BY_SOURCE),
             constant("totals", Treatment.Totals.DROP),
+            text("ignore-case").map(Boolean::valueOf).orElse(false),
             constant("findings", TableOptions.Findings.ACT),
             constant("guesses", TableOptions.Guesses.LOSSLESS)),
         new TableCache());

@@ -133,15 +133,18 @@ public final class ExampleEncoder implements AutoCloseable {
     int at = 0;
     for (Column column : table.columns()) {
       if (marks.containsKey(column.name()) && !row.containsKey(column.name())) {
-        Object marked = row.get(marks.get(column.name()));
-        encoded[at++] =
-            marked == null
-                    || (marked instanceof Number number
-                        && isMissing(marks.get(column.name()), number.doubleValue()))
-                    || (marked instanceof LocalDate date
-                        && isMissing(marks.get(column.name()), (double) date.toEpochDay()))
-                ? 1
-                : 0;
+        String marked = marks.get(column.name());
+        double cell =
+            number(
+                new Column.Numeric(marked, row.get(marked) instanceof LocalDate, Scaling.NONE, 0),
+                row.get(marked));
+        List<Double> placeholders = MissingMarks.values((Column.Categorical) column);
+        if (placeholders.isEmpty()) {
+          encoded[at++] = isMissing(marked, cell) ? 1 : 0;
+        }
+        for (double placeholder : placeholders) {
+          encoded[at++] = (float) placeholder == (float) cell ? 1 : 0;
+        }
         continue;
       }
       DatePart.Source source = row.containsKey(column.name()) ? null : dateParts.get(column.name());

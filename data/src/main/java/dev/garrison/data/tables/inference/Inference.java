@@ -2,6 +2,7 @@ package dev.garrison.data.tables.inference;
 
 import com.google.common.collect.HashMultimap;
 import com.google.common.collect.ImmutableList;
+import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.SetMultimap;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.cells.DurationCell;
@@ -52,6 +53,9 @@ public final class Inference {
   private static final Pattern INDEX =
       Pattern.compile(
           "(?i)index|idx|id|level_0|row[ _.]?(id|num|number|names?)?|#|no\\.?|nr\\.?|\\.\\.\\.1");
+
+  private static final ImmutableSet<String> ANSWERS =
+      ImmutableSet.of("yes", "no", "ja", "nein", "oui", "non", "si", "sí");
 
   /** With fewer rows, a column may count them by chance. */
   private static final int ENOUGH = 20;
@@ -324,8 +328,11 @@ public final class Inference {
             .toList();
     // Runs without a stored schema find their inputs again by the literal and isolated reading.
     if (!(file.format().literal() && options.isolated())) {
-      keys.forEach(this::leaveOutKey);
+      for (KeyColumn key : keys) {
+        leaveOutKey(key, key.equals(keys.getFirst()));
+      }
     }
+    keys = keys.stream().filter(key -> !namesFewThings(key)).toList();
     if (summarizes) {
       return;
     } else if (options.groupedBy().isPresent()) {
@@ -344,10 +351,11 @@ public final class Inference {
   }
 
   /**
-   * Leaves a key out if its name says what it is. Cells alone do not tell a key from a code like
-   * E108, so such a column stays, unless a summary would list its values for others.
+   * Leaves a key out if it names persons, or if the split will use it. Cells alone do not tell a
+   * key from a code like E108, so such a column stays, unless a summary would list its values for
+   * others.
    */
-  private void leaveOutKey(KeyColumn key) {
+  private void leaveOutKey(KeyColumn key, boolean first) {
     int k = key.position();
     String name = names.get(k);
     boolean isTime =
@@ -361,7 +369,19 @@ public final class Inference {
       return;
     }
     boolean listed = summarizes && kind(k) == Kind.CATEGORY;
-    if (key.name() != KeyName.NONE || listed || (summarizes && unusable)) {
+    boolean splits =
+        first
+            && options.split().isEmpty()
+            && options.splitBy().isEmpty()
+            && request.testFile().isEmpty()
+            && (!sharded || origin != ShardOrigin.FILES);
+    boolean unused =
+        !summarizes
+            && (!splits || key.groups() < KeyColumn.MIN_GROUPS)
+            && key.groups() <= TableLimits.CATEGORIES;
+    if (namesFewThings(key) || (unused && namesThings(key))) {
+      declared.put(k, Kind.CATEGORY);
+    } else if (key.name() != KeyName.NONE || listed || (summarizes && unusable)) {
       declared.put(k, Kind.DROP);
       tellOfKey(k);
     } else if (summarizes) {
@@ -372,6 +392,18 @@ public final class Inference {
           ReaderArgument.of("split-by", name),
           ListArgument.of(kind(k).argument(), name));
     }
+  }
+
+  private boolean namesThings(KeyColumn key) {
+    return options.isLossless()
+        && key.name() != KeyName.NONE
+        && !key.namesPersons()
+        && key.repeats();
+  }
+
+  /** Returns whether a key has too few values for a split, so that new rows will have them too. */
+  private boolean namesFewThings(KeyColumn key) {
+    return namesThings(key) && key.groups() < KeyColumn.MIN_GROUPS;
   }
 
   private void tellOfKey(int k) {
@@ -732,12 +764,27 @@ public final class Inference {
     boolean ignoresCase =
         isLabel && options.acts() && !request.listed(Kind.CATEGORY, names).contains(k);
     Vocabulary vocabulary =
-        ignoresCase ? Vocabulary.ignoringCase() : new Vocabulary(file.format().literal());
+        ignoresCase
+            ? Vocabulary.ignoringCase(caseless(k))
+            : new Vocabulary(file.format().literal());
     Field field = Field.ofWords(k, names.get(k), missing.inWords(usual), vocabulary, true);
     Set<Integer> kept = categories.get(k);
     if (kept != null) {
       field.learnOnly(word -> kept.contains(word.hashCode()));
     }
     return field;
+  }
+
+  /** Returns which classes have one meaning in any case. Among letters, y and n are no answers. */
+  private Predicate<String> caseless(int label) {
+    boolean answers =
+        file.sampled(label)
+            .filter(cell -> cell.length() == 1)
+            .allMatch(cell -> cell.matches("[yYnN?]"));
+    return word ->
+        options.ignoreCase()
+            || !options.isLossless()
+            || ANSWERS.contains(word)
+            || (answers && (word.equals("y") || word.equals("n")));
   }
 }

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
  * A column that may say whose row each one is. It numbers the groups of equal cells. One thread.
  */
 public final class KeyColumn {
+  /** With fewer groups, the test rows would be those of one or two. */
+  public static final int MIN_GROUPS = 10;
+
   private static final int FEW = 5;
   private static final int MANY = 20;
   private static final double REPEATED_SHARE = 0.05;
@@ -105,7 +108,7 @@ public final class KeyColumn {
     if (name == KeyName.CERTAIN) {
       return groups() >= FEW;
     } else if (name == KeyName.OWNER && (serials || inBlocks || (many && !numbers))) {
-      return groups() >= 2 * FEW;
+      return groups() >= MIN_GROUPS;
     } else if (!many || !repeats() || blanks > REPEATED_SHARE * rows) {
       return false;
     } else if (name == KeyName.IDENTIFIER || serials) {
@@ -115,6 +118,10 @@ public final class KeyColumn {
     // In a table that is sorted by a quantity, neighbouring groups share their label too
     return label.get().onCategories(all::get) >= SAME_LABEL
         && (!numbers || label.get().onCategories(row -> all.get(row) >> 2) < 0.5);
+  }
+
+  boolean namesPersons() {
+    return (name == KeyName.CERTAIN || name == KeyName.OWNER) && !KeyName.mayNameThings(column);
   }
 
   /** Whether enough rows share a key to flatter a random split. */

@@ -21,7 +21,6 @@ import dev.garrison.data.tables.reading.Vocabulary;
 import dev.garrison.experiments.RowSources;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
-import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
@@ -126,7 +125,7 @@ public final class SchemaFit {
   private Column column(int k) {
     Field field = fields.all().get(k);
     if (field.isMark()) {
-      return new Column.Categorical(field.name(), ImmutableList.of(MissingMarks.CATEGORY));
+      return new Column.Categorical(field.name(), ImmutableList.copyOf(field.vocabulary().words()));
     } else if (field.kind() == Kind.TEXT) {
       return field.textColumn();
     }

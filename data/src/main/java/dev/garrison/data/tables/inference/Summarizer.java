@@ -3,6 +3,7 @@ package dev.garrison.data.tables.inference;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableListMultimap;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
@@ -49,8 +50,8 @@ public final class Summarizer {
     }
     List<ColumnSummary> columns = new ArrayList<>();
     Map<String, String> units = fields.units();
-    for (Field field : fields.all()) {
-      int k = columns.size();
+    for (Field field : Iterables.filter(fields.all(), field -> !field.isMark())) {
+      int k = fields.all().indexOf(field);
       double[] values =
           rows.stream().mapToDouble(row -> row[k]).filter(x -> !Double.isNaN(x)).toArray();
       if (values.length < minCount) {

@@ -4,6 +4,7 @@ import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ListMultimap;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.Sets;
@@ -17,6 +18,7 @@ import dev.garrison.data.tables.reading.Notes;
 import dev.garrison.data.votes.Vote;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.SchemaAnnotations;
@@ -167,6 +169,18 @@ public final class SummaryMerge {
                   .toList(),
               "")
           .ifPresent(columns::add);
+    }
+    List<Column> merged = columns.build();
+    for (Column column : merged) {
+      String mark = MissingMarks.ofPlaceholders(column.name());
+      List<Double> values = placeholders.get(column.name());
+      if (column instanceof Column.Numeric
+          && values != null
+          && merged.stream().noneMatch(other -> other.name().equals(mark))) {
+        columns.add(
+            new Column.Categorical(
+                mark, ImmutableList.copyOf(Lists.transform(values, Notes::number))));
+      }
     }
     return columns.build();
   }

@@ -1,6 +1,7 @@
 package dev.garrison.data.tables.reading;
 
 import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Lists;
 import com.google.common.collect.Multiset;
 import dev.garrison.core.text.Escape;
 import dev.garrison.core.text.Phrases;
@@ -47,6 +48,10 @@ public final class Field {
   private Predicate<String> learnable = word -> true;
   private final Set<String> blamedSources = new LinkedHashSet<>();
   private boolean marksGaps;
+
+  /** The placeholders that a mark tells apart; none if it marks missing cells. */
+  private List<Double> marked = List.of();
+
   private final Set<String> markers = new LinkedHashSet<>();
   private final Extremes extremes = new Extremes();
   private final Set<Double> placeholders = new LinkedHashSet<>();
@@ -116,10 +121,30 @@ public final class Field {
 
   /** A column that has its one category where this column's cell is missing. */
   public Field mark() {
-    Vocabulary words = new Vocabulary(List.of(MissingMarks.CATEGORY), true);
-    Field field = ofWords(position, MissingMarks.name(name), missing, words, learns);
+    return mark(List.of());
+  }
+
+  /** The same, or a column with a category for each of some placeholders. */
+  public Field mark(List<Double> values) {
+    List<String> words =
+        values.isEmpty() ? List.of(MissingMarks.CATEGORY) : Lists.transform(values, Notes::number);
+    String column = values.isEmpty() ? MissingMarks.name(name) : MissingMarks.ofPlaceholders(name);
+    Field field = ofWords(position, column, missing, new Vocabulary(words, true), learns);
     field.marksGaps = true;
+    field.marked = List.copyOf(values);
     return field;
+  }
+
+  /** Returns a computed column's raw value in a row that has a placeholder. */
+  double ofPlaceholder(double value) {
+    if (marked.contains(value)) {
+      return marked.indexOf(value);
+    }
+    return marksGaps && marked.isEmpty() ? 0 : Double.NaN;
+  }
+
+  boolean marks(double placeholder) {
+    return marked.contains(placeholder);
   }
 
   public boolean isMark() {
@@ -208,7 +233,7 @@ public final class Field {
   /** The raw value of a cell that is not missing; NaN for a word that the schema lacks. */
   public double read(Row row) throws Mistake {
     if (marksGaps) {
-      return missing.test(cell(row)) ? 0 : Double.NaN;
+      return marked.isEmpty() && missing.test(cell(row)) ? 0 : Double.NaN;
     } else if (vectors.isPresent()) {
       try {
         lastText = Optional.of(vectors.get().encode(row.typed(position)));

@@ -15,8 +15,11 @@ public enum KeyName {
   /** Like {@code product_id}, whose values recur in new rows. */
   CATEGORY;
 
+  private static final String THINGS = "animal|device|machine|sensor|engine|vehicle|meter|serial";
   private static final String OWNERS =
-      "(.* )?(pat|pt|patient(en)?|paciente|person|subj|subject|proband|participant|respondent|individual|member|cust|customer|client|kunden?|user|student|pupil|employee|emp|worker|driver|player|speaker|donor|child|household|family|account|animal|device|machine|sensor|engine|vehicle|meter|serial)";
+      "(.* )?(pat|pt|patient(en)?|paciente|person|subj|subject|proband|participant|respondent|individual|member|cust|customer|client|kunden?|user|student|pupil|employee|emp|worker|driver|player|speaker|donor|child|household|family|account|"
+          + THINGS
+          + ")";
   private static final String NUMBER =
       "(id|uid|uuid|identifier|no|nr|nbr|num|number|nummer|key|ref|#)";
   private static final Pattern CERTAIN_NAMES =
@@ -37,7 +40,7 @@ public enum KeyName {
               + "?");
 
   public static KeyName of(String name) {
-    String words = ColumnNames.key(name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})|[.-]", " ").strip());
+    String words = words(name);
     if (CERTAIN_NAMES.matcher(words).matches()) {
       return CERTAIN;
     } else if (OWNER_NAMES.matcher(words).matches()) {
@@ -51,5 +54,14 @@ public enum KeyName {
   /** Returns whether numbers under such a name may be categories. */
   public boolean mayBeCode() {
     return this == CATEGORY || this == IDENTIFIER;
+  }
+
+  /** Returns whether a key with this name need not be a person's. */
+  public static boolean mayNameThings(String name) {
+    return words(name).matches("id|(.* )?(" + THINGS + ") ?(" + NUMBER + "|code|name|hash)?");
+  }
+
+  private static String words(String name) {
+    return ColumnNames.key(name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})|[.-]", " ").strip());
   }
 }

@@ -155,7 +155,7 @@ public final class Matching {
   private Field field(Column column, Predicate<String> missingWords) {
     String name = column.name();
     if (marks.containsKey(name)) {
-      return values(marks.get(name), false).mark();
+      return values(marks.get(name), false).mark(MissingMarks.values((Column.Categorical) column));
     } else if (column instanceof Column.SparseVector vector) {
       return Field.ofVectors(positions.get(name), vector);
     } else if (column instanceof Column.Text text) {

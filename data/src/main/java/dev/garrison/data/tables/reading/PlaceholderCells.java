@@ -26,18 +26,21 @@ public final class PlaceholderCells {
     }
   }
 
-  /** Returns whether the row had any. */
+  /** Returns whether the row had one without a mark of its own. */
   public boolean blank(double[] raw) {
     boolean any = false;
     for (int k : columns) {
       Field field = fields.get(k);
       if (field.placeholders().contains(raw[k])) {
-        any = true;
-        field.countPlaceholder(raw[k]);
+        double value = raw[k];
+        field.countPlaceholder(value);
         raw[k] = Double.NaN;
+        boolean marked = false;
         for (int other : computed.get(field.position())) {
-          raw[other] = fields.get(other).isMark() ? 0 : Double.NaN;
+          raw[other] = fields.get(other).ofPlaceholder(value);
+          marked |= fields.get(other).marks(value);
         }
+        any |= !marked;
       }
     }
     return any;

@@ -28,6 +28,7 @@ import java.util.OptionalInt;
  * @param textBuckets the number of inputs that each of them becomes
  * @param notation whose cells decide how a source's cells are read
  * @param totals what becomes of rows that hold sums
+ * @param ignoreCase whether classes that differ only in letter case are one
  * @param findings whether the reader acts on what it establishes
  * @param guesses whether they may remove anything
  */
@@ -102,6 +103,12 @@ public record TableOptions(
             value = "drop",
             help = "what becomes of rows that hold the sums of other rows")
         Totals totals,
+    @Arg(
+            name = "ignore-case",
+            value = "false",
+            help =
+                "whether classes that differ only in letter case are one; spellings of yes and no always are")
+        boolean ignoreCase,
     @Arg(
             name = "findings",
             value = "act",
@@ -202,6 +209,7 @@ public record TableOptions(
         textBuckets,
         notation,
         totals,
+        ignoreCase,
         findings,
         guesses);
   }

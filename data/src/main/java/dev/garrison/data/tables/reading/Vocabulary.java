@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** Numbers the categories or classes of a column. One thread. */
@@ -19,9 +20,10 @@ public final class Vocabulary {
   private final Map<String, Integer> spellings = new HashMap<>();
   private final Map<String, Integer> same = new HashMap<>();
   private final Map<String, Integer> alike = new HashMap<>();
+  private boolean folds;
   private UnaryOperator<String> key = UnaryOperator.identity();
 
-  private boolean ignoresCase;
+  private Predicate<String> caseless = _ -> false;
 
   /** How often each spelling was learnt, if letter case is ignored. */
   private final Multiset<String> counts = HashMultiset.create();
@@ -56,10 +58,11 @@ public final class Vocabulary {
     return all;
   }
 
-  /** Starts empty, and learns words that differ only in letter case as one. */
-  public static Vocabulary ignoringCase() {
+  /** Starts empty, and ignores the letter case of the words whose lower case passes a test. */
+  public static Vocabulary ignoringCase(Predicate<String> caseless) {
     Vocabulary classes = new Vocabulary(false);
-    classes.ignoresCase = true;
+    classes.caseless = caseless;
+    classes.folds = true;
     return classes;
   }
 
@@ -68,6 +71,7 @@ public final class Vocabulary {
    * those if case is ignored.
    */
   int learn(String word) {
+    boolean ignoresCase = folds && caseless.test(word.toLowerCase(Locale.ROOT));
     Integer number = spellings.get(word);
     if (number == null) {
       String meaning = literal ? word : Words.same(word);
@@ -94,8 +98,7 @@ public final class Vocabulary {
 
   /** Returns whether spellings were merged only because letter case is ignored. */
   public boolean mergedCases() {
-    return ignoresCase
-        && spellings.keySet().stream().map(Words::same).distinct().count() > words.size();
+    return folds && spellings.keySet().stream().map(Words::same).distinct().count() > words.size();
   }
 
   /** The number of this word, or of the only one that is spelt alike; else {@link #UNKNOWN}. */

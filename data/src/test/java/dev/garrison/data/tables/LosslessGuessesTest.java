@@ -1,0 +1,141 @@
+package dev.garrison.data.tables;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Floats;
+import dev.garrison.experiments.datasets.CsvTable;
+import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.TableInputs;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** No guess removes a value, a row, a class or a column. */
+class LosslessGuessesTest {
+  @TempDir Path folder;
+  private final Random random = new Random(1);
+
+  private double noise() {
+    return random.nextDouble();
+  }
+
+  private static int rows(CsvTable table) {
+    return table.split().train().size() + table.split().test().size();
+  }
+
+  private static boolean hasInput(CsvTable table, String name) {
+    return ((TableInputs) table.schema().inputs())
+        .columns().stream().anyMatch(column -> column.name().equals(name));
+  }
+
+  private static List<String> classes(CsvTable table) {
+    return ((Label.Classes) table.schema().label()).names();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"missing:mean", "missing:drop", "missing:refuse"})
+  void sizesThatDoubleStayApartInTrainingAndUnderTheSchema(String missing) throws IOException {
+    Path file = Tables.write(folder, "gb,price", 140, k -> (16 << (k % 7)) + "," + noise());
+
+    CsvTable table = Tables.read(file, missing + ",split:random");
+
+    assertEquals(140, rows(table));
+    float[] inputs = Tables.inputs(table.split().train());
+    assertEquals(
+        7,
+        Set.copyOf(Lists.partition(Floats.asList(inputs), table.schema().shape().features()))
+            .size());
+    Path schema =
+        Files.writeString(
+            folder.resolve("schema.json"),
+            table.split().train().annotations().toJson(table.schema()));
+    assertArrayEquals(inputs, Tables.inputs(Tables.read(file, "schema:" + schema).split().train()));
+  }
+
+  @Test
+  void aLabelsRecurringMaximumIsTheUsersDecision() {
+    Path file =
+        Tables.write(
+            folder, "x,payout", 100, k -> noise() + "," + (k % 10 == 3 ? 20000 : 4000 * noise()));
+
+    Tables.assertRefuses(
+        "say number:payout if it is a real value, or missing-values:20000",
+        () -> Tables.read(file, ""));
+    assertEquals(100, rows(Tables.read(file, "number:payout")));
+    assertEquals(90, rows(Tables.read(file, "missing-values:20000,missing:mean")));
+  }
+
+  @Test
+  void aConventionalCodeInTheLabelIsMissing() {
+    Path file =
+        Tables.write(folder, "x,y", 100, k -> noise() + "," + (k % 10 == 3 ? -999 : noise()));
+
+    assertEquals(90, rows(Tables.read(file, "")));
+  }
+
+  @Test
+  void anOutlierKeepsItsRow() {
+    Path file =
+        Tables.write(
+            folder,
+            "height,x,y",
+            100,
+            k -> (k == 7 ? 17250 : 150 + 50 * noise()) + "," + noise() + "," + noise());
+
+    CsvTable table = Tables.read(file, "");
+
+    assertEquals(100, rows(table));
+    assertTrue(hasInput(table, "placeholder(height)"));
+    Tables.assertRefuses(
+        "say number:height if it is a real value", () -> Tables.read(file, "label:height"));
+  }
+
+  @Test
+  void onlyYesAndNoAreJoinedWithoutAsking() {
+    Path keys = Tables.write(folder, "x,key", 40, k -> noise() + "," + "CcDd".charAt(k % 4));
+    Path answers =
+        Tables.write(
+            folder,
+            "x,y",
+            40,
+            k ->
+                noise() + "," + List.of("yes", "no", "maybe", "yes", "no", "Yes", "NO").get(k % 7));
+
+    Tables.assertRefuses(
+        "say category:key if they are different classes, or ignore-case:true",
+        () -> Tables.read(keys, ""));
+    assertEquals(List.of("C", "D", "c", "d"), classes(Tables.read(keys, "category:key")));
+    assertEquals(List.of("C", "D"), classes(Tables.read(keys, "ignore-case:true")));
+    assertEquals(List.of("maybe", "no", "yes"), classes(Tables.read(answers, "")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "machine_id,6,'',true",
+    "machine_id,30,split:random,true",
+    "machine_id,30,'',false",
+    "patient_id,6,'',false",
+    "patient_id,30,split:random,false"
+  })
+  void aKeyIsLeftOutOnlyForTheSplitOrForPersons(
+      String name, int values, String arguments, boolean stays) {
+    Path file =
+        Tables.write(
+            folder,
+            name + ",x,y",
+            300,
+            _ -> random.nextInt(values) + "," + noise() + "," + noise());
+
+    assertEquals(stays, hasInput(Tables.read(file, arguments), name));
+  }
+}
