@@ -129,6 +129,10 @@ record Columns(
       return novel;
     }
 
+    List<String> texts(int position) {
+      return cells.get(position).stream().map(Cells::text).toList();
+    }
+
     /** Whether a column of strings holds identifiers or free text. */
     boolean identifies(int position) {
       int different = cells.get(position).size();

@@ -85,7 +85,7 @@ final class Fit {
               programs,
               validation,
               resumable,
-              () -> searchesSplit,
+              () -> resumed,
               bySource,
               line -> say(programs, line));
       try (SparkTable data =

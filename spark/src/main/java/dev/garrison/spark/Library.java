@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
@@ -65,7 +66,16 @@ interface Library {
   Map<String, String> chosenSplit(String data);
 
   /** Returns the function that reads a number or a date as a time, or else gives NaN. */
-  ToDoubleFunction<String> timeReader();
+  ToDoubleFunction<String> timeReader(boolean monthFirst);
+
+  /** Returns whether these strings are dates. */
+  boolean areDates(List<String> cells);
+
+  /** Returns the test for a word like "total". */
+  Predicate<String> totalWords();
+
+  /** Returns whether the sum of some rows proves them to be totals of the rest. */
+  boolean addUp(double own, double rest, long rows, long all);
 
   /** Reads a shard, and returns its manifest. */
   String manifest(String data);

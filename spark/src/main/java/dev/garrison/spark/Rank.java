@@ -4,6 +4,7 @@ import java.io.Serializable;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.ToDoubleFunction;
+import org.apache.spark.api.java.JavaRDD;
 
 /** Gives each {@link ShardRow} the number by which a {@link Holdout} divides them. Thread-safe. */
 interface Rank extends Serializable {
@@ -35,10 +36,24 @@ interface Rank extends Serializable {
 
     private final Columns columns;
     private final int position;
+    private final boolean monthFirst;
     private final Installation programs;
     private transient volatile ToDoubleFunction<String> reader;
 
-    ByTime(Columns columns, int position, Installation programs) {
+    /** Begins dates with the month if any string can only be read so. */
+    static Rank of(Columns columns, int position, Installation programs, JavaRDD<byte[]> rows) {
+      Rank byDay = new ByTime(columns, position, false, programs);
+      Rank byMonth = new ByTime(columns, position, true, programs);
+      boolean monthFirst =
+          columns.strings().contains(position)
+              && !rows.filter(
+                      row -> Double.isInfinite(byDay.of(row)) && Double.isFinite(byMonth.of(row)))
+                  .isEmpty();
+      return monthFirst ? byMonth : byDay;
+    }
+
+    private ByTime(Columns columns, int position, boolean monthFirst, Installation programs) {
+      this.monthFirst = monthFirst;
       this.columns = columns;
       this.position = position;
       this.programs = programs;
@@ -47,7 +62,7 @@ interface Rank extends Serializable {
     @Override
     public double of(byte[] row) {
       if (reader == null) {
-        reader = programs.library().timeReader();
+        reader = programs.library().timeReader(monthFirst);
       }
       double time = reader.applyAsDouble(Cells.text(columns.cells(row).get(position)));
       return Double.isNaN(time) ? Double.NEGATIVE_INFINITY : time;

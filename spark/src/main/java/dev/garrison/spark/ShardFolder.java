@@ -22,6 +22,7 @@ import org.apache.spark.Partitioner;
 /** A private folder for one task's rows, which is deleted when it is closed. */
 record ShardFolder(Path path, Installation programs) implements AutoCloseable {
   private static final int MAX_NOTES = 100;
+  private static final String LOSSY = ",guesses:lossy";
 
   /**
    * A result, or why it could not be made. A task returns this, since Spark would repeat one that
@@ -74,8 +75,9 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
     write(columns, rows, row -> "worker-" + workers.getPartition(row));
   }
 
-  /** Learns the schema from a sample, whose strings are categories unless they are identifiers. */
-  Made<String> schema(Columns columns, Iterator<byte[]> sample, String task) throws IOException {
+  /** Learns the schema from a sample, whose strings are categories unless dates or identifiers. */
+  Made<String> schema(Columns columns, Iterator<byte[]> sample, String task, boolean lossy)
+      throws IOException {
     Columns.Seen seen = columns.new Seen();
     write(
         columns,
@@ -83,11 +85,16 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
             .peek(row -> seen.add(columns.cells(row)))
             .iterator(),
         row -> "sample");
-    String table = table(columns, seen, task, true) + source(columns);
+    List<Integer> dates =
+        columns.strings().stream()
+            .filter(k -> !lossy && k != columns.label() && !columns.unused().contains(k))
+            .filter(k -> programs.library().areDates(seen.texts(k)))
+            .toList();
+    String table = table(columns, seen, task, true, dates) + source(columns) + (lossy ? LOSSY : "");
     Made<String> schema = make(library -> library.schema(table, columns.named()));
     Stream<String> dropped =
         columns.strings().stream()
-            .filter(k -> seen.identifies(k) && !columns.unused().contains(k))
+            .filter(k -> seen.identifies(k) && !columns.unused().contains(k) && !dates.contains(k))
             .map(k -> leftOut(columns.names().get(k)));
     return new Made<>(
         schema.value(), Stream.concat(dropped, schema.notes().stream()).toList(), schema.error());
@@ -102,7 +109,8 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
   /** A line for each file here that disagrees with the others: its name, a blank, and how. */
   Made<String> dissent(Columns columns, Columns.Seen seen, String task) {
     // One file of junk can make a column look like an identifier, so the vote has to see it
-    return make(library -> library.dissent(table(columns, seen, task, false)));
+    // The vote makes no schema, so it asks nothing about the label
+    return make(library -> library.dissent(table(columns, seen, task, false, List.of()) + LOSSY));
   }
 
   /** Writes one worker's shard, and returns its manifest. */
@@ -114,15 +122,15 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
     }
     String name = "worker-" + worker;
     write(columns, rows, row -> name);
-    String shard = underSchema(columns, name, schema);
+    String shard = underSchema(columns, name, schema) + ",totals:keep";
     return make(library -> library.manifest(shard));
   }
 
   /** Returns the arguments of the split that suits a sample. */
-  Made<Map<String, String>> split(Columns columns, Iterator<byte[]> sample, String schema)
-      throws IOException {
+  Made<Map<String, String>> split(
+      Columns columns, Iterator<byte[]> sample, String schema, boolean lossy) throws IOException {
     write(columns, sample, row -> "sample");
-    String table = underSchema(columns, "sample", schema) + source(columns);
+    String table = underSchema(columns, "sample", schema) + source(columns) + (lossy ? LOSSY : "");
     return make(library -> library.chosenSplit(table));
   }
 
@@ -136,16 +144,21 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
   }
 
   /** Joins the workers' parts in their order, and returns the manifest's file. */
-  Path merge(List<Made<String>> parts, Consumer<String> say) throws IOException {
+  Path merge(String name, List<Made<String>> parts, Consumer<String> say) throws IOException {
     List<Path> files = new ArrayList<>();
     for (Made<String> part : parts) {
       files.add(Files.writeString(path.resolve(files.size() + ".json"), part.orRefuse(say)));
     }
     return Files.writeString(
-        path.resolve("manifest.json"), make(library -> library.merge(files)).orRefuse(say));
+        path.resolve(name), make(library -> library.merge(files)).orRefuse(say));
   }
 
-  private String table(Columns columns, Columns.Seen seen, String task, boolean dropsIdentifiers) {
+  private String table(
+      Columns columns,
+      Columns.Seen seen,
+      String task,
+      boolean dropsIdentifiers,
+      List<Integer> dates) {
     StringBuilder arguments =
         new StringBuilder(
             ",missing:mean,identifiers:drop,task:"
@@ -156,11 +169,17 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
             columns.unused().stream(),
             columns.strings().stream().filter(k -> dropsIdentifiers || !seen.identifies(k)))
         .distinct()
+        .filter(k -> !dates.contains(k))
         .collect(
             Collectors.groupingBy(
                 k -> columns.unused().contains(k) || seen.identifies(k) ? "drop" : "category",
                 Collectors.mapping(columns::argument, Collectors.joining("+"))))
         .forEach((kind, list) -> arguments.append(',').append(kind).append(':').append(list));
+    if (!dates.isEmpty()) {
+      arguments
+          .append(",date:")
+          .append(dates.stream().map(columns::argument).collect(Collectors.joining("+")));
+    }
     if (!columns.vectors().isEmpty()) {
       arguments
           .append(",text-buckets:1,text:")
@@ -193,7 +212,9 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
 
   /** A message without this folder's name, which means nothing to the user. */
   private String anonymous(String line) {
-    return line.replace("csv: " + path + ": ", "").replace("csv: " + path + "/", "");
+    return line.replace("csv: " + path + ": ", "")
+        .replace("csv: " + path + "/", "")
+        .replace("say date-order:day-first or date-order:month-first", "cast the column to a date");
   }
 
   /** Tells a node where its shards are. */

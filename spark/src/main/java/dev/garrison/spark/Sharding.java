@@ -7,8 +7,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.spark.api.java.JavaRDD;
 import org.apache.spark.api.java.StorageLevels;
@@ -22,8 +22,8 @@ import org.apache.spark.sql.Row;
  *
  * @param validation the share of rows to hold out for that, or 0
  * @param resumable whether a later application may resume the run
- * @param searchesSplit whether rows that belong together are held out together; it is asked once
- *     the table has passed the checks that need none of Garrison's programs
+ * @param resumed the data of the run that is resumed, if any; it is asked once the table has passed
+ *     the checks that need none of Garrison's programs
  * @param bySource empty unless each source is to stay with one worker
  * @param say gets lines that begin with {@code info:} or {@code warn:}
  */
@@ -32,7 +32,7 @@ record Sharding(
     Installation programs,
     double validation,
     boolean resumable,
-    BooleanSupplier searchesSplit,
+    Supplier<Map<String, String>> resumed,
     Optional<SourceRanking.Request> bySource,
     Consumer<String> say) {
   private static final int SAMPLE_ROWS = 10_000;
@@ -48,6 +48,9 @@ record Sharding(
 
   /** The test file of a run whose rows were held out singly, as all were before 0.9.0. */
   private static final String SINGLE_ROWS = "test";
+
+  /** The manifest of a run whose table was read with lossy guesses, as all were before 0.10.0. */
+  private static final String LOSSY_MANIFEST = "manifest.json";
 
   /** Returns whether to search for a split, given the data of the run that is resumed, if any. */
   static boolean searchesSplit(TableSettings settings, Map<String, String> resumed) {
@@ -97,6 +100,18 @@ record Sharding(
           "Spark's table has %d rows, and each of %d workers needs %d; add rows, or take fewer workers"
               .formatted(count, workers, FEWEST_PER_WORKER));
     }
+    Map<String, String> earlier = resumed.get();
+    boolean lossy = earlier.getOrDefault("file", "").endsWith("/" + LOSSY_MANIFEST);
+    if (!lossy) {
+      Optional<TotalRows> totals = TotalRows.in(all, count, columns, programs);
+      if (totals.isPresent()) {
+        all = all.filter(totals.get().others());
+        count -= totals.get().count();
+        say.accept(
+            "info: %d rows hold the sums of other rows, and are left out"
+                .formatted(totals.get().count()));
+      }
+    }
     double most = HELD_ROWS / (double) count;
     double test = settings.testFile().isPresent() ? 0 : Math.min(TEST_SHARE, most);
     double held = test + Math.min(validation * (1 - test), most);
@@ -110,12 +125,13 @@ record Sharding(
                 sampleRows,
                 sources.isPresent() ? sources.get().sample(sampleRows) : row -> true,
                 settings.task(),
+                lossy,
                 programs)
             .orRefuse(say);
-    boolean searches = searchesSplit.getAsBoolean();
+    boolean searches = searchesSplit(settings, earlier);
     Optional<Rank> rank =
         searches
-            ? new SplitSearch(columns, schema, programs, say).rank(all, count)
+            ? new SplitSearch(columns, schema, lossy, programs, say).rank(all, count)
             : Optional.empty();
     Holdout holdout = byRow;
     if (rank.isPresent()) {
@@ -131,6 +147,7 @@ record Sharding(
         packing.map(packed -> HashedRows.sorted(training, packed.workers())).orElse(training);
     Path manifest =
         here.merge(
+            lossy ? LOSSY_MANIFEST : "shards.json",
             parts(columns, shards, schema, programs),
             line -> {
               // Shards differ by chance or by design, so only the notes on their cells count
@@ -177,6 +194,7 @@ record Sharding(
       int sampleRows,
       Function<byte[], Boolean> eligible,
       String task,
+      boolean lossy,
       Installation programs) {
     int each = 1 + sampleRows / all.getNumPartitions();
     return HashedRows.sorted(
@@ -184,7 +202,7 @@ record Sharding(
             new ShardRow.ByWorker(1))
         .mapPartitions(rows -> {
           try (ShardFolder folder = ShardFolder.create(programs)) {
-            return List.of(folder.schema(columns, rows, task)).iterator();
+            return List.of(folder.schema(columns, rows, task, lossy)).iterator();
           }
         })
         .collect()

@@ -16,9 +16,11 @@ import org.apache.spark.api.java.JavaRDD;
  * Lets Garrison's reader choose the split of a sample on an executor, as it does for a table in
  * memory: by a person's key, by equal inputs or by time.
  *
+ * @param lossy whether to choose as for a run of 0.9.0
  * @param say gets lines that begin with {@code info:} or {@code warn:}
  */
-record SplitSearch(Columns columns, String schema, Installation programs, Consumer<String> say) {
+record SplitSearch(
+    Columns columns, String schema, boolean lossy, Installation programs, Consumer<String> say) {
   /** The sample has about so many rows for each way of grouping them. */
   private static final double SAMPLE_ROWS = 5000;
 
@@ -51,16 +53,13 @@ record SplitSearch(Columns columns, String schema, Installation programs, Consum
     if (!method.equals("latest")) {
       say.accept("info: rows with one value of column %s are held out together".formatted(name));
       return Optional.of(Rank.byCells(columns, column));
-    } else if (columns.strings().containsAll(column)) {
-      say.accept(
-          "warn: rows that are close in time have similar labels, so the scores may be too good; cast column %s to a date or a number, and the latest rows are held out"
-              .formatted(name));
+    } else if (lossy && columns.strings().containsAll(column)) {
       return Optional.empty();
     }
     say.accept(
         "info: rows that are close in time have similar labels, so the latest by column %s are held out"
             .formatted(name));
-    return Optional.of(new Rank.ByTime(columns, column.getFirst(), programs));
+    return Optional.of(Rank.ByTime.of(columns, column.getFirst(), programs, all));
   }
 
   private List<Integer> inputs() throws IOException {
@@ -118,11 +117,12 @@ record SplitSearch(Columns columns, String schema, Installation programs, Consum
     // The task must not refer to this record, which Spark cannot send
     Columns table = columns;
     String json = schema;
+    boolean earlier = lossy;
     Installation installed = programs;
     return sample
         .mapPartitions(rows -> {
           try (ShardFolder folder = ShardFolder.create(installed)) {
-            return List.of(folder.split(table, rows, json)).iterator();
+            return List.of(folder.split(table, rows, json, earlier)).iterator();
           }
         })
         .collect()

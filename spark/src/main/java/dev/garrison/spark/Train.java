@@ -105,7 +105,7 @@ public final class Train {
                   Installation.SUBMITTED,
                   0,
                   true,
-                  () -> Sharding.searchesSplit(settings, resumedArguments(words)),
+                  () -> resumedArguments(words),
                   Optional.empty(),
                   System.err::println)
               .prepare(table, columns);

@@ -50,7 +50,7 @@ public enum StoredFormat {
   /** The digests of the files of a run or an export. */
   DIGESTS(1),
   /** A manifest of shards. */
-  MANIFEST(3),
+  MANIFEST(4),
   /** The list of models in the run or the export of an ensemble. */
   ENSEMBLE(2),
   /** A rehearsal's folder, marked in {@code rehearsal.json}. */

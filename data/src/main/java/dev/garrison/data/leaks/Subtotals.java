@@ -101,7 +101,7 @@ public final class Subtotals {
     for (RawColumn column : categories) {
       BitSet words = new BitSet();
       IntStream.range(0, column.words().size())
-          .filter(word -> TOTAL.matcher(column.words().get(word)).find())
+          .filter(word -> namesTotal(column.words().get(word)))
           .forEach(words::set);
       for (int row = 0; !words.isEmpty() && row < table.size(); row++) {
         double word = table.value(row, column);
@@ -117,10 +117,18 @@ public final class Subtotals {
   private static BitSet ifSums(double[] values, BitSet rows) {
     double own = rows.stream().mapToDouble(row -> values[row]).sum();
     double rest = IntStream.range(0, values.length).mapToDouble(row -> values[row]).sum() - own;
-    boolean sums =
-        mayBeTotals(rows.cardinality(), values.length)
-            && IntStream.rangeClosed(1, 3).anyMatch(times -> close(own, times * rest, WITH_WORD));
-    return sums ? rows : new BitSet();
+    return addUp(own, rest, rows.cardinality(), values.length) ? rows : new BitSet();
+  }
+
+  /** Returns whether a cell has a word for a total. */
+  public static boolean namesTotal(String cell) {
+    return TOTAL.matcher(cell).find();
+  }
+
+  /** Returns whether the sum of the rows with such a word proves them to be totals of the rest. */
+  public static boolean addUp(double own, double rest, long rows, long all) {
+    return mayBeTotals(rows, all)
+        && IntStream.rangeClosed(1, 3).anyMatch(times -> close(own, times * rest, WITH_WORD));
   }
 
   /** The rows of a category such as "All", or of empty cells, that add up to the others. */
@@ -187,7 +195,7 @@ public final class Subtotals {
         && Series.distinct(values).length >= LEAST_PARTS;
   }
 
-  private static boolean mayBeTotals(int rows, int all) {
+  private static boolean mayBeTotals(long rows, long all) {
     return all - rows >= Math.max(LEAST_PARTS, 1.5 * rows);
   }
 

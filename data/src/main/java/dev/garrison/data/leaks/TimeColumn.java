@@ -3,7 +3,6 @@ package dev.garrison.data.leaks;
 import com.google.common.primitives.ImmutableDoubleArray;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -14,24 +13,11 @@ import java.util.stream.IntStream;
  * @param values one for each row, NaN where it is missing
  */
 public record TimeColumn(String name, boolean dates, ImmutableDoubleArray values) {
-  private static final Pattern TIME =
-      Pattern.compile(
-          "(?i)(t|ts|time|date|day|week|month|quarter|year|period|step|epoch|(unix|date)[ _]?time)[ _]?(stamp|step|index|id|no|num|number)?");
-  private static final Pattern BIRTH = Pattern.compile("(?i)birth|born|(?<![a-z])dob(?![a-z])");
+
   private static final int LEAST_TIMES = 5;
 
   /** More than the weeks of a year, which recur. */
   private static final int MANY_TIMES = 60;
-
-  /** Whether a column of numbers with this name may count time. */
-  public static boolean isNamedAsTime(String name) {
-    return TIME.matcher(name).matches();
-  }
-
-  /** Whether a column of dates with this name describes a person rather than a row. */
-  public static boolean isNamedAsBirth(String name) {
-    return BIRTH.matcher(name).find();
-  }
 
   /**
    * The column that {@code split:latest} follows unless one is named: dates by which the file is

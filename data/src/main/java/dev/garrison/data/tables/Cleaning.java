@@ -111,7 +111,7 @@ final class Cleaning {
         Sets.union(
             request.listed(Kind.NUMBER, file.names()), request.listed(Kind.DATE, file.names()));
     boolean changed = true;
-    for (int round = 0; changed && (round < MAX_MARKS || !options.isLossless()); round++) {
+    while (changed) {
       changed = false;
       List<Placeholders.Found> candidates = Placeholders.find(fields, rows, options.isLossless());
       List<Placeholders.Found> confirmed = vote.apply(candidates);
@@ -131,6 +131,8 @@ final class Cleaning {
           setApart(field, List.of(found.value()), found.evidence());
         } else {
           found.warn(fields, file.notes());
+          // An outvoted value may hide the one that the others write
+          changed |= options.isLossless() && !agreed;
         }
       }
       if (changed) {
@@ -143,7 +145,9 @@ final class Cleaning {
   /** Returns whether a value can count as missing without a loss. Refuses an unclear label. */
   private boolean mayBlank(Placeholders.Found found) {
     Field field = found.field();
-    if (!options.isLossless() || found.isCode() || canMark(field)) {
+    if (!options.isLossless()
+        || found.isCode()
+        || (canMark(field) && field.placeholders().size() < MAX_MARKS)) {
       return true;
     }
     if (field.equals(fields.label()) && field.learns() && mayAsk) {

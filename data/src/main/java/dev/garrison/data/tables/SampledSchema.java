@@ -29,30 +29,58 @@ import dev.garrison.experiments.schema.SchemaAnnotations;
 import dev.garrison.experiments.schema.Treatment;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 
 /** Makes the schema of a table that does not fit in memory. */
 public final class SampledSchema {
-  private SampledSchema() {}
+  private final TableRequest request;
+  private final TableOptions options;
+  private final Path root;
+  private final List<Path> files;
+  private final Map<Path, Set<Long>> totals = new HashMap<>();
+
+  /** Takes at least one file below the root. */
+  public SampledSchema(TableRequest request, TableOptions options, Path root, List<Path> files) {
+    this.request = request;
+    this.options = options;
+    this.root = root;
+    this.files = files;
+  }
+
+  /** Finds the files' lines of totals, which the sample then lacks. */
+  public Map<Path, Set<Long>> findTotals(SchemaAnnotations annotations) {
+    if (options.isLossless()
+        && !options.isolated()
+        && options.totals() != Treatment.Totals.KEEP
+        && !annotations.treatment().keepsTotals()) {
+      String label = request.schema().map(schema -> schema.label().name()).orElse(request.label());
+      for (Path path : files) {
+        try (TableFile file =
+            request
+                .schema()
+                .map(schema ->
+                    StreamedTable.open(root, path, request.format(), schema, Notes.unlogged(path)))
+                .orElseGet(() -> open(path))) {
+          totals.put(path, TotalLines.inShard(file, label, new Notes(path)));
+        }
+      }
+    }
+    return totals;
+  }
 
   /**
    * The text of the request's schema, or else of one that is learnt from a {@link RowSample} of the
    * files that a {@link KindVote} accepts.
    *
    * @param annotations of the request's schema
-   * @param files at least one, below the root
    */
-  public static String of(
-      TableRequest request,
-      TableOptions options,
-      SchemaAnnotations annotations,
-      Path root,
-      List<Path> files,
-      Vote vote,
-      ShardOrigin origin) {
+  public String of(SchemaAnnotations annotations, Vote vote, ShardOrigin origin) {
+
     Notes notes = new Notes(request.file());
     if (request.schema().isPresent()) {
       Schema schema = ImposedSchema.of(request, options, notes);
@@ -65,10 +93,6 @@ public final class SampledSchema {
       return annotations.withConstantWords(Set.of()).toJson(schema);
     }
     return fromSample(
-        request,
-        options,
-        root,
-        files,
         vote,
         origin,
         false,
@@ -86,13 +110,8 @@ public final class SampledSchema {
   }
 
   /** The summary of such a sample, which may be of one class. */
-  public static TableSummary summary(
-      TableRequest request, TableOptions options, Path root, List<Path> files, Vote vote) {
+  public TableSummary summary(Vote vote) {
     return fromSample(
-        request,
-        options,
-        root,
-        files,
         vote,
         ShardOrigin.FILES,
         true,
@@ -100,34 +119,27 @@ public final class SampledSchema {
             Summarizer.of(file, cleaned.fields(), cleaned.rows().values(), request, 1));
   }
 
-  private static <T> T fromSample(
-      TableRequest request,
-      TableOptions options,
-      Path root,
-      List<Path> files,
-      Vote vote,
-      ShardOrigin origin,
-      boolean summarizes,
-      BiFunction<TableFile, Cleaning, T> fit) {
+  private <T> T fromSample(
+      Vote vote, ShardOrigin origin, boolean summarizes, BiFunction<TableFile, Cleaning, T> fit) {
     Notes notes = new Notes(request.file());
     if (request.label().equals(TableRequest.SCHEMAS_LABEL)) {
       throw notes.refusal(
           "argument label is missing; name the column to predict with label:NAME, or give schema:FILE");
     }
     KindVote kinds;
-    try (TableFile first = open(request, root, files.get(0))) {
+    try (TableFile first = open(files.get(0))) {
       kinds = new KindVote(first.names(), request, vote, vote.f(files.size()));
     }
     // Where shards can be outvoted, each is a source with its own notation
     boolean byShard = options.readsBySource() && vote.f(files.size()) > 0;
-    RowSample sample = sample(request, root, files, byShard, Optional.of(kinds));
+    RowSample sample = sample(files, byShard, Optional.of(kinds));
     TableRequest settled = kinds.decide();
     List<Path> accepted = files.stream().filter(kinds::accepts).toList();
     if (accepted.isEmpty()) {
       throw notes.refusal(
           "every file disagrees with the others in some column; correct them, or give --f 0");
     } else if (accepted.size() < files.size()) {
-      sample = sample(request, root, accepted, byShard, Optional.empty());
+      sample = sample(accepted, byShard, Optional.empty());
     }
     if (origin != ShardOrigin.FILES) {
       sample.takeCategoriesForStrings();
@@ -143,10 +155,10 @@ public final class SampledSchema {
       TableReview review = new TableReview(request, options, notes);
       review.ofKeys(inference.ignoredKeys(), true);
       fields.checkConversions(file);
-      Rows rows = readable(file, fields, request, SourceColumn.of(file, options, row -> false));
+      Rows rows = readable(file, fields, SourceColumn.of(file, options, row -> false));
       PlaceholderVote placeholders =
-          new PlaceholderVote(accepted, path -> open(request, root, path), vote.f(files.size()));
-      // Shards are streamed with all their rows
+          new PlaceholderVote(accepted, this::open, vote.f(files.size()));
+      // Totals that span several shards stay
       Cleaning cleaned = review.clean(file, fields, rows, Treatment.NONE, false);
       if (origin == ShardOrigin.FILES) {
         review.ofClasses(file, fields.label());
@@ -161,15 +173,10 @@ public final class SampledSchema {
     }
   }
 
-  private static RowSample sample(
-      TableRequest request,
-      Path root,
-      List<Path> files,
-      boolean byShard,
-      Optional<KindVote> kinds) {
+  private RowSample sample(List<Path> files, boolean byShard, Optional<KindVote> kinds) {
     RowSample sample = null;
     for (Path path : files) {
-      try (TableFile file = open(request, root, path)) {
+      try (TableFile file = open(path)) {
         sample = sample == null ? new RowSample(file, request) : sample;
         sample.continueWith(byShard ? root.relativize(path).toString() : "");
         if (kinds.isPresent()) {
@@ -182,17 +189,17 @@ public final class SampledSchema {
     return sample;
   }
 
-  private static TableFile open(TableRequest request, Path root, Path path) {
+  private TableFile open(Path path) {
     Notes quiet = Notes.unlogged(path);
     return StreamedTable.part(root, path, request.format(), quiet)
         .orElseGet(() ->
             TableFile.open(
-                path, request.format(), List.of(request.label()), true, Mapping.NONE, quiet));
+                path, request.format(), List.of(request.label()), true, Mapping.NONE, quiet))
+        .without(totals.getOrDefault(path, Set.of()));
   }
 
   /** A few mistakes are left to the pass over the shards, which can name their files. */
-  private static Rows readable(
-      TableFile file, Fields fields, TableRequest request, Optional<SourceColumn> source) {
+  private Rows readable(TableFile file, Fields fields, Optional<SourceColumn> source) {
     List<String> sources = new ArrayList<>();
     RawRows reader = new RawRows(file, fields, request.missing(), Optional.empty());
     List<double[]> values = new ArrayList<>();

@@ -64,7 +64,31 @@ final class SplitChoice {
       return read(given);
     }
     Split split = asRecorded(recorded).orElseGet(this::choose);
+    if (given.isLossless()
+        && !given.isolated()
+        && split.options().splitBy().isEmpty()
+        && !split.options().is(Method.LATEST)) {
+      refuseUnclearKey(split.outline());
+    }
     return read(split.options()).withSplit(split.options().argumentsBeyond(given), split.reasons());
+  }
+
+  /** By their cells alone, keys like P-1000 cannot be told from codes like E108. */
+  private static void refuseUnclearKey(SplitOutline table) {
+    for (TableFindings.Key key : table.findings().keys()) {
+      if (!key.isNamed() && table.hasInput(key.column())) {
+        throw table
+            .findings()
+            .notes()
+            .refusal(
+                "column %s may be the key of a person or device, whose label a model would learn by heart; say %s if new rows will have other values than these %d, or %s if they are ordinary codes"
+                    .formatted(
+                        Escape.excerpt(key.column()),
+                        ReaderArgument.of("split-by", key.column()),
+                        key.groups(),
+                        ReaderArgument.of("category", key.column())));
+      }
+    }
   }
 
   private UnloggedTable read(TableOptions options) {

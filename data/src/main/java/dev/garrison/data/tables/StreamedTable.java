@@ -73,9 +73,13 @@ public final class StreamedTable {
    * @throws dev.garrison.core.UserException at the first mistake
    */
   public void read(
-      Path root, Path path, Executor log, BiConsumer<double[], List<SparseCell>> sink) {
+      Path root,
+      Path path,
+      Set<Long> skippedLines,
+      Executor log,
+      BiConsumer<double[], List<SparseCell>> sink) {
     Notes notes = new Notes(path, log);
-    try (TableFile file = open(root, path, format, schema, notes)) {
+    try (TableFile file = open(root, path, format, schema, notes).without(skippedLines)) {
       Fields fields = fields(file);
       RawRows reader = new RawRows(file, fields, inputs.missing(), Optional.empty());
       long dropped = 0;

@@ -49,6 +49,10 @@ public final class TableReader implements AutoCloseable {
   private Optional<TextlessRows> textlessRows = Optional.empty();
   private final PlaceholderCells placeholders;
   private boolean lacksText;
+
+  /** Spark asks about a part of its table at a time, which may be any selection. */
+  private Runnable unitCheck = () -> {};
+
   private final SchemaAnnotations annotations;
 
   private TableReader(TableFile file, Schema schema, SchemaAnnotations annotations) {
@@ -82,7 +86,8 @@ public final class TableReader implements AutoCloseable {
       String arguments,
       Optional<Path> saved) {
     return reading(
-        file(path, schema, arguments, saved, annotations.fillsMerged()), schema, annotations);
+            file(path, schema, arguments, saved, annotations.fillsMerged()), schema, annotations)
+        .checkingUnits(arguments);
   }
 
   /** The same for a model that has a second one for tables and rows without its text. */
@@ -95,12 +100,13 @@ public final class TableReader implements AutoCloseable {
       TextlessSchema textless) {
     TableFile file = file(path, schema, arguments, saved, annotations.fillsMerged());
     if (textless.answers(file.names())) {
-      TableReader reader = reading(file, textless.schema(), textless.annotations());
+      TableReader reader =
+          reading(file, textless.schema(), textless.annotations()).checkingUnits(arguments);
       reader.lacksText = true;
       file.notes().warn(textless.lackingClause());
       return reader;
     }
-    TableReader reader = reading(file, schema, annotations);
+    TableReader reader = reading(file, schema, annotations).checkingUnits(arguments);
     Supplier<TableReader> second =
         () -> new TableReader(file, textless.schema(), textless.annotations());
     if (textless.omitsSource() && textless.takesEmptyRows()) {
@@ -118,9 +124,16 @@ public final class TableReader implements AutoCloseable {
         TableFile.of(rows.source(() -> {}), TableFormat.AUTO, notes), schema, annotations);
   }
 
+  private TableReader checkingUnits(String arguments) {
+    Optional<String> accept = Optional.ofNullable(TableFormat.arguments(arguments).get("accept"));
+    unitCheck = () -> advice.refuseOtherUnits(accept);
+    return this;
+  }
+
   private static TableFile file(
       Path path, Schema schema, String arguments, Optional<Path> saved, boolean fillsMerged) {
     Map<String, String> given = TableFormat.arguments(arguments);
+    given.remove("accept");
     Optional<String> named = Optional.ofNullable(given.remove("mapping"));
     if (named.isEmpty() && saved.isPresent()) {
       new Notes(path)
@@ -193,6 +206,7 @@ public final class TableReader implements AutoCloseable {
     for (int count = 0; count < maxRows; count++) {
       Row row = file.next();
       if (row == null) {
+        unitCheck.run();
         fields.tell(file.notes(), true);
         fields.compareUnits(annotations);
         advice.checkColumns();

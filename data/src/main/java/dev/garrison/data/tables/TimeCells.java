@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.core.text.Escape;
+import dev.garrison.data.cells.TimeNames;
 import dev.garrison.data.leaks.TimeColumn;
 import dev.garrison.data.tables.reading.Convention;
 import dev.garrison.data.tables.reading.Dates;
@@ -21,18 +22,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Reads a column's cells as times, whether or not the column is an input. One thread. */
 final class TimeCells {
   private static final int MOST_COLUMNS = 4;
   private static final int SAMPLED = 50;
-
-  /** A month, week or quarter, like 2024-01 or 2024Q1. */
-  private static final Pattern PERIOD =
-      Pattern.compile("((?:19|20)\\d\\d)(?:[-/]|[- ]?[MQW])(\\d\\d?)");
 
   private final TableFile file;
   private final int position;
@@ -85,9 +80,9 @@ final class TimeCells {
     Map<Integer, Integer> quantities = quantities(fields);
     return IntStream.range(0, file.names().size())
         .filter(k -> k != fields.label().position() && !file.isNested(k))
-        .filter(k -> !TimeColumn.isNamedAsBirth(file.names().get(k)))
+        .filter(k -> !TimeNames.isNamedAsBirth(file.names().get(k)))
         .mapToObj(k -> new TimeCells(file, fields, k, quantities))
-        .filter(cells -> cells.dates || TimeColumn.isNamedAsTime(cells.name()))
+        .filter(cells -> cells.dates || TimeNames.isNamedAsTime(cells.name()))
         .limit(MOST_COLUMNS)
         .toList();
   }
@@ -106,7 +101,8 @@ final class TimeCells {
   /** Is to see each row that becomes an example. */
   void add(Row row) {
     if (input.isEmpty()) {
-      Readings readings = read(row.cell(position));
+      Readings readings =
+          dates ? Dates.read(row.cell(position)) : Dates.numberOrPeriod(row.cell(position));
       proven = proven.and(Convention.of(readings));
       ambiguous |= readings.isAmbiguous();
       first.add(readings.first());
@@ -117,16 +113,6 @@ final class TimeCells {
         evidence.add(source, row.line(), readings);
       }
     }
-  }
-
-  private Readings read(String cell) {
-    if (dates) {
-      return Dates.read(cell);
-    }
-    Matcher period = PERIOD.matcher(cell);
-    return period.matches()
-        ? Readings.of(100 * Integer.parseInt(period.group(1)) + Integer.parseInt(period.group(2)))
-        : Numbers.read(cell);
   }
 
   private Convention convention() {

@@ -1,9 +1,11 @@
 package dev.garrison.data.tables;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.UserException;
 import dev.garrison.data.leaks.Subtotals;
+import dev.garrison.data.tables.inference.ColumnSurvey;
 import dev.garrison.data.tables.reading.Field;
 import dev.garrison.data.tables.reading.Fields;
 import dev.garrison.data.tables.reading.Kind;
@@ -13,6 +15,7 @@ import dev.garrison.data.tables.reading.Row;
 import dev.garrison.data.tables.reading.RowCount;
 import dev.garrison.data.tables.reading.TableFile;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -23,6 +26,8 @@ import java.util.function.Supplier;
  * must not be refused, dropped or counted. {@link Cleaning} finds those of other tables.
  */
 final class TotalLines {
+  private static final int MAX_SHARD_CELLS = 500_000;
+
   private TotalLines() {}
 
   /**
@@ -43,21 +48,38 @@ final class TotalLines {
         fields = columns.apply(file);
       }
       try (TableFile file = opener.get()) {
-        Rows rows = read(file, fields);
-        Optional<Subtotals.Found> totals =
-            Subtotals.find(TableReview.raw(fields, rows, file.notes()));
-        if (totals.isEmpty()) {
-          return ImmutableSet.of();
-        }
-        tell(totals.get(), notes);
-        return totals.get().rows().stream()
-            .mapToObj(rows.lines()::get)
-            .collect(ImmutableSet.toImmutableSet());
+        return in(file, fields, Long.MAX_VALUE, notes);
       }
     } catch (UserException refusedByTheReadingToo) {
       // The reading that follows gives the refusal, with the notes that explain it
       return ImmutableSet.of();
     }
+  }
+
+  /** The same for a shard that is small enough. Its first rows decide what its columns hold. */
+  static ImmutableSet<Long> inShard(TableFile file, String label, Notes notes) {
+    List<Field> all = new ArrayList<>();
+    for (int k = 0; k < file.names().size(); k++) {
+      if (!file.isNested(k)) {
+        all.add(ColumnSurvey.ofFirstRows(file, k));
+      }
+    }
+    all.sort(Comparator.comparing(field -> field.name().equals(label)));
+    return all.isEmpty()
+        ? ImmutableSet.of()
+        : in(file, new Fields(all, ImmutableList.of()), MAX_SHARD_CELLS / all.size(), notes);
+  }
+
+  private static ImmutableSet<Long> in(TableFile file, Fields fields, long maxRows, Notes notes) {
+    Rows rows = read(file, fields, maxRows);
+    Optional<Subtotals.Found> totals =
+        rows.size() == 0 || rows.size() > maxRows
+            ? Optional.empty()
+            : Subtotals.find(TableReview.raw(fields, rows, file.notes()));
+    totals.ifPresent(found -> tell(found, notes));
+    return totals.stream()
+        .flatMap(found -> found.rows().stream().mapToObj(rows.lines()::get))
+        .collect(ImmutableSet.toImmutableSet());
   }
 
   /** Says that the totals are left out. */
@@ -77,10 +99,10 @@ final class TotalLines {
   }
 
   /** Reads all whole rows, also those without a label. */
-  private static Rows read(TableFile file, Fields fields) {
+  private static Rows read(TableFile file, Fields fields, long maxRows) {
     List<double[]> values = new ArrayList<>();
     ImmutableLongArray.Builder lines = ImmutableLongArray.builder();
-    for (Row row = file.next(); row != null; row = file.next()) {
+    for (Row row = file.next(); row != null && values.size() <= maxRows; row = file.next()) {
       if (row.width() == file.names().size()) {
         double[] raw = new double[fields.all().size()];
         for (int k = 0; k < raw.length; k++) {
@@ -91,9 +113,7 @@ final class TotalLines {
         RowCount.checkRoom(values.size(), raw.length, file.notes());
       }
     }
-    if (values.isEmpty()) {
-      throw RowCount.none(file.notes());
-    }
+
     return new Rows(values, lines.build(), ImmutableLongArray.of());
   }
 

@@ -12,8 +12,10 @@ import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -137,5 +139,54 @@ class LosslessGuessesTest {
             _ -> random.nextInt(values) + "," + noise() + "," + noise());
 
     assertEquals(stays, hasInput(Tables.read(file, arguments), name));
+  }
+
+  @Test
+  void keysUnderANeutralNameAreTheUsersDecision() {
+    Path file =
+        Tables.write(
+            folder,
+            "ref,x,ill",
+            240,
+            k -> "P-%d,%s,%s".formatted(1000 + k % 40, noise(), k % 40 % 3 == 0));
+
+    Tables.assertRefuses(
+        "say split-by:ref if new rows will have other values", () -> Tables.read(file, ""));
+    assertFalse(hasInput(Tables.read(file, "split-by:ref"), "ref"));
+    assertTrue(hasInput(Tables.read(file, "category:ref"), "ref"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"lfd,1,false", "entry,5001,false", "age,0,true", "season,1901,true"})
+  void aColumnThatCountsTheRowsIsLeftOutUnlessItIsATime(String name, int first, boolean stays) {
+    Path file =
+        Tables.write(folder, name + ",x,y", 100, k -> (first + k) + "," + noise() + "," + (k < 50));
+
+    assertEquals(stays, hasInput(Tables.read(file, ""), name));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"%s%%,%s,1", "%s,%s%%,1", "$%s,€%s,1", "%s,%s000,30"})
+  void newRowsInAnotherUnitAreRefusedUnlessAccepted(String trained, String given, int rows) {
+    CsvTable table =
+        Tables.read(
+            Tables.write(folder, "x,y", 60, k -> trained.formatted(20 + k) + "," + noise()),
+            "split:random");
+    Path file = Tables.write(folder, "x", rows, k -> given.formatted(50 + k));
+    ToIntFunction<String> predict =
+        arguments -> {
+          try (TableReader reader =
+              TableReader.open(
+                  file,
+                  table.schema(),
+                  table.split().train().annotations(),
+                  arguments,
+                  Optional.empty())) {
+            return reader.read(new float[100], 100);
+          }
+        };
+
+    Tables.assertRefuses("add --table accept:x", () -> predict.applyAsInt(""));
+    assertEquals(rows, predict.applyAsInt("accept:x"));
   }
 }

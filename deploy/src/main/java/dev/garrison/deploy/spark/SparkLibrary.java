@@ -5,7 +5,8 @@ import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.files.Json;
 import dev.garrison.core.text.Escape;
-import dev.garrison.data.leaks.TimeColumn;
+import dev.garrison.data.cells.TimeNames;
+import dev.garrison.data.leaks.Subtotals;
 import dev.garrison.data.sources.PackedSources;
 import dev.garrison.data.sources.SourceAudit;
 import dev.garrison.data.sources.SourceFinding;
@@ -44,6 +45,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.UnaryOperator;
@@ -132,7 +134,7 @@ public final class SparkLibrary {
   }
 
   public boolean mayGroupRows(String column) {
-    return TableFindings.isNamedAsKey(column) || TimeColumn.isNamedAsTime(column);
+    return TableFindings.isNamedAsKey(column) || TimeNames.isNamedAsTime(column);
   }
 
   public Map<String, String> chosenSplit(String data) {
@@ -145,8 +147,20 @@ public final class SparkLibrary {
     return arguments;
   }
 
-  public ToDoubleFunction<String> timeReader() {
-    return BinaryCells::time;
+  public ToDoubleFunction<String> timeReader(boolean monthFirst) {
+    return cell -> BinaryCells.time(cell, monthFirst);
+  }
+
+  public boolean areDates(List<String> cells) {
+    return BinaryCells.areDates(cells);
+  }
+
+  public Predicate<String> totalWords() {
+    return Subtotals::namesTotal;
+  }
+
+  public boolean addUp(double own, double rest, long rows, long all) {
+    return Subtotals.addUp(own, rest, rows, all);
   }
 
   public String manifest(String data) {

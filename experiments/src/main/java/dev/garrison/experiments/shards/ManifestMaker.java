@@ -62,6 +62,10 @@ public final class ManifestMaker {
       return CsvTable.request(choices, reading, further);
     }
 
+    SampledSchema sampled(List<Path> files) {
+      return new SampledSchema(request(), further, folder(), files);
+    }
+
     Path folder() {
       Path path = choices.file().toAbsolutePath();
       return Files.isDirectory(path) ? path : path.getParent();
@@ -113,14 +117,9 @@ public final class ManifestMaker {
   private static String sampledSchema(PluginSpec data, TableArguments given, ShardOrigin origin) {
     if (given.further().source().isPresent()) {
       // A survey would correct the sources' scaling by the file's pooled cells
-      return SampledSchema.of(
-          given.request(),
-          given.further(),
-          SchemaAnnotations.NONE,
-          given.folder(),
-          given.files(),
-          new Vote(OptionalInt.empty()),
-          origin);
+      return given
+          .sampled(given.files())
+          .of(SchemaAnnotations.NONE, new Vote(OptionalInt.empty()), origin);
     }
     return logging(data, OptionalInt.empty(), vote -> table(data, vote, origin)).schemaJson();
   }
@@ -159,12 +158,9 @@ public final class ManifestMaker {
     checkArguments(option, data);
     refuse(option, data, "has no part in a summary; leave it out", "schema", "scale");
     TableArguments given = data.bind(TableArguments.class);
-    return logging(
-        data,
-        f,
-        vote ->
-            SampledSchema.summary(
-                given.request(), given.further(), given.folder(), given.files(), vote));
+    SampledSchema sampled = given.sampled(given.files());
+    sampled.findTotals(SchemaAnnotations.NONE);
+    return logging(data, f, sampled::summary);
   }
 
   private static void checkArguments(String option, PluginSpec data) {
@@ -200,15 +196,12 @@ public final class ManifestMaker {
     TableArguments given = data.bind(TableArguments.class);
     Path folder = given.folder();
     List<Path> files = given.files();
-    String schema =
-        SampledSchema.of(
-            given.request(),
-            given.further(),
-            given.reading().schema().map(SchemaAnnotations::read).orElse(SchemaAnnotations.NONE),
-            folder,
-            files,
-            vote,
-            origin);
+    SchemaAnnotations annotations =
+        given.reading().schema().map(SchemaAnnotations::read).orElse(SchemaAnnotations.NONE);
+    SampledSchema sampled = given.sampled(files);
+    Map<Path, Set<Long>> totals =
+        origin == ShardOrigin.FILES ? sampled.findTotals(annotations) : Map.of();
+    String schema = sampled.of(annotations, vote, origin);
     return survey(
         schema,
         NOTATION.stream()
@@ -217,6 +210,7 @@ public final class ManifestMaker {
             .collect(Collectors.joining(",")),
         folder,
         files,
+        totals,
         vote,
         given.reading().schema().isPresent());
   }
@@ -277,12 +271,19 @@ public final class ManifestMaker {
         RecordShards.reading(!given.augment().equals("none"), given.firstLabel()),
         folder,
         files,
+        Map.of(),
         vote,
         given.schema().isPresent());
   }
 
   private static Manifest survey(
-      String json, String reading, Path folder, List<Path> files, Vote vote, boolean imposed) {
+      String json,
+      String reading,
+      Path folder,
+      List<Path> files,
+      Map<Path, Set<Long>> totals,
+      Vote vote,
+      boolean imposed) {
     String source = folder.toString();
     Schema schema = Schema.parse(json, source);
     SchemaAnnotations annotations = SchemaAnnotations.parse(json, source);
@@ -305,6 +306,7 @@ public final class ManifestMaker {
                       under.shape(),
                       folder,
                       file,
+                      totals.getOrDefault(file, Set.of()),
                       logged,
                       scalings,
                       row -> drift.ifPresent(all -> all.add(row)))

@@ -17,6 +17,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -52,7 +53,8 @@ record RecordShards(Schema schema, String reading) implements ShardFormat {
   }
 
   @Override
-  public void read(Path folder, Path file, Executor log, Consumer<double[]> sink) {
+  public void read(
+      Path folder, Path file, Set<Long> skippedLines, Executor log, Consumer<double[]> sink) {
     int classes = schema.shape().classes();
     StreamedRecords.scan(
         file,

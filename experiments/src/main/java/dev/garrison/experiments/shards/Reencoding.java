@@ -55,7 +55,8 @@ record Reencoding(Schema from, Schema to, Path file) {
         shard.sha256(),
         shard.rows(),
         classes(shard),
-        means(shard));
+        means(shard),
+        shard.totals());
   }
 
   private List<Integer> classes(Shard shard) {

@@ -6,6 +6,7 @@ import dev.garrison.core.text.UserJson;
 import dev.garrison.data.parquet.PartNames;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -15,6 +16,7 @@ import java.util.Set;
  * @param part the position of that folder in the manifest
  * @param classes the number of examples of each; empty for a regression
  * @param means of a table's first inputs, and then of its target; empty for images
+ * @param totals the lines that are skipped, if there are any
  */
 record Shard(
     String name,
@@ -23,9 +25,10 @@ record Shard(
     String sha256,
     int rows,
     List<Integer> classes,
-    List<Double> means) {
+    List<Double> means,
+    Optional<List<Long>> totals) {
   static Shard read(UserJson json, int parts, int classes) {
-    json.allowOnly("name", "part", "bytes", "sha256", "rows", "classes", "means");
+    json.allowOnly("name", "part", "bytes", "sha256", "rows", "classes", "means", "totals");
     Shard shard =
         new Shard(
             json.get("name").text(),
@@ -34,7 +37,9 @@ record Shard(
             json.get("sha256").text(),
             json.get("rows").integer(),
             json.get("classes").items().stream().map(UserJson::integer).toList(),
-            json.get("means").items().stream().map(UserJson::real).toList());
+            json.get("means").items().stream().map(UserJson::real).toList(),
+            json.find("totals")
+                .map(lines -> lines.items().stream().map(line -> (long) line.integer()).toList()));
     if (shard.name.contains("\0")
         || Splitter.on('/').splitToStream(shard.name).anyMatch(Set.of("", ".", "..")::contains)) {
       throw json.get("name").expected("a path below the shards' folder");
@@ -54,7 +59,7 @@ record Shard(
 
   /** Equal for shards with the same rows, since a partition's cells are in the folders' names. */
   String contents() {
-    return sha256 + PartNames.partition(Path.of(name));
+    return sha256 + PartNames.partition(Path.of(name)) + totals.map(Object::toString).orElse("");
   }
 
   /** The k-th mean, within the range of floats; 0 if the entry lacks it. */
@@ -65,6 +70,6 @@ record Shard(
   }
 
   Shard inPart(int other) {
-    return new Shard(name, other, bytes, sha256, rows, classes, means);
+    return new Shard(name, other, bytes, sha256, rows, classes, means, totals);
   }
 }

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -27,7 +28,7 @@ interface ShardFormat {
   int width();
 
   /** Hands over each row of a file below a folder, and the calls that log notes about it. */
-  void read(Path folder, Path file, Executor log, Consumer<double[]> sink);
+  void read(Path folder, Path file, Set<Long> skippedLines, Executor log, Consumer<double[]> sink);
 
   /** Writes a row's example into a batch of one; false if the row alone does not give it. */
   boolean preview(double[] row, Batch example);

@@ -16,7 +16,9 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.logging.log4j.LogManager;
 
@@ -90,7 +92,11 @@ final class ShardStore {
           Files.write(verified, stamp);
         }
         if (!decoded) {
-          decode(folder, local, cache.resolve(key + ".part"));
+          decode(
+              folder,
+              local,
+              Set.copyOf(shard.totals().orElse(List.of())),
+              cache.resolve(key + ".part"));
         }
         if (thorough && format instanceof RecordShards) {
           StreamedRecords.seekable(source, cache);
@@ -148,7 +154,8 @@ final class ShardStore {
   }
 
   /** Logs nothing, since the shard's notes were logged when the manifest was made. */
-  private void read(Path folder, LocalShard shard, Consumer<double[]> rows) throws IOException {
+  private void read(Path folder, LocalShard shard, Set<Long> totals, Consumer<double[]> rows)
+      throws IOException {
     if (format instanceof TableShards shards && shards.hasSparseCells()) {
       SparseFile file = SparseFile.beside(shard.rows());
       StreamedTable table = shards.table();
@@ -156,17 +163,19 @@ final class ShardStore {
           table.read(
               folder,
               shard.source(),
+              totals,
               unlogged -> {},
               (raw, cells) -> {
                 rows.accept(raw);
                 sparse.accept(cells);
               }));
     } else {
-      format.read(folder, shard.source(), unlogged -> {}, rows);
+      format.read(folder, shard.source(), totals, unlogged -> {}, rows);
     }
   }
 
-  private void decode(Path folder, LocalShard shard, Path part) throws IOException {
+  private void decode(Path folder, LocalShard shard, Set<Long> totals, Path part)
+      throws IOException {
     RowFile rows = shard.rows();
     LogManager.getLogger()
         .info(
@@ -179,7 +188,7 @@ final class ShardStore {
       try (OutputStream out =
           new BufferedOutputStream(
               Files.newOutputStream(Files.createFile(part, Durable.ownerOnly())), 1 << 16)) {
-        read(folder, shard, rows.writer(out));
+        read(folder, shard, totals, rows.writer(out));
       }
       shard.checkUnchanged();
       if (Files.size(part) != rows.bytes()) {

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.shards;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.math.StatsAccumulator;
 import com.google.common.primitives.Ints;
 import dev.garrison.core.Batch;
@@ -7,6 +8,7 @@ import dev.garrison.core.DataShape;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.stream.DoubleStream;
@@ -37,12 +39,13 @@ final class ShardSurvey {
       DataShape shape,
       Path folder,
       Path file,
+      Set<Long> totals,
       Executor log,
       ScalingVote scalings,
       Consumer<double[]> observer) {
     String stamp = LocalShard.stampOf(file);
     ShardSurvey seen = new ShardSurvey(format, shape);
-    format.read(folder, file, log, observer.andThen(seen::add));
+    format.read(folder, file, totals, log, observer.andThen(seen::add));
     Shard shard =
         new Shard(
             folder.relativize(file).toString(),
@@ -55,7 +58,10 @@ final class ShardSurvey {
                 ? DoubleStream.of(seen.sums)
                     .mapToObj(sum -> Math.rint(100 * sum / seen.rows) / 100 + 0.0)
                     .toList()
-                : List.of());
+                : List.of(),
+            Optional.of(ImmutableList.sortedCopyOf(totals))
+                .filter(lines -> !lines.isEmpty())
+                .map(List::copyOf));
     LocalShard.checkStamp(file, stamp);
     scalings.add(file, seen.moments.stream().map(StatsAccumulator::snapshot).toList());
     return seen.rows == 0 ? Optional.empty() : Optional.of(shard);

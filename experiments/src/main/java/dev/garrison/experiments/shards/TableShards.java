@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -48,8 +49,9 @@ final class TableShards implements ShardFormat {
   }
 
   @Override
-  public void read(Path folder, Path file, Executor log, Consumer<double[]> sink) {
-    forFile.apply(file).read(folder, file, log, (raw, sparse) -> sink.accept(raw));
+  public void read(
+      Path folder, Path file, Set<Long> skippedLines, Executor log, Consumer<double[]> sink) {
+    forFile.apply(file).read(folder, file, skippedLines, log, (raw, sparse) -> sink.accept(raw));
   }
 
   boolean hasSparseCells() {

@@ -2,6 +2,7 @@ package dev.garrison.data.tables.inference;
 
 import com.google.common.base.CharMatcher;
 import dev.garrison.data.sparse.Tokenizer;
+import dev.garrison.data.tables.reading.Field;
 import dev.garrison.data.tables.reading.Kind;
 import dev.garrison.data.tables.reading.MissingValues;
 import dev.garrison.data.tables.reading.Numbers;
@@ -9,6 +10,7 @@ import dev.garrison.data.tables.reading.Readings;
 import dev.garrison.data.tables.reading.Row;
 import dev.garrison.data.tables.reading.TableFile;
 import dev.garrison.data.tables.reading.ValueParser;
+import dev.garrison.data.tables.reading.Vocabulary;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -55,6 +57,16 @@ public final class ColumnSurvey {
     separator = file.separator();
     stated = file.statedKind(position);
     literal = file.format().literal();
+  }
+
+  /** Returns a field that reads a column as numbers if its first cells are, and else as words. */
+  public static Field ofFirstRows(TableFile file, int position) {
+    Predicate<String> missing = MissingValues::amongNumbers;
+    ColumnSurvey survey = new ColumnSurvey(file, position, missing);
+    file.sample().forEach(row -> survey.add(row, position));
+    return survey.kind() == Kind.NUMBER
+        ? Field.ofValues(survey.asNumbers, missing, true)
+        : Field.ofWords(position, file.names().get(position), missing, new Vocabulary(true), true);
   }
 
   /** Returns whether the cell is a word. */

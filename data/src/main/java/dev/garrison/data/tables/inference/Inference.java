@@ -7,6 +7,7 @@ import com.google.common.collect.SetMultimap;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.cells.DurationCell;
 import dev.garrison.data.cells.DurationUnit;
+import dev.garrison.data.cells.TimeNames;
 import dev.garrison.data.notes.ListArgument;
 import dev.garrison.data.notes.ReaderArgument;
 import dev.garrison.data.sparse.TextHashing;
@@ -56,6 +57,9 @@ public final class Inference {
 
   private static final ImmutableSet<String> ANSWERS =
       ImmutableSet.of("yes", "no", "ja", "nein", "oui", "non", "si", "sí");
+
+  private static final int FIRST_YEAR = 1500;
+  private static final int LAST_YEAR = 2200;
 
   /** With fewer rows, a column may count them by chance. */
   private static final int ENOUGH = 20;
@@ -592,12 +596,6 @@ public final class Inference {
     } else if (kind(k) != survey.kind()) {
       notes.infoOnColumn(name, "%s mixes numbers with codes, and is read as categories", column);
       return kind(k);
-    } else if (survey.countsRows() && file.sample().size() >= ENOUGH) {
-      notes.warnOfColumn(
-          name,
-          "%s counts the rows, which gives the label away if they are sorted; %s leaves it out",
-          column,
-          ListArgument.of("drop", name));
     } else if (survey.holdsNumericCodes()) {
       notes.warnOfColumn(
           name,
@@ -689,7 +687,7 @@ public final class Inference {
   private boolean isIndex(int k) {
     ColumnSurvey survey = surveys.get(k);
     if (!names.isNameless(k)) {
-      return survey.countsRows() && INDEX.matcher(names.get(k)).matches();
+      return survey.countsRows() && (INDEX.matcher(names.get(k)).matches() || isCounter(k));
     } else if (!names.hasHeader()) {
       return false;
     }
@@ -698,6 +696,23 @@ public final class Inference {
             && file.sampled(k).distinct().count() == file.sample().size();
     return survey.countsRows()
         || (names.get(k).startsWith("Unnamed: 0") && (survey.holdsIntegers() || rowNames));
+  }
+
+  /** A column that counts the rows gives sorted labels away, but may be a time or an age. */
+  private boolean isCounter(int k) {
+    double first = Numbers.read(file.sample().getFirst().cell(k)).any();
+    boolean years = first >= FIRST_YEAR && first + rows <= LAST_YEAR;
+    boolean hasOthers =
+        IntStream.range(0, names.size())
+                .filter(
+                    other -> declared.get(other) != Kind.DROP && !surveys.get(other).countsRows())
+                .count()
+            > 1;
+    return options.isLossless()
+        && rows >= ENOUGH
+        && hasOthers
+        && !years
+        && !TimeNames.countsTime(names.get(k));
   }
 
   private Kind labelKind(int label) {

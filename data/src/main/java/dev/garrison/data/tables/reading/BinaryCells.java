@@ -103,10 +103,22 @@ public final class BinaryCells {
         });
   }
 
-  /** Reads a number with a decimal point, or an ISO date as days since 1970; else gives NaN. */
-  public static double time(String cell) {
-    Readings number = Numbers.read(cell);
-    return (number.isValid() ? number : Dates.read(cell)).any();
+  /**
+   * Reads a number with a decimal point, a period, or a date as days since 1970; else gives NaN.
+   */
+  public static double time(String cell, boolean monthFirst) {
+    Readings number = Dates.numberOrPeriod(Words.tidy(cell));
+    Readings date = number.isValid() ? Readings.of(number.any()) : Dates.read(Words.tidy(cell));
+    return monthFirst ? date.second() : date.first();
+  }
+
+  /** Returns whether strings are dates, unless they are missing. Some must be dates. */
+  public static boolean areDates(List<String> cells) {
+    List<String> present =
+        cells.stream().map(Words::tidy).filter(cell -> !MissingValues.amongNumbers(cell)).toList();
+    return !present.isEmpty()
+        && present.stream()
+            .allMatch(cell -> !Numbers.read(cell).isValid() && Dates.read(cell).isValid());
   }
 
   /** Returns a string as a table's reader sees it, which is without padding. */

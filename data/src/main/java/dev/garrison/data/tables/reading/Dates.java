@@ -38,6 +38,10 @@ public final class Dates {
       Pattern.compile(
           "(?:t|,? +)([01]?\\d|2[0-3]):([0-5]\\d)(?::([0-5]\\d(?:\\.\\d+)?))?\\h?([ap]m)? ?(z|utc|gmt)?(?:([-+])([01]\\d):?([0-5]\\d)?)?");
 
+  /** A month, week or quarter, like 2024-01 or 2024Q1. */
+  private static final Pattern PERIOD =
+      Pattern.compile("((?:19|20)\\d\\d)(?:[-/]|[- ]?[MQW])(\\d\\d?)");
+
   private Dates() {}
 
   /** A cell with the day first, and with the month first. */
@@ -145,5 +149,13 @@ public final class Dates {
 
   private static double part(Matcher time, int group) {
     return time.group(group) == null ? 0 : Double.parseDouble(time.group(group));
+  }
+
+  /** Reads a number, or a period like 2024-01 as 202401. */
+  public static Readings numberOrPeriod(String cell) {
+    Matcher period = PERIOD.matcher(cell);
+    return period.matches()
+        ? Readings.of(100 * Integer.parseInt(period.group(1)) + Integer.parseInt(period.group(2)))
+        : Numbers.read(cell);
   }
 }

@@ -88,7 +88,7 @@ public record TableFormat(
             false);
     if (!given.isEmpty()) {
       throw new UserException(
-          "unknown argument \"%s\"; known: separator, header, decimal, date-order, encoding, skip-lines, sheet, mapping"
+          "unknown argument \"%s\"; known: separator, header, decimal, date-order, encoding, skip-lines, sheet, mapping, accept"
               .formatted(given.keySet().iterator().next()));
     }
     return format;

@@ -343,7 +343,7 @@ public final class ValueParser {
   }
 
   /** The unit of the cells so far, or their offset from UTC; empty if they have none. */
-  String unit() {
+  public String unit() {
     if (durations.recorded().isPresent()) {
       return durations.recorded().get().inSchema();
     }
@@ -376,11 +376,18 @@ public final class ValueParser {
     file.notes()
         .warnOfColumn(
             column,
-            "column %s: its cells have %s, but the schema has %s%s; write them as in training, or correct the column's \"unit\" in the schema",
+            "column %s: %s; write them as in training, or correct the column's \"unit\" in the schema",
             column,
-            named(unit),
+            unitsDiffer(unit, expected));
+  }
+
+  /** Returns a clause that names both units. */
+  public static String unitsDiffer(String found, String expected) {
+    return "its cells have %s, but the schema has %s%s"
+        .formatted(
+            named(found),
             named(expected),
-            unit.equals("%") || expected.equals("%") ? " (90% is read as 0.9, but 90 as 90)" : "");
+            found.equals("%") || expected.equals("%") ? " (90% is read as 0.9, but 90 as 90)" : "");
   }
 
   private static String named(String unit) {
