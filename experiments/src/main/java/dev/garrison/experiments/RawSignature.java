@@ -3,6 +3,7 @@ package dev.garrison.experiments;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.primitives.Floats;
 import dev.garrison.experiments.graphs.PixelOps;
+import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.Label;
@@ -51,7 +52,7 @@ final class RawSignature {
     } else if (schema.inputs() instanceof ImageInputs image) {
       encoded = image(image);
     } else {
-      encoded = input(ModelExport.INPUT, TFloat32.class, ModelGraph.inputShape(schema.shape()));
+      encoded = array(((ArrayInputs) schema.inputs()).channels());
     }
   }
 
@@ -88,6 +89,15 @@ final class RawSignature {
         tf.withName("input" + inputs.size()).placeholder(type, Placeholder.shape(shape));
     inputs.put(key, input);
     return input;
+  }
+
+  private Operand<TFloat32> array(List<Scaling> channels) {
+    Operand<TFloat32> raw =
+        input(ModelExport.INPUT, TFloat32.class, ModelGraph.inputShape(schema.shape()));
+    return channels.isEmpty()
+        ? raw
+        : tf.math.div(
+            tf.math.sub(raw, each(channels, Scaling::mean)), each(channels, Scaling::deviation));
   }
 
   private Operand<TFloat32> image(ImageInputs image) {
@@ -168,8 +178,7 @@ final class RawSignature {
         tf.dtypes.cast(tf.math.isNan(cells(column)), TFloat32.class), tf.constant(1));
   }
 
-  private Operand<TFloat32> each(
-      List<Column.Numeric> columns, Function<Column.Numeric, Double> value) {
+  private <T> Operand<TFloat32> each(List<T> columns, Function<T, Double> value) {
     return tf.constant(Floats.toArray(columns.stream().map(value).toList()));
   }
 

@@ -75,7 +75,8 @@ final class Fit {
       boolean searchesSplit = Sharding.searchesSplit(settings, resumed);
       List<StructField> forSplit =
           searchesSplit
-              ? SplitColumns.beside(features, others, table, programs.library())
+              ? SplitColumns.beside(
+                  features, others, table, programs.library(), Sharding.isLossy(resumed))
               : List.of();
       List<Feature> carried = new ArrayList<>(features);
       forSplit.forEach(field -> carried.add(new Feature(field.name(), List.of(), 0)));

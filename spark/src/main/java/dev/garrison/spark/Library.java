@@ -62,6 +62,9 @@ interface Library {
   /** Returns whether a column's name allows for a person's key or a time. */
   boolean mayGroupRows(String column);
 
+  /** Returns whether a column is named like order_date. */
+  boolean namesDates(String column);
+
   /** Returns the arguments {@code split} and {@code split-by} that the reader chooses, if any. */
   Map<String, String> chosenSplit(String data);
 

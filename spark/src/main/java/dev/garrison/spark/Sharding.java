@@ -58,6 +58,10 @@ record Sharding(
         && !resumed.getOrDefault("test-file", "").matches(".*/" + SINGLE_ROWS + "\\.\\w+");
   }
 
+  static boolean isLossy(Map<String, String> resumed) {
+    return resumed.getOrDefault("file", "").endsWith("/" + LOSSY_MANIFEST);
+  }
+
   SparkTable prepare(Dataset<Row> table, Columns columns) throws IOException {
     List<String> warnings = new ArrayList<>();
     Optional<String> doubts = Repeatability.doubts(table);
@@ -101,7 +105,7 @@ record Sharding(
               .formatted(count, workers, FEWEST_PER_WORKER));
     }
     Map<String, String> earlier = resumed.get();
-    boolean lossy = earlier.getOrDefault("file", "").endsWith("/" + LOSSY_MANIFEST);
+    boolean lossy = isLossy(earlier);
     if (!lossy) {
       Optional<TotalRows> totals = TotalRows.in(all, count, columns, programs);
       if (totals.isPresent()) {

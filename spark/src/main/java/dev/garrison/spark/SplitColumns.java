@@ -15,7 +15,11 @@ final class SplitColumns {
 
   /** Returns the possible keys and times beside the features and some other columns. */
   static List<StructField> beside(
-      List<Feature> features, List<String> others, Dataset<?> table, Library library) {
+      List<Feature> features,
+      List<String> others,
+      Dataset<?> table,
+      Library library,
+      boolean lossy) {
     Dataset<?> unique = withoutRepeats(table);
     List<String> names = new ArrayList<>(List.of(unique.columns()));
     Set<String> used = new HashSet<>(others);
@@ -25,7 +29,10 @@ final class SplitColumns {
     }
     return Stream.of(unique.schema().fields())
         .filter(field -> Columns.isPlain(field) && !used.contains(field.name()))
-        .filter(field -> Cells.holdsDates(field.dataType()) || library.mayGroupRows(field.name()))
+        .filter(field ->
+            Cells.holdsDates(field.dataType())
+                || library.mayGroupRows(field.name())
+                || (!lossy && library.namesDates(field.name())))
         .filter(field -> names.stream().filter(field.name()::equalsIgnoreCase).count() == 1)
         .toList();
   }

@@ -28,4 +28,11 @@ public final class TimeNames {
         || name.matches(
             "(?i)(.*[ _.])?(age|trend|date|time|(second|minute|hour|day|week|month|year)s?)([ _.].*)?");
   }
+
+  /** Returns whether a name is like order_date, so that its numbers may be a spreadsheet's days. */
+  public static boolean isNamedAsDate(String name) {
+    return name.replaceAll("(?<=\\p{Ll})(?=\\p{Lu})", " ")
+        .matches(
+            "(?i)(.*[ _.-])?(date|datum|fecha|datetime|timestamp|day)([ _.-].*)?|.*(datum|[ _](at|on|dt))");
+  }
 }

@@ -59,7 +59,10 @@ final class TableSplit {
       int position = SplitKeys.position(file, fields, options.splitBy().get());
       times = List.of(new TimeCells(file, fields, position));
     } else {
-      times = request.testFile().isPresent() ? List.of() : TimeCells.likely(file, fields);
+      times =
+          request.testFile().isPresent()
+              ? List.of()
+              : TimeCells.likely(file, fields, options.isLossless());
     }
   }
 
@@ -72,7 +75,9 @@ final class TableSplit {
   }
 
   List<TimeColumn> times(Rows rows) {
-    return times.stream().map(cells -> withoutLostRows(cells.column(rows))).toList();
+    return times.stream()
+        .map(cells -> withoutLostRows(cells.column(rows, options.isLossless())))
+        .toList();
   }
 
   /** A column that is no input still has the times of the rows that were left out. */

@@ -23,11 +23,15 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
+import org.jfree.data.Range;
 
 /** Reads a column's cells as times, whether or not the column is an input. One thread. */
 final class TimeCells {
   private static final int MOST_COLUMNS = 4;
   private static final int SAMPLED = 50;
+
+  /** From 1949 to 2064. */
+  private static final Range<Double> SERIALS = Range.closed(18_000.0, 60_000.0);
 
   private final TableFile file;
   private final int position;
@@ -75,16 +79,27 @@ final class TimeCells {
     return indices;
   }
 
-  /** The columns of dates, and those that are named like a time. */
-  static List<TimeCells> likely(TableFile file, Fields fields) {
+  /** The columns of dates, and those that are named like a time, or hold serials if asked. */
+  static List<TimeCells> likely(TableFile file, Fields fields, boolean serials) {
     Map<Integer, Integer> quantities = quantities(fields);
     return IntStream.range(0, file.names().size())
         .filter(k -> k != fields.label().position() && !file.isNested(k))
         .filter(k -> !TimeNames.isNamedAsBirth(file.names().get(k)))
         .mapToObj(k -> new TimeCells(file, fields, k, quantities))
-        .filter(cells -> cells.dates || TimeNames.isNamedAsTime(cells.name()))
+        .filter(cells ->
+            cells.dates
+                || (serials && cells.holdsSerials())
+                || TimeNames.isNamedAsTime(cells.name()))
         .limit(MOST_COLUMNS)
         .toList();
+  }
+
+  /** Returns whether it has dates as a spreadsheet stores them, which is as days since 1900. */
+  private boolean holdsSerials() {
+    return !dates
+        && TimeNames.isNamedAsDate(name())
+        && !sample().isEmpty()
+        && sample().stream().map(cell -> Numbers.read(cell).any()).allMatch(SERIALS::contains);
   }
 
   private List<String> sample() {
@@ -150,10 +165,10 @@ final class TimeCells {
     return ImmutableDoubleArray.copyOf(times);
   }
 
-  TimeColumn column(Rows rows) {
+  TimeColumn column(Rows rows, boolean serials) {
     return new TimeColumn(
         name(),
-        dates,
+        dates || (serials && holdsSerials()),
         input.isPresent()
             ? ImmutableDoubleArray.copyOf(
                 rows.values().stream().mapToDouble(row -> row[input.getAsInt()]))
@@ -169,7 +184,7 @@ final class TimeCells {
               .formatted(
                   column, Convention.FIRST.argument(true), Convention.SECOND.argument(true)));
     }
-    return column(rows).varies()
+    return column(rows, false).varies()
         ? Optional.empty()
         : Optional.of(
             column + " has no different dates or numbers for split:latest; give split-by another");

@@ -126,8 +126,10 @@ final class SchemaReader {
       case "table" -> table(json);
       case "image" -> image(json);
       case "array" -> {
-        json.allowOnly("format", "inputs", "label", "shape");
-        yield new ArrayInputs(list(json.get("shape"), UserJson::integer));
+        json.allowOnly("format", "inputs", "label", "shape", "channels");
+        yield new ArrayInputs(
+            list(json.get("shape"), UserJson::integer),
+            json.find("channels").map(SchemaReader::channels).orElse(ImmutableList.of()));
       }
       default -> throw json.get("inputs").expected("table, image or array");
     };
@@ -233,13 +235,18 @@ final class SchemaReader {
         "channels",
         "standardize-each",
         "as-displayed");
-    json.get("channels").items().forEach(channel -> channel.allowOnly("mean", "deviation"));
+
     return new ImageInputs(
         json.get("height").integer(),
         json.get("width").integer(),
-        list(json.get("channels"), SchemaReader::scaling),
+        channels(json.get("channels")),
         constant(json, "resize", ImageInputs.Resize.NONE),
         flag(json, "standardize-each"));
+  }
+
+  private static ImmutableList<Scaling> channels(UserJson json) {
+    json.items().forEach(channel -> channel.allowOnly("mean", "deviation"));
+    return list(json, SchemaReader::scaling);
   }
 
   private static Label label(UserJson json) {

@@ -1,5 +1,6 @@
 package dev.garrison.experiments.schema;
 
+import com.google.common.collect.Lists;
 import com.google.common.collect.Streams;
 import com.google.gson.JsonPrimitive;
 import dev.garrison.core.files.StoredFormat;
@@ -74,12 +75,19 @@ record SchemaWriter(DoubleFunction<String> numbers, SchemaAnnotations annotation
           member("height", image.height()),
           member("width", image.width()),
           member("resize", quoted(word(image.resize()))),
-          member(
-              "channels",
-              lines(image.channels().stream().map(one -> "{" + scaling(one) + "}").toList())),
+          channels(image.channels()),
           member("standardize-each", image.standardizeEach()));
     }
-    return List.of(member("inputs", quoted("array")), member("shape", inputs.shape()));
+    List<String> members =
+        Lists.newArrayList(member("inputs", quoted("array")), member("shape", inputs.shape()));
+    if (inputs instanceof ArrayInputs array && !array.channels().isEmpty()) {
+      members.add(channels(array.channels()));
+    }
+    return members;
+  }
+
+  private String channels(List<Scaling> all) {
+    return member("channels", lines(Lists.transform(all, channel -> "{" + scaling(channel) + "}")));
   }
 
   private String column(Column column, boolean fills) {

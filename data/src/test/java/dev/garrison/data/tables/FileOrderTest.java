@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CsvTable;
 import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
@@ -104,5 +106,20 @@ class FileOrderTest {
         Tables.write(folder, "year,x,era", 200, k -> (1800 + k) + "," + noise() + ",e" + k / 30);
 
     assertTrue(seen(Tables.read(file, "").split().train(), row -> row / 30).contains(6));
+  }
+
+  @Test
+  void aSpreadsheetsSerialsAreATime() {
+    double[] walk = random.doubles(200).map(step -> step - 0.5).toArray();
+    Arrays.parallelPrefix(walk, Double::sum);
+    Path file =
+        Tables.write(
+            folder,
+            "order_date,x,price",
+            200,
+            k -> (45000 + k * 37 % 200) + "," + noise() + "," + walk[k * 37 % 200]);
+
+    assertEquals(
+        160, Collections.min(seen(Tables.read(file, "").split().test(), row -> row * 37 % 200)));
   }
 }

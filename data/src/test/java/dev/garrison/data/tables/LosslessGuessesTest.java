@@ -6,12 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Floats;
+import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CsvTable;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.TableInputs;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalTime;
+import java.time.format.DateTimeFormatter;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -188,5 +192,27 @@ class LosslessGuessesTest {
 
     Tables.assertRefuses("add --table accept:x", () -> predict.applyAsInt(""));
     assertEquals(rows, predict.applyAsInt("accept:x"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"HH:mm", "H:mm:ss", "h:mm a"})
+  void aTimeOfDayIsAShareOfTheDay(String pattern) {
+    DateTimeFormatter format = DateTimeFormatter.ofPattern(pattern, Locale.US);
+    Path file =
+        Tables.write(
+            folder,
+            "start,y",
+            96,
+            k -> LocalTime.MIDNIGHT.plusMinutes(15L * k).format(format) + "," + noise());
+
+    Dataset rows = Tables.read(file, "identifiers:drop").split().train();
+
+    for (int row = 0; row < rows.size(); row++) {
+      // Only the division rounds
+      assertEquals(
+          (Integer.parseInt(rows.source(row).orElseThrow()) - 2) / 96.0,
+          rows.cells(row).orElseThrow()[0],
+          1e-12);
+    }
   }
 }

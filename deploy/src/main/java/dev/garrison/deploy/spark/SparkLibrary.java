@@ -137,6 +137,10 @@ public final class SparkLibrary {
     return TableFindings.isNamedAsKey(column) || TimeNames.isNamedAsTime(column);
   }
 
+  public boolean namesDates(String column) {
+    return TimeNames.isNamedAsDate(column);
+  }
+
   public Map<String, String> chosenSplit(String data) {
     TableArguments given = PluginSpec.parse(data).bind(TableArguments.class);
     CsvTable table =

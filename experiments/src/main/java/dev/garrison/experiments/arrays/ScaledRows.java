@@ -43,7 +43,9 @@ final class ScaledRows implements Dataset {
             : new Scaling[0];
     target = schema.label() instanceof Label.Value value ? value.scaling() : Scaling.NONE;
     boolean sameKind =
-        raw.isTable() ? columns.length == shape.features() : schema.inputs() instanceof ArrayInputs;
+        raw.isTable()
+            ? columns.length == shape.features()
+            : schema.inputs() instanceof ArrayInputs array && array.channels().isEmpty();
     if (!sameKind || !shape.input().equals(schema.inputs().shape())) {
       throw new UserException(
           "%s rows of shape %s do not fit a model with %s inputs of shape %s; prepare all arrays alike"

@@ -9,6 +9,7 @@ import dev.garrison.data.tables.reading.DatePart;
 import dev.garrison.data.tables.reading.VectorEncoder;
 import dev.garrison.experiments.formats.DataFormat;
 import dev.garrison.experiments.images.ImageListing;
+import dev.garrison.experiments.schema.ArrayInputs;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.ImageInputs;
 import dev.garrison.experiments.schema.MissingMarks;
@@ -119,7 +120,7 @@ public final class ExampleEncoder implements AutoCloseable {
       encoded[i] =
           schema.inputs() instanceof TableInputs table
               ? scaled((Column.Numeric) table.columns().get(i), raw[i])
-              : finite(raw[i]);
+              : finite(((ArrayInputs) schema.inputs()).scalingAt(i).apply(raw[i]));
     }
     return encoded;
   }

@@ -19,24 +19,26 @@ import dev.garrison.experiments.schema.TableInputs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.DoublePredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.apache.logging.log4j.LogManager;
-import org.apache.logging.log4j.Logger;
 
 /**
- * Standardizes arrays by their training examples: each column of vectors, each channel of images
- * with pixels from 0 to 255, and a real target. Other inputs stay as they are. The schema then
- * describes a table or images, so that predictions take raw examples too.
+ * Standardizes arrays by their training examples: each column of vectors, each channel of images or
+ * sequences, and a real target. The schema records that, so that predictions take raw examples too.
  */
 public final class Standardization {
-  private static final Logger LOG = LogManager.getLogger();
+
   private static final int WHITE = 255;
 
   private Standardization() {}
 
-  /** The standardized examples, which know their schema. Those with several targets stay raw. */
-  public static NpzData of(NpzData raw) {
+  /**
+   * The standardized examples, which know their schema. Those with several targets stay raw.
+   *
+   * @param sequences whether arrays that are neither vectors nor pixels are scaled too
+   */
+  public static NpzData of(NpzData raw, boolean sequences) {
     Dataset train = raw.split().train();
     if (train.shape().targets() > 1) {
       return raw;
@@ -62,9 +64,9 @@ public final class Standardization {
                   .collect(ImmutableList.toImmutableList()),
               ImageInputs.Resize.NONE,
               false);
-    } else {
-      LOG.info(
-          "npz: the inputs stay unscaled, as they are neither vectors nor pixels from 0 to 255; scale them yourself unless they are near 1 in size");
+    } else if (sequences && !holdsBrightness(train)) {
+      scalings = scalings(train, shape.getLast());
+      inputs = new ArrayInputs(train.shape().input(), ImmutableList.copyOf(scalings));
     }
     return new NpzData(
         scaled(raw.split(), new Schema(inputs, label(raw)), scalings), raw.classes());
@@ -95,8 +97,9 @@ public final class Standardization {
       for (Scaling channel : images.channels()) {
         scalings.add(new Scaling(channel.mean() * WHITE, channel.deviation() * WHITE));
       }
-    } else if (schema.inputs().equals(new ArrayInputs(shape.input()))) {
-      scalings.add(Scaling.NONE);
+    } else if (schema.inputs() instanceof ArrayInputs array
+        && array.shape().equals(shape.input())) {
+      scalings.addAll(array.channels().isEmpty() ? List.of(Scaling.NONE) : array.channels());
     } else {
       return Optional.empty();
     }
@@ -157,12 +160,22 @@ public final class Standardization {
         : Optional.empty();
   }
 
+  /** Returns whether the examples are square images from 0 to 1, whose columns are no channels. */
+  private static boolean holdsBrightness(Dataset data) {
+    List<Integer> shape = data.shape().input();
+    return shape.get(0).equals(shape.get(1)) && allMatch(data, value -> value >= 0 && value <= 1);
+  }
+
   private static boolean hasPixels(Dataset data) {
+    return allMatch(data, value -> value >= 0 && value <= WHITE && value == Math.rint(value));
+  }
+
+  private static boolean allMatch(Dataset data, DoublePredicate test) {
     Batch example = new Batch(data.shape(), 1);
     for (int index = 0; index < data.size(); index++) {
       data.read(index, example, 0);
       for (float value : example.inputs()) {
-        if (value < 0 || value > WHITE || value != Math.rint(value)) {
+        if (!test.test(value)) {
           return false;
         }
       }

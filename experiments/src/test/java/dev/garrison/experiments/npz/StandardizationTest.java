@@ -45,7 +45,7 @@ class StandardizationTest {
                 Optional.empty(),
                 TestShare.DEFAULTS))
         .split()
-        .test();
+        .test(, true);
   }
 
   private static void assertSecondExample(Dataset data, float[] raw, float... expected) {

@@ -48,7 +48,9 @@ public final class IsolatedReading {
       return HostFlags.PEERS.isGiven(options);
     }
     Path schema = weights.get().resolve(Schema.FILE_NAME);
-    return !Files.exists(schema) || Schema.read(schema).inputs() instanceof ArrayInputs;
+    return !Files.exists(schema)
+        || (Schema.read(schema).inputs() instanceof ArrayInputs array
+            && array.channels().isEmpty());
   }
 
   /** A privacy budget and a certificate bound the influence of one row or one worker. */

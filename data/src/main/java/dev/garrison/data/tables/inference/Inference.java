@@ -286,6 +286,7 @@ public final class Inference {
       List<String> cells = firstWords(k);
       Optional<String> days = Optional.of(DurationUnit.DAYS.inSchema());
       (options.isolated() ? Measures.commonUnit(cells) : Measures.unitOrDays(cells))
+          .filter(unit -> options.isLossless() || !unit.equals(Measures.TIME_OF_DAY))
           .or(() -> unitOfMostSources(k))
           .or(() -> days.filter(unit -> asked && DurationCell.areAll(cells)))
           .filter(unit -> asked || cells.size() > ENOUGH)

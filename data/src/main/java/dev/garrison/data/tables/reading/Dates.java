@@ -133,6 +133,11 @@ public final class Dates {
         .orElse(0);
   }
 
+  /** Reads a time like 13:45 or 1:45 PM as a share of a day; else gives NaN. */
+  static double timeOfDay(String cell) {
+    return cell.matches("24:00(:00)?") ? 1 : time(" " + cell.toLowerCase(Locale.ROOT));
+  }
+
   /** As a share of a day. */
   private static double time(String text) {
     Matcher time = TIME.matcher(text);

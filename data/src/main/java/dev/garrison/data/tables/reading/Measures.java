@@ -13,6 +13,9 @@ public final class Measures {
   private static final Pattern MEASURE =
       Pattern.compile("([-+−]?[.,]?\\d[\\d.,'\\h]{0,40}+)([\\p{L}°][\\p{L}°/²³. ]{0,12}+[23]?)");
 
+  /** The unit of cells like 13:45, whose value is their share of a day. */
+  public static final String TIME_OF_DAY = "time of day";
+
   private Measures() {}
 
   /** A cell's number and unit; invalid unless it has both. */
@@ -37,9 +40,17 @@ public final class Measures {
 
   /** Returns the unit that all cells have, which is the day for durations. */
   public static Optional<String> unitOrDays(List<String> cells) {
-    return DurationCell.areNoTimesOfDay(cells)
-        ? Optional.of(DurationUnit.DAYS.inSchema())
-        : commonUnit(cells);
+    if (DurationCell.areNoTimesOfDay(cells)) {
+      return Optional.of(DurationUnit.DAYS.inSchema());
+    }
+    return areTimesOfDay(cells) ? Optional.of(TIME_OF_DAY) : commonUnit(cells);
+  }
+
+  /** Tolerates a few other cells, which are then refused as any word among numbers is. */
+  private static boolean areTimesOfDay(List<String> cells) {
+    return !cells.isEmpty()
+        && 10 * cells.stream().filter(cell -> Double.isNaN(Dates.timeOfDay(cell))).count()
+            <= cells.size();
   }
 
   /** Returns a column's different cells that are neither missing, nor plain numbers or dates. */

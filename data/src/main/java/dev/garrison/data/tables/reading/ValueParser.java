@@ -138,6 +138,10 @@ public final class ValueParser {
     } else if (readings.isValid() || measure.isEmpty()) {
       return readings;
     }
+    if (measure.equals(Measures.TIME_OF_DAY)) {
+      double time = Dates.timeOfDay(cell);
+      return new Readings(time, time, measure);
+    }
     Readings measured = Measures.read(cell);
     return measured.unit().equals(measure) ? measured : readings;
   }
@@ -354,6 +358,8 @@ public final class ValueParser {
   String expected() {
     if (durations.unit().isPresent()) {
       return "a duration like 2 days 03:04:05";
+    } else if (measure.equals(Measures.TIME_OF_DAY)) {
+      return "a time like 13:45";
     }
     return date
         ? "a date"
