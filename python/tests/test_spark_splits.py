@@ -1,6 +1,7 @@
 """Which rows an estimator holds out. Each test fits, which takes several seconds."""
 
 import csv
+import json
 
 import pytest
 from pyspark.ml.feature import VectorAssembler
@@ -87,13 +88,28 @@ def test_the_latest_rows_of_a_series_are_held_out(spark, tmp_path, time):
 
 
 @pytest.mark.long
-def test_a_series_with_strings_for_dates_gets_a_warning(spark, tmp_path):
+@pytest.mark.parametrize(
+    ("pattern", "inputs"), [("dd.MM.yyyy", {"featuresCols": ["x"]}), ("M/d/yyyy", {})]
+)
+def test_strings_that_hold_dates_give_the_time(spark, tmp_path, pattern, inputs):
     table = spark.sql(
-        "SELECT date_format(date_add(DATE'2020-01-01', int(id)), 'dd.MM.yyyy') AS date,"
+        f"SELECT date_format(date_add(DATE'2020-01-01', int(id)), '{pattern}') AS order_date,"
         " sin(id) AS x, double(id) AS label FROM range(500)"
     )
-    model, _ = held_out(GarrisonRegressor, table, tmp_path, featuresCols=["x"])
-    assert any("cast column date to a date" in warning for warning in model.warnings)
+    _, labels = held_out(GarrisonRegressor, table, tmp_path, **inputs)
+    assert sorted(labels) == list(range(400, 500))
+
+
+@pytest.mark.long
+def test_rows_of_totals_are_skipped(spark, tmp_path):
+    table = spark.sql(
+        "SELECT coalesce(string(id), 'Total') AS item, sum(sin(id)) AS x,"
+        " double(sum(pmod(hash(id), 100))) AS label FROM range(500) GROUP BY ROLLUP (id)"
+    )
+    held_out(GarrisonRegressor, table, tmp_path, checkpoint_dir=tmp_path / "run")
+    label = json.loads((tmp_path / "run" / "schema.json").read_text())["label"]
+    # Whole numbers from 0 to 99 have a deviation of 29, and with their sum one of over 1,000
+    assert label["deviation"] < 35
 
 
 @pytest.mark.long

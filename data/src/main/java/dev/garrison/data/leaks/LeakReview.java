@@ -105,7 +105,7 @@ public final class LeakReview {
             .filter(column -> column.ordersRows(times.size() == 1) && labels.along(column))
             .findFirst();
     Supplier<Boolean> alongFile =
-        Suppliers.memoize(() -> !hasKey && split.column().isEmpty() && labels.alongFile());
+        Suppliers.memoize(() -> split.column().isEmpty() && labels.alongFile());
     if (time.isEmpty() && bySeries) {
       time = TimeColumn.ofSeries(times, table).filter(_ -> alongFile.get());
     }
@@ -120,7 +120,8 @@ public final class LeakReview {
           "if the model is to predict later rows, test on the latest ones with split:latest"
               + column.map(name -> " and " + ReaderArgument.of("split-by", name)).orElse(""),
           split);
-    } else if (!split.method().equals(Optional.of("blocks"))
+    } else if (!hasKey
+        && !split.method().equals(Optional.of("blocks"))
         && times.stream().noneMatch(column -> column.dates() || column.isSorted())
         && alongFile.get()) {
       advise(

@@ -48,7 +48,10 @@ public final class Subtotals {
   private final List<RawColumn> numbers;
   private final List<RawColumn> categories;
 
-  private Subtotals(RawTable table) {
+  private final boolean strict;
+
+  private Subtotals(RawTable table, boolean strict) {
+    this.strict = strict;
     this.table = table;
     numbers =
         Stream.concat(Stream.of(table.label()), table.inputs().stream())
@@ -58,9 +61,13 @@ public final class Subtotals {
     categories = table.inputs().stream().filter(RawColumn::isCategory).limit(MOST_COLUMNS).toList();
   }
 
-  /** Returns the largest set of rows that some column proves to be totals. */
-  public static Optional<Found> find(RawTable table) {
-    return new Subtotals(table).find();
+  /**
+   * Returns the largest set of rows that some column proves to be totals.
+   *
+   * @param strict whether most totals need several parts; stored runs have done without that
+   */
+  public static Optional<Found> find(RawTable table, boolean strict) {
+    return new Subtotals(table, strict).find();
   }
 
   private Optional<Found> find() {
@@ -200,12 +207,13 @@ public final class Subtotals {
   }
 
   /** The totals that stand below their parts, or above them, if nearly all rows are such parts. */
-  private static BitSet besideParts(double[] values, boolean below) {
+  private BitSet besideParts(double[] values, boolean below) {
     BitSet totals = new BitSet();
     double open = 0;
     int parts = 0;
     int nonzero = 0;
     int covered = 0;
+    int singleLead = 0;
     double sinceHigher = 0;
     double all = 0;
     double sizes = 0;
@@ -215,6 +223,8 @@ public final class Subtotals {
       if (nonzero >= (totals.isEmpty() ? 2 : 1) && close(value, open, ROUNDING)) {
         totals.set(row);
         covered += parts;
+        // In a slowly changing column, each number is close to the one before it
+        singleLead += nonzero == 1 ? 1 : -1;
         sinceHigher += open;
         all += open;
         open = 0;
@@ -236,6 +246,7 @@ public final class Subtotals {
     boolean certain =
         covered >= LEAST_COVERED * (values.length - count)
             && mayBeTotals(count, values.length)
+            && !(strict && singleLead > 0)
             && Math.abs(all) >= sizes / 2
             && differ(values, totals);
     return certain ? totals : new BitSet();

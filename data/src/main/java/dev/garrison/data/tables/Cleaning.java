@@ -3,8 +3,12 @@ package dev.garrison.data.tables;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.LinkedListMultimap;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Sets;
 import dev.garrison.data.leaks.Subtotals;
+import dev.garrison.data.notes.Harm;
+import dev.garrison.data.notes.TableNote;
 import dev.garrison.data.splits.HeldOut;
 import dev.garrison.data.tables.inference.Inference;
 import dev.garrison.data.tables.reading.Field;
@@ -46,6 +50,10 @@ final class Cleaning {
   private final boolean keepsTotals;
   private final Map<String, ImmutableList<Double>> placeholders;
   private final Set<Field> blanked = new LinkedHashSet<>();
+
+  /** The findings that have yet to be told. */
+  private final ListMultimap<Field, String> untold = LinkedListMultimap.create();
+
   private boolean mayAsk = true;
   private Fields fields;
   private Rows rows;
@@ -73,7 +81,9 @@ final class Cleaning {
   Cleaning ofTotals(boolean droppable, Set<Long> staying) {
     Notes notes = file.notes();
     Optional<Subtotals.Found> totals =
-        keepsTotals ? Optional.empty() : Subtotals.find(TableReview.raw(fields, rows, notes));
+        keepsTotals
+            ? Optional.empty()
+            : Subtotals.find(TableReview.raw(fields, rows, notes), options.isLossless());
     if (totals.isEmpty()) {
       return this;
     }
@@ -139,7 +149,7 @@ final class Cleaning {
         blank(missing);
       }
     }
-    return this;
+    return tell(Harm.NONE);
   }
 
   /** Returns whether a value can count as missing without a loss. Refuses an unclear label. */
@@ -189,25 +199,38 @@ final class Cleaning {
       }
     }
     blank(TableInputs.Missing.MEAN);
-    return this;
+    // A mistyped cell is still worth correcting
+    return tell(Harm.MISREAD);
   }
 
   private void setApart(Field field, List<Double> values, String evidence) {
     field.addPlaceholders(values);
     placeholders.put(field.name(), ImmutableList.copyOf(field.placeholders()));
     blanked.add(field);
-    boolean marks = canMark(field);
-    if (marks) {
+    untold.put(field, evidence);
+    if (canMark(field)) {
       put(field.mark(placeholders.get(field.name())), _ -> Double.NaN);
     }
-    // Each finding has its own line, also if a column has several
-    file.notes()
-        .info(
-            "%s, so it %s; %s keeps it"
-                .formatted(
-                    evidence,
-                    marks ? "gets a mark of its own" : "counts as missing",
-                    field.argument(field.kind())));
+  }
+
+  /** Gives each column one note, since only the first of a column's like notes is shown. */
+  private Cleaning tell(Harm harm) {
+    for (Field field : untold.keySet()) {
+      String template =
+          canMark(field)
+              ? "%s, so it gets a mark of its own; %s keeps it"
+              : "%s, so it counts as missing; %s keeps it";
+      file.notes()
+          .add(
+              TableNote.ofColumn(
+                  harm,
+                  field.name(),
+                  template,
+                  String.join(", and beside that, ", untold.get(field)),
+                  field.argument(field.kind())));
+    }
+    untold.clear();
+    return this;
   }
 
   /** Replaces the mark of the same name, or else adds this one with its value in each row. */

@@ -74,14 +74,14 @@ final class SplitChoice {
   }
 
   /** By their cells alone, keys like P-1000 cannot be told from codes like E108. */
-  private static void refuseUnclearKey(SplitOutline table) {
+  private void refuseUnclearKey(SplitOutline table) {
     for (TableFindings.Key key : table.findings().keys()) {
-      if (!key.isNamed() && table.hasInput(key.column())) {
+      if (key.looksPersonal() && !isNamed(key) && table.hasInput(key.column())) {
         throw table
             .findings()
             .notes()
             .refusal(
-                "column %s may be the key of a person or device, whose label a model would learn by heart; say %s if new rows will have other values than these %d, or %s if they are ordinary codes"
+                "column %s looks like the key of a person or device, whose label a model would learn by heart; say %s if new rows will have other values than these %d, or %s if they are ordinary codes"
                     .formatted(
                         Escape.excerpt(key.column()),
                         ReaderArgument.of("split-by", key.column()),
@@ -89,6 +89,11 @@ final class SplitChoice {
                         ReaderArgument.of("category", key.column())));
       }
     }
+  }
+
+  /** A name like distid says little by itself, but enough about a column that acts as a key. */
+  private boolean isNamed(TableFindings.Key key) {
+    return key.isNamed() || (given.isLossless() && key.column().matches("(?i).+id"));
   }
 
   private UnloggedTable read(TableOptions options) {
@@ -152,7 +157,7 @@ final class SplitChoice {
     Optional<TableFindings.Key> key = plain.outline().findings().key();
     if (key.isEmpty()
         || key.get().groups() < KeyColumn.MIN_GROUPS
-        || (!key.get().isNamed() && plain.outline().hasInput(key.get().column()))) {
+        || (!isNamed(key.get()) && plain.outline().hasInput(key.get().column()))) {
       return Optional.empty();
     }
     String reason =

@@ -23,8 +23,9 @@ public final class TableFindings {
    *
    * @param column its name
    * @param groups the number of its different values
+   * @param looksPersonal whether it has cells like P-1000, or one label for each value
    */
-  public record Key(String column, int groups) {
+  public record Key(String column, int groups, boolean looksPersonal) {
     /** Whether its name says so. By their cells alone, keys cannot be told from codes like E108. */
     public boolean isNamed() {
       return isNamedAsKey(column);
@@ -48,7 +49,8 @@ public final class TableFindings {
   TableFindings(Notes notes, LeakReview review, List<KeyColumn> keys, Optional<String> timeColumn) {
     this.notes = notes;
     this.review = review;
-    this.keys = keys.stream().map(key -> new Key(key.column(), key.groups())).toList();
+    this.keys =
+        keys.stream().map(key -> new Key(key.column(), key.groups(), key.looksPersonal())).toList();
     this.timeColumn = timeColumn;
   }
 

@@ -61,7 +61,7 @@ final class TableReview {
   Set<Long> totalLines(
       Supplier<TableFile> opener, Function<TableFile, Fields> columns, Notes told) {
     boolean skips = options.comparesRows() && options.totals() != Treatment.Totals.KEEP;
-    return skips ? TotalLines.find(opener, columns, told) : Set.of();
+    return skips ? TotalLines.find(opener, columns, options.isLossless(), told) : Set.of();
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.garrison.data.tables;
 
+import com.google.common.collect.Range;
 import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableIntArray;
 import dev.garrison.core.text.Escape;
@@ -23,7 +24,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;
-import org.jfree.data.Range;
 
 /** Reads a column's cells as times, whether or not the column is an input. One thread. */
 final class TimeCells {

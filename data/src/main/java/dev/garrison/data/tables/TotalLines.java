@@ -37,7 +37,10 @@ final class TotalLines {
    * @param columns gives fields that serve no other pass, since they count what they read
    */
   static ImmutableSet<Long> find(
-      Supplier<TableFile> opener, Function<TableFile, Fields> columns, Notes notes) {
+      Supplier<TableFile> opener,
+      Function<TableFile, Fields> columns,
+      boolean strict,
+      Notes notes) {
 
     try {
       if (!hasEmptyCell(opener)) {
@@ -48,7 +51,7 @@ final class TotalLines {
         fields = columns.apply(file);
       }
       try (TableFile file = opener.get()) {
-        return in(file, fields, Long.MAX_VALUE, notes);
+        return in(file, fields, Long.MAX_VALUE, strict, notes);
       }
     } catch (UserException refusedByTheReadingToo) {
       // The reading that follows gives the refusal, with the notes that explain it
@@ -67,15 +70,16 @@ final class TotalLines {
     all.sort(Comparator.comparing(field -> field.name().equals(label)));
     return all.isEmpty()
         ? ImmutableSet.of()
-        : in(file, new Fields(all, ImmutableList.of()), MAX_SHARD_CELLS / all.size(), notes);
+        : in(file, new Fields(all, ImmutableList.of()), MAX_SHARD_CELLS / all.size(), true, notes);
   }
 
-  private static ImmutableSet<Long> in(TableFile file, Fields fields, long maxRows, Notes notes) {
+  private static ImmutableSet<Long> in(
+      TableFile file, Fields fields, long maxRows, boolean strict, Notes notes) {
     Rows rows = read(file, fields, maxRows);
     Optional<Subtotals.Found> totals =
         rows.size() == 0 || rows.size() > maxRows
             ? Optional.empty()
-            : Subtotals.find(TableReview.raw(fields, rows, file.notes()));
+            : Subtotals.find(TableReview.raw(fields, rows, file.notes()), strict);
     totals.ifPresent(found -> tell(found, notes));
     return totals.stream()
         .flatMap(found -> found.rows().stream().mapToObj(rows.lines()::get))

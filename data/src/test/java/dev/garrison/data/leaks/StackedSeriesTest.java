@@ -52,22 +52,23 @@ class StackedSeriesTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
-  void eachShopsLastRowsAreTestedByDefault(int seed) {
-    CsvTable table = Tables.read(walks(seed, "shop", 100, row -> "s" + row / 100), "");
+  void eachShopsLastRowsAreItsLatest(int seed) {
+    CsvTable table = Tables.read(walks(seed, "shop", 100, row -> "s" + row / 100), "split:latest");
     assertRows(row -> row % 100 >= 80, table.split().test());
   }
 
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4, 5})
   void seasonsThroughWhichTheNumbersGoOnAreOneSeries(int seed) {
-    CsvTable table = Tables.read(walks(seed, "season", ROWS, row -> "s" + row / 100), "");
+    CsvTable table =
+        Tables.read(walks(seed, "season", ROWS, row -> "s" + row / 100), "split:latest");
     assertRows(row -> row >= 480, table.split().test());
   }
 
   @Test
   void validationAndTheRunsSchemaFollowTheSameSeries() {
     Path file = walks(1, "shop", 100, row -> "s" + row / 100);
-    CsvTable table = Tables.read(file, "");
+    CsvTable table = Tables.read(file, "split:latest");
     Dataset train = table.split().train();
     Dataset validation = train.subset(HeldOut.of(train, 0.25, new Seed(1)).held());
     assertRows(row -> row % 100 >= 60 && row % 100 < 80, validation);
@@ -79,13 +80,14 @@ class StackedSeriesTest {
   @Test
   void productsThatReturnInEachRegionAreSeriesOfTheirOwn() {
     Path file = walks(1, "product,region", 50, row -> "p" + row / 50 % 4 + ",r" + row / 200);
-    assertRows(row -> row % 50 >= 40, Tables.read(file, "").split().test());
+    assertRows(row -> row % 50 >= 40, Tables.read(file, "split:latest").split().test());
   }
 
   @Test
   void eachSourceKeepsTrainingRows() {
     Path file = walks(1, "gauge", 100, row -> "g" + row / 100);
-    assertRows(row -> row % 100 >= 80, Tables.read(file, "source:gauge").split().test());
+    assertRows(
+        row -> row % 100 >= 80, Tables.read(file, "source:gauge,split:latest").split().test());
   }
 
   @Test
@@ -111,7 +113,7 @@ class StackedSeriesTest {
   @Test
   void aStateThatComesAndGoesBeginsNoSeries() {
     Path file = walks(1, "state", 100, row -> row / 100 % 2 == 0 ? "open" : "shut");
-    assertRows(row -> row >= 480, Tables.read(file, "").split().test());
+    assertRows(row -> row >= 480, Tables.read(file, "split:latest").split().test());
   }
 
   @ParameterizedTest
@@ -119,5 +121,12 @@ class StackedSeriesTest {
   void aStoredOrIsolatedRunTestsOnTheFilesLastRows(String argument) {
     Path file = walks(1, "shop", 100, row -> "s" + row / 100);
     assertRows(row -> row >= 480, Tables.read(file, "split:latest," + argument).split().test());
+  }
+
+  @Test
+  void aStoredRunStillTakesTheFilesOrderForTime() {
+    Path file = walks(1, "shop", 100, row -> "s" + row / 100);
+
+    assertRows(row -> row % 100 >= 80, Tables.read(file, "guesses:lossy").split().test());
   }
 }

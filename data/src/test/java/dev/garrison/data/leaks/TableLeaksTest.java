@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.primitives.Doubles;
+import dev.garrison.core.UserException;
 import dev.garrison.data.leaks.InventedTables.Invented;
 import dev.garrison.data.tables.TableFindings;
 import dev.garrison.data.tables.Tables;
@@ -34,6 +35,14 @@ class TableLeaksTest {
     return TableFindings.of(Tables.read(file, arguments).split().train()).orElseThrow();
   }
 
+  private static List<String> notesOrRefusal(Path file) {
+    try {
+      return Tables.read(file, "").notes();
+    } catch (UserException refusal) {
+      return List.of(refusal.getMessage());
+    }
+  }
+
   private Path table(String name) throws IOException {
     return InventedTables.named(name).write(folder);
   }
@@ -49,7 +58,7 @@ class TableLeaksTest {
         Path file = table.write(folder);
         List<String> doubts = findings(file, "split:random,isolated:true").doubts();
         boolean treated =
-            Tables.read(file, "").notes().stream()
+            notesOrRefusal(file).stream()
                 .anyMatch(note ->
                     note.contains(table.cause())
                         || note.matches(".*(undoes this choice|totals:keep).*"));

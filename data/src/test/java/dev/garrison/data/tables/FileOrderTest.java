@@ -54,8 +54,6 @@ class FileOrderTest {
     assertOnBothSides(table, 5, row -> row / 60);
     Tables.assertSays("blocks of rows from all over the file", table.notes());
     assertEquals(60, table.split().test().size());
-    assertEquals(
-        Set.of(4), seen(Tables.read(file, "guesses:lossy").split().test(), row -> row / 60));
   }
 
   @ParameterizedTest

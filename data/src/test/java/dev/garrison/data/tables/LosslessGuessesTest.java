@@ -2,6 +2,7 @@ package dev.garrison.data.tables;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.Lists;
@@ -10,6 +11,7 @@ import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.datasets.CsvTable;
 import dev.garrison.experiments.schema.Label;
 import dev.garrison.experiments.schema.TableInputs;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
@@ -214,5 +216,36 @@ class LosslessGuessesTest {
           rows.cells(row).orElseThrow()[0],
           1e-12);
     }
+  }
+
+  @Test
+  void aSlowlyGrowingColumnHoldsNoTotals() {
+    assertEquals(
+        8000,
+        rows(
+            Tables.read(
+                Tables.write(folder, "time,y", 8000, k -> (k - 6000) + "," + noise()),
+                "split:random")));
+  }
+
+  @Test
+  void monthsAreYearsAndLevelsWithAWordAreCategories() {
+    Path file =
+        Tables.write(
+            folder,
+            "month,kids,y",
+            48,
+            k ->
+                "%d-%02d,%s,%s"
+                    .formatted(
+                        2020 + k / 12,
+                        1 + k % 12,
+                        List.of("0", "1", "2", "3+").get(k % 4),
+                        noise()));
+
+    CsvTable table = Tables.read(file, "identifiers:drop,split:latest");
+
+    assertEquals(1 + 4, table.schema().shape().features());
+    assertEquals(2020.25, table.split().train().cells(3).orElseThrow()[0]);
   }
 }

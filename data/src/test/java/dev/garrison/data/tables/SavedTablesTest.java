@@ -55,7 +55,7 @@ class SavedTablesTest {
           pandas-index.csv         |                | pandas-index | column 0 is a row index
           pandas-default-names.csv |                | pandas-default-names | taken for the columns' names
           id-column-1300.csv       | drop:id        | id-column-1300 |
-          codes.csv                | category:rooms,split:random | codes |
+          codes.csv                | split:random | codes | mixes numbers with codes
           """)
   @Tag("gate")
   void givesTheExamplesOfItsTwin(String name, String arguments, String twin, String note)
@@ -102,7 +102,6 @@ class SavedTablesTest {
           windows-1252.csv   | or say encoding:NAME (in garrison predict, --table encoding:NAME)
           label-na.csv       | the label "NA" stands for a missing value
           label-twice.csv    | the name "outcome" occurs twice
-          codes.csv          | line 5: column rooms: expected a number, got "4+"; correct it, or say category:rooms
           null-most.csv      | line 2: column income: "NULL" stands for a missing value
           """)
   void isRefusedWithARemedy(String name, String message) throws IOException {

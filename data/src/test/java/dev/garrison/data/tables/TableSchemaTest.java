@@ -84,7 +84,7 @@ class TableSchemaTest {
       delimiter = '|',
       textBlock =
           """
-          "format": 1 | "format": 7 | upgrade Garrison
+          "format": 1 | "format": 8 | upgrade Garrison
           2.0         | 0           | columns[0]: deviation: expected more than 0, got 0.0 (line 5
           10.0        | NaN         | expected a number
           "fill": 0.0 | "fill": 1e99 | expected a finite number

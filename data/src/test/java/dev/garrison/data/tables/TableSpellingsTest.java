@@ -129,7 +129,6 @@ class TableSpellingsTest {
       textBlock =
           """
           x       | %d kg | cells like "0 kg" are read as numbers
-          x       | %d    | counts the rows
           index   | %d7   | looks like an identifier
           zip     | 01%d7 | say category:zip
           born    | 31.01.%02d | a year from 1969 to 2068

@@ -156,12 +156,16 @@ public final class TypedFiles {
   }
 
   public static Encoded encode(String json, Path file) {
+    return encode(json, file, "");
+  }
+
+  public static Encoded encode(String json, Path file, String arguments) {
     Schema schema = Schema.parse(json, "schema");
     int width = schema.shape().features();
     float[] inputs = new float[1000 * width];
     try (TableReader reader =
         TableReader.open(
-            file, schema, SchemaAnnotations.parse(json, "schema"), "", Optional.empty())) {
+            file, schema, SchemaAnnotations.parse(json, "schema"), arguments, Optional.empty())) {
       int rows = reader.read(inputs, 1000);
       return new Encoded(Floats.asList(inputs).subList(0, rows * width), reader.notes());
     }

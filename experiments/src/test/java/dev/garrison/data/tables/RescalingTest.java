@@ -32,7 +32,7 @@ class RescalingTest {
         PluginRegistry.load(List.of(Experiment.KIND, Model.KIND, Partition.KIND), List.of())) {
       return Experiment.create(
           registry,
-          PluginSpec.parse("csv,label:y,task:regression,split:random,file:" + file),
+          PluginSpec.parse("csv,label:y,number:x+y,split:random,file:" + file),
           new Seed(0));
     }
   }

@@ -428,7 +428,7 @@ class FileMetadataTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"isolated:true,100", "isolated:false,99", "date:day,100"})
+  @CsvSource({"isolated:true,100", "isolated:false,100", "guesses:lossy,99", "date:day,100"})
   void aMistypedYearIsAGrossOutlier(String arguments, int rows) {
     Path file =
         Tables.write(

@@ -125,7 +125,7 @@ class LosslessReadingTest {
   }
 
   @Test
-  void aMistypedCellIsNamedAndNotTrainedOn() {
+  void aMistypedCellIsNamedAndSpoilsNoScaling() {
     Path file =
         Tables.write(folder, "h,y", 100, k -> (k == 10 ? 17250 : 150 + k % 40) + "," + k % 2);
     String all = "test-file:" + file;
@@ -133,7 +133,7 @@ class LosslessReadingTest {
     assertEquals(100, Tables.read(file, all + ",isolated:true").split().train().size());
     assertEquals(100, Tables.read(file, all + ",number:h").split().train().size());
     CsvTable table = Tables.read(file, all);
-    assertEquals(99, table.split().train().size());
+    assertEquals(100, table.split().train().size());
     assertEquals(100, table.split().test().size());
     assertTrue(mean(table) < 190);
   }

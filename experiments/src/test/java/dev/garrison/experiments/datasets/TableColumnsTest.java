@@ -149,7 +149,7 @@ class TableColumnsTest {
           yes yes. no           | label:c      | "yes" and "yes." are different classes
           red ｒｅｄ blue        |              | are different categories
           1 2 5 9 -200          |              | -200 fills 12 of 60 rows
-          1.5 2 5 9 9999        | label:c      | counts as missing; number:c keeps it
+          1.5 2 5 9 -9999       | label:c      | counts as missing; number:c keeps it
           1 2 5 9 -1            |              |
           50 51 52 53 0         |              |
           """)
@@ -158,11 +158,10 @@ class TableColumnsTest {
   }
 
   @Test
-  void manyNumberedClassesAreNamedUnlessTheTaskIsGiven() {
+  void aLabelOfManyWholeNumbersIsARegressionWithoutAWarning() {
     Path file = Tables.write(folder, "x,y", 78, k -> k * k + "," + k % 26);
-    Tables.assertSays(
-        "if they are classes, say task:classification", Tables.read(file, "").notes());
-    Tables.assertSays(null, Tables.read(file, "task:regression").notes());
+
+    Tables.assertSays(null, Tables.read(file, "").notes());
   }
 
   @ParameterizedTest
@@ -208,7 +207,11 @@ class TableColumnsTest {
     Path file = table(later);
     try (TableReader reader =
         TableReader.open(
-            file, Schema.read(schema), SchemaAnnotations.read(schema), "", Optional.empty())) {
+            file,
+            Schema.read(schema),
+            SchemaAnnotations.read(schema),
+            "accept:c",
+            Optional.empty())) {
       reader.read(new float[200], 100);
       for (List<String> notes :
           List.of(

@@ -14,7 +14,6 @@ import dev.garrison.experiments.sites.SiteData;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -54,7 +53,8 @@ class TableDoubtsTest {
   void aKeyIsNamedUntilTheSplitFollowsIt(String name, String key) {
     Path file = visits(name, key);
     TableFindings found = findings(file, "split:random");
-    assertEquals(Optional.of(new TableFindings.Key(name, 100)), found.key());
+    assertEquals(name, found.key().orElseThrow().column());
+    assertEquals(100, found.key().orElseThrow().groups());
     assertEquals(1, found.doubts().size());
     Tables.assertSays(ShellWords.quoted("split-by:" + name), found.doubts());
     assertEquals(found.key(), findings(file, "split:random,drop:" + name).key());
@@ -159,7 +159,8 @@ class TableDoubtsTest {
 
   @Test
   void trainingKeepsCellsThatLookLikeKeys() {
-    assertTrue(Tables.read(visits("fault", "E1%03d"), "").schema().toJson().contains("E1007"));
+    assertTrue(
+        Tables.read(visits("fault", "E1%03d"), "split:random").schema().toJson().contains("E1007"));
   }
 
   @Test
@@ -168,7 +169,7 @@ class TableDoubtsTest {
     Path file =
         Tables.write(
             folder, "lot,fault,y", 600, k -> 7 * (k / 10) + ",E100" + k % 8 + "," + labels[k / 10]);
-    Tables.assertSays("column lot looks like the key", findings(file, "").doubts());
+    Tables.assertSays("column lot looks like the key", findings(file, "split:random").doubts());
     try (PluginRegistry registry = PluginRegistry.load(List.of(Experiment.KIND), List.of())) {
       String summary =
           new SiteData(registry, PluginSpec.parse("csv,label:y,file:" + file)).summary(5).toJson();

@@ -123,7 +123,7 @@ class TableRemediesTest {
     follow(column("id", 60, k -> 7 * k), "identifiers:drop", "or free text", 1);
     follow(column("id", 60, k -> k), "", "is a row index", 1);
     follow(column("", 60, k -> k), "", "is a row index", 1);
-    follow(column(k -> k), "", "counts the rows", 1);
+    follow(column(k -> k), "", "is a row index", 1);
     follow(column("y", 60, k -> k % 2), "", "occurs twice", 1);
   }
 
@@ -134,7 +134,7 @@ class TableRemediesTest {
     follow(column(k -> 7 * k + " kg"), "isolated:true", "is no number or date", 2);
     follow(column(k -> 7 * k + " kg"), "identifiers:drop,isolated:true", "have units", 1);
     follow(column(k -> k == 5 ? "4+" : k % 4), "", "expected a number", 3);
-    follow(column(k -> k == 5 ? 1_000_000 : random.nextInt(99)), "", "not trained", 1);
+    follow(column(k -> k == 5 ? 1_000_000 : random.nextInt(99)), "", "mark of its own", 1);
   }
 
   @Test
@@ -162,7 +162,10 @@ class TableRemediesTest {
     follow(
         threeColumns(60, k -> k % 5 > 0 ? k : k < 60 ? -999 : 9999), "isolated:true", " fills ", 1);
     follow(
-        threeColumns(60, k -> k % 61 == 5 ? 1_000_000 : random.nextInt(99)), "", "not trained", 1);
+        threeColumns(60, k -> k % 61 == 5 ? 1_000_000 : random.nextInt(99)),
+        "",
+        "mark of its own",
+        1);
   }
 
   /** The names need quotes, and hold the signs that separate names. */
@@ -183,7 +186,9 @@ class TableRemediesTest {
 
   @Test
   void forTheLabel() {
-    follow(label(k -> 7 * k % 30), "", "so this is a regression", 2);
+    follow(label(k -> k % 9 == 0 ? 5000 : k), "", "5000 fills", 2);
+    follow(label(k -> k == 9 ? 5000 : k), "", "if it is a real value", 1);
+    follow(label(k -> "aAb".charAt(k % 3)), "", "differ only in case", 2);
     follow(label(k -> "00" + k % 30), "", "look like codes", 2);
     follow(label(k -> k % 2), "label:from-schema", "label is missing", 2, "y");
   }
@@ -238,7 +243,7 @@ class TableRemediesTest {
     follow(invented("walks"), "split:hash", "close in time", 1);
     follow(invented("steps"), "split:random", "close in time", 1);
     follow(invented("walks"), "split-by:day", "close in time", 1);
-    follow(invented("undated walks"), "split:random", "neighbouring rows", 1);
+    follow(invented("undated walks"), "split:random", "neighbouring rows", 2);
     follow(
         Tables.write(folder, "x,why,y", 90, k -> random.nextInt(900) + ",w" + k % 2 + "," + k % 2),
         "",

@@ -65,8 +65,9 @@ class TableWarningsTest {
   }
 
   private static void predict(Path file, Schema schema) {
+    String accept = "accept:" + String.join("+", ((TableInputs) schema.inputs()).names());
     try (TableReader reader =
-        TableReader.open(file, schema, SchemaAnnotations.NONE, "", Optional.empty())) {
+        TableReader.open(file, schema, SchemaAnnotations.NONE, accept, Optional.empty())) {
       reader.read(new float[1000 * ((TableInputs) schema.inputs()).width()], 1000);
     }
   }

@@ -113,7 +113,8 @@ class UnlikeInputsTest {
       String shape, double factor, double shift, String finding) {
     Path changed = table(shape, 2, 500, value -> factor * value + shift);
     Tables.assertSays(
-        "column x: " + finding, TypedFiles.encode(trained(shape, 1), changed).notes());
+        "column x: " + finding,
+        TypedFiles.encode(TypedFiles.json(trained(shape, 1)), changed, "accept:x").notes());
     Tables.assertSays(
         changed.getFileName() + ": column x: " + finding,
         Tables.read(table(shape, 1, 600, value -> value), "decimal:point,test-file:" + changed)

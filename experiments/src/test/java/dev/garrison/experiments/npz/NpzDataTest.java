@@ -43,10 +43,10 @@ class NpzDataTest {
   @TempDir Path dir;
 
   @Test
-  void inputsStayAsTheyAreAndTheSchemaNamesTheClasses() throws IOException {
+  void unscaledInputsStayAndTheSchemaNamesTheClasses() throws IOException {
     Experiment npz =
         create(
-            "",
+            ",scale:false",
             X,
             Npys.array("|S3", false, "2,", "ox\0cat".getBytes(UTF_8)),
             Npys.floats("1, 2, 1", -0.5, 50_000),

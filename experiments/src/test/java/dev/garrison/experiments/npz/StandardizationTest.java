@@ -43,9 +43,10 @@ class StandardizationTest {
                 CsvChoices.Task.REGRESSION,
                 OptionalInt.empty(),
                 Optional.empty(),
-                TestShare.DEFAULTS))
+                TestShare.DEFAULTS),
+            true)
         .split()
-        .test(, true);
+        .test();
   }
 
   private static void assertSecondExample(Dataset data, float[] raw, float... expected) {
@@ -80,8 +81,18 @@ class StandardizationTest {
   }
 
   @Test
-  void otherInputsStay() throws IOException {
+  void eachChannelOfASequenceIsStandardized() throws IOException {
     assertSecondExample(
-        scaled(Npys.floats("2, 1, 2", 0, 1, 0.5, 1)), new float[] {0.5f, 1}, 0.5f, 1);
+        scaled(Npys.floats("2, 2, 2", -1, 5000, -1, 5000, 3, 1000, 3, 1000)),
+        new float[] {3, 1000, 3, 1000},
+        1,
+        -1,
+        1,
+        -1);
+  }
+
+  @Test
+  void squareImagesFromZeroToOneStay() throws IOException {
+    assertSecondExample(scaled(Npys.floats("2, 1, 1", 0, 0.5)), new float[] {0.5f}, 0.5f);
   }
 }

@@ -325,7 +325,7 @@ class ShardedExamplesTest {
     String json = ManifestMaker.of(spec.set("first-label", "0")).toJson();
     ShardedExamples data = open(Manifest.read(Files.writeString(folder.resolve("m.json"), json)));
 
-    assertTrue(json.startsWith("{\n  \"format\": 3"), json);
+    assertTrue(json.startsWith("{\n  \"format\": 4"), json);
     assertEquals(List.of(2, 2, 2), data.fingerprint().classSizes());
     assertEquals(List.of(1, 1, 1), data.outsideShards("test", tests).fingerprint().classSizes());
     assertEquals(

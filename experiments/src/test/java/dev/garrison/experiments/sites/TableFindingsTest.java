@@ -253,7 +253,7 @@ class TableFindingsTest extends SiteTables {
     }
   }
 
-  /** Every seventh temperature is -999, and every fiftieth load 9999. */
+  /** Every seventh temperature is -999, and every fiftieth load -9999. */
   private Path sensor() throws IOException {
     IntFunction<String> row =
         k -> {
@@ -262,7 +262,7 @@ class TableFindingsTest extends SiteTables {
               + ","
               + random.nextInt(999)
               + ","
-              + (k % 50 == 0 ? 9999 : 3 * temperature);
+              + (k % 50 == 0 ? -9999 : 3 * temperature);
         };
     return table("sensor.csv", "temperature,humidity,load", 500, row);
   }
@@ -295,7 +295,7 @@ class TableFindingsTest extends SiteTables {
     try (TableReader reader = TableReader.open(input, schema, annotations, "", Optional.empty());
         ExampleEncoder encoder = new ExampleEncoder(schema, annotations)) {
       assertEquals(2, reader.read(inputs, 2));
-      assertArrayEquals(new float[] {0, inputs[1], 1, 0, inputs[1], 1}, inputs);
+      assertArrayEquals(new float[] {0, inputs[1], 0, 0, inputs[1], 1}, inputs);
       assertArrayEquals(
           new float[] {0, inputs[1], 1},
           encoder.encode(Map.of("temperature", -999, "humidity", 5)));
@@ -306,7 +306,7 @@ class TableFindingsTest extends SiteTables {
   void summariesAndShardsRecordThePlaceholders() throws IOException {
     Path file = sensor();
     Map<String, List<Double>> wanted =
-        Map.of("temperature", List.of(-999.0), "load", List.of(9999.0));
+        Map.of("temperature", List.of(-999.0), "load", List.of(-9999.0));
     String summary = data(file, "label:load").summary(5).toJson();
     String merged =
         new SummaryMerge(Map.of("a", TableSummary.read(write("a.json", summary))), 0, 0).toJson();
@@ -325,13 +325,13 @@ class TableFindingsTest extends SiteTables {
   }
 
   @Test
-  void classesThatDifferOnlyInCaseAreOne() throws IOException {
+  void classesThatDifferOnlyInCaseAreOneIfTheUserSaysSo() throws IOException {
     Path file = risks("mixed.csv", k -> k % 2 == 0 ? "low" : k % 5 == 0 ? "high" : "High");
-    assertEquals(List.of("High", "low"), classes(learn(file).schema()));
-    assertSaysOnce("category:risk keeps", learn(file));
+    assertEquals(List.of("High", "low"), classes(learn(file, "ignore-case:true").schema()));
+    assertSaysOnce("category:risk keeps", learn(file, "ignore-case:true"));
     assertEquals(List.of("High", "high", "low"), classes(learn(file, "category:risk").schema()));
     Map<String, TableSummary> sites = new HashMap<>();
-    sites.put("a", data(file, "label:risk").summary(5));
+    sites.put("a", data(file, "label:risk", "ignore-case:true").summary(5));
     sites.put("b", data(risks("b.csv", k -> k % 2 == 0 ? "LOW" : "HIGH"), "label:risk").summary(5));
     assertEquals(2, classes(Schema.parse(new SummaryMerge(sites, 0, 0).toJson(), "merged")).size());
   }

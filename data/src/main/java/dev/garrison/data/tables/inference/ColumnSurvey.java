@@ -20,6 +20,8 @@ import java.util.regex.Pattern;
 public final class ColumnSurvey {
   private static final int MOST_NUMBERED_CLASSES = 20;
 
+  private static final int MIN_LEVEL_ROWS = 5;
+
   /** Like A10 or 12B, but not like 12kg. */
   private static final Pattern CODE =
       Pattern.compile("\\p{L}[\\p{L}./ _-]*+\\d[\\w./ -]*+|\\d++\\p{Lu}\\d*+");
@@ -187,6 +189,14 @@ public final class ColumnSurvey {
         && words > 0
         && codeWords == words
         && (zeroPadded || 10 * words >= filled);
+  }
+
+  /** Returns whether it mixes a few whole numbers with a recurring word, like 1, 2 and 3+. */
+  boolean holdsMixedLevels() {
+    return kind() == Kind.NUMBER
+        && holdsFewIntegers()
+        && !units
+        && words >= Math.max(MIN_LEVEL_ROWS, filled / 20);
   }
 
   /** The number of cells that are not missing. */

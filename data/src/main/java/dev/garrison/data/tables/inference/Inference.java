@@ -34,6 +34,7 @@ import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Notation;
 import dev.garrison.experiments.schema.TableInputs;
 import dev.garrison.experiments.schema.TableLimits;
+import dev.garrison.experiments.schema.Treatment;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -285,8 +286,9 @@ public final class Inference {
     if (!file.format().literal() && (asked || (!options.isolated() && !declared.containsKey(k)))) {
       List<String> cells = firstWords(k);
       Optional<String> days = Optional.of(DurationUnit.DAYS.inSchema());
-      (options.isolated() ? Measures.commonUnit(cells) : Measures.unitOrDays(cells))
-          .filter(unit -> options.isLossless() || !unit.equals(Measures.TIME_OF_DAY))
+      (options.isolated()
+              ? Measures.commonUnit(cells)
+              : Measures.unitOrDays(cells, options.isLossless()))
           .or(() -> unitOfMostSources(k))
           .or(() -> days.filter(unit -> asked && DurationCell.areAll(cells)))
           .filter(unit -> asked || cells.size() > ENOUGH)
@@ -374,12 +376,20 @@ public final class Inference {
       return;
     }
     boolean listed = summarizes && kind(k) == Kind.CATEGORY;
-    boolean splits =
+    // The split by a key may give way to that by items, whose rows the key would tell apart
+    boolean byItems =
+        source.isPresent()
+            || options.is(Treatment.Method.INPUTS)
+            || options
+                .splitBy()
+                .map(column -> declared.get(names.resolve("split-by", column)))
+                .equals(Optional.of(Kind.TEXT));
+    boolean chooses =
         first
             && options.split().isEmpty()
             && options.splitBy().isEmpty()
-            && request.testFile().isEmpty()
-            && (!sharded || origin != ShardOrigin.FILES);
+            && request.testFile().isEmpty();
+    boolean splits = (chooses || byItems) && (!sharded || origin != ShardOrigin.FILES);
     boolean unused =
         !summarizes
             && (!splits || key.groups() < KeyColumn.MIN_GROUPS)
@@ -440,9 +450,13 @@ public final class Inference {
   }
 
   private Kind kind(int k) {
-    return !options.isolated() && surveys.get(k).holdsMixedCodes()
-        ? Kind.CATEGORY
-        : surveys.get(k).kind();
+    boolean mixed =
+        surveys.get(k).holdsMixedCodes()
+            || (options.isLossless()
+                && source.isEmpty()
+                && !sharded
+                && surveys.get(k).holdsMixedLevels());
+    return !options.isolated() && mixed ? Kind.CATEGORY : surveys.get(k).kind();
   }
 
   private List<Field> marks(List<Field> inputs) {
@@ -699,7 +713,7 @@ public final class Inference {
         || (names.get(k).startsWith("Unnamed: 0") && (survey.holdsIntegers() || rowNames));
   }
 
-  /** A column that counts the rows gives sorted labels away, but may be a time or an age. */
+  /** A column that counts the rows gives sorted labels away, but may be a time or a rank. */
   private boolean isCounter(int k) {
     double first = Numbers.read(file.sample().getFirst().cell(k)).any();
     boolean years = first >= FIRST_YEAR && first + rows <= LAST_YEAR;
@@ -713,7 +727,8 @@ public final class Inference {
         && rows >= ENOUGH
         && hasOthers
         && !years
-        && !TimeNames.countsTime(names.get(k));
+        && !TimeNames.countsTime(names.get(k))
+        && !names.get(k).equalsIgnoreCase("rank");
   }
 
   private Kind labelKind(int label) {

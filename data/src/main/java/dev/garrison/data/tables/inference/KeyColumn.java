@@ -43,6 +43,7 @@ public final class KeyColumn {
   private final boolean serials;
   private final Map<Long, Integer> groups = new HashMap<>();
   private final ImmutableIntArray.Builder members = ImmutableIntArray.builder();
+  private boolean fixesLabel;
   private int rows;
   private int blanks;
   private int runs;
@@ -116,12 +117,19 @@ public final class KeyColumn {
     }
     ImmutableIntArray all = members.build();
     // In a table that is sorted by a quantity, neighbouring groups share their label too
-    return label.get().onCategories(all::get) >= SAME_LABEL
+    double dependence = label.get().onCategories(all::get);
+    fixesLabel = dependence == 1;
+    return dependence >= SAME_LABEL
         && (!numbers || label.get().onCategories(row -> all.get(row) >> 2) < 0.5);
   }
 
   boolean namesPersons() {
     return (name == KeyName.CERTAIN || name == KeyName.OWNER) && !KeyName.mayNameThings(column);
+  }
+
+  /** Returns whether a key has cells like P-1000 or one label for each, unlike a series. */
+  public boolean looksPersonal() {
+    return serials || fixesLabel;
   }
 
   /** Whether enough rows share a key to flatter a random split. */

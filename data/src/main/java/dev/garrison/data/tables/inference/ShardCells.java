@@ -53,7 +53,7 @@ final class ShardCells {
   /** Lets measures and durations count as numbers, as they do in the pooled sample. */
   private void allowUnit(List<Row> sample) {
     List<String> cells = Measures.wordsIn(sample, position, missing);
-    Measures.unitOrDays(cells).ifPresent(survey.parser(Kind.NUMBER)::allowUnit);
+    Measures.unitOrDays(cells, true).ifPresent(survey.parser(Kind.NUMBER)::allowUnit);
   }
 
   /** The pooled sample would be refused too, but without the file's name. */

@@ -1,5 +1,6 @@
 package dev.garrison.data.tables.inference;
 
+import com.google.common.collect.Iterables;
 import dev.garrison.core.text.Escape;
 import dev.garrison.data.drift.NumberDrift;
 import dev.garrison.data.tables.reading.ColumnNames;
@@ -9,6 +10,7 @@ import dev.garrison.data.tables.reading.Notes;
 import dev.garrison.data.tables.reading.Vocabulary;
 import dev.garrison.experiments.schema.Column;
 import dev.garrison.experiments.schema.Label;
+import dev.garrison.experiments.schema.MissingMarks;
 import dev.garrison.experiments.schema.Scaling;
 import dev.garrison.experiments.schema.Schema;
 import dev.garrison.experiments.schema.TableInputs;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiConsumer;
 
 /** Says where a site's summary differs from the merged schema. */
@@ -35,7 +38,9 @@ final class SummaryDifferences {
   static void find(TableSummary site, Schema schema, BiConsumer<String, String> found) {
     TableInputs table = (TableInputs) schema.inputs();
     Map<String, ColumnSummary> rest = new LinkedHashMap<>(site.columns());
-    for (Column column : table.columns()) {
+    Set<String> marks = MissingMarks.sources(table).keySet();
+    for (Column column :
+        Iterables.filter(table.columns(), column -> !marks.contains(column.name()))) {
       ColumnSummary own = rest.remove(ColumnNames.key(column.name()));
       (own == null
               ? Optional.of("absent, which stops the site")

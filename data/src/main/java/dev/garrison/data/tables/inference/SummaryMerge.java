@@ -3,6 +3,7 @@ package dev.garrison.data.tables.inference;
 import com.google.common.collect.ArrayListMultimap;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableMap;
+import com.google.common.collect.Iterables;
 import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
 import com.google.common.collect.Maps;
@@ -105,7 +106,10 @@ public final class SummaryMerge {
   public static SummaryMerge ofShards(Map<String, TableSummary> hosts, Vote vote) {
     SummaryMerge all = new SummaryMerge(hosts, 0, vote.f(hosts.size()), ShardColumnMerge::new);
     all.compare(all.schema.label().name(), TableSummary::label, vote);
-    for (Column column : ((TableInputs) all.schema.inputs()).columns()) {
+    TableInputs table = (TableInputs) all.schema.inputs();
+    Set<String> marks = MissingMarks.sources(table).keySet();
+    for (Column column :
+        Iterables.filter(table.columns(), column -> !marks.contains(column.name()))) {
       all.compare(column.name(), host -> host.columns().get(ColumnNames.key(column.name())), vote);
     }
     return all;

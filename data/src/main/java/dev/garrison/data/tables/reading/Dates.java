@@ -121,7 +121,7 @@ public final class Dates {
   }
 
   /** 0 if it is none. */
-  private static int month(String part) {
+  static int month(String part) {
     if (!isWord(part)) {
       return part.length() > 2 ? 0 : Integer.parseInt(part);
     }

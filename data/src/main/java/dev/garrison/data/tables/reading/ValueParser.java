@@ -138,8 +138,8 @@ public final class ValueParser {
     } else if (readings.isValid() || measure.isEmpty()) {
       return readings;
     }
-    if (measure.equals(Measures.TIME_OF_DAY)) {
-      double time = Dates.timeOfDay(cell);
+    if (Measures.isTime(measure)) {
+      double time = Measures.readTime(cell, measure);
       return new Readings(time, time, measure);
     }
     Readings measured = Measures.read(cell);
@@ -358,8 +358,8 @@ public final class ValueParser {
   String expected() {
     if (durations.unit().isPresent()) {
       return "a duration like 2 days 03:04:05";
-    } else if (measure.equals(Measures.TIME_OF_DAY)) {
-      return "a time like 13:45";
+    } else if (Measures.isTime(measure)) {
+      return "a " + measure;
     }
     return date
         ? "a date"
