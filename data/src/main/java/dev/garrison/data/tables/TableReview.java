@@ -3,6 +3,7 @@ package dev.garrison.data.tables;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.core.text.Escape;
+import dev.garrison.data.cells.TimeNames;
 import dev.garrison.data.leaks.LeakReview;
 import dev.garrison.data.leaks.RawColumn;
 import dev.garrison.data.leaks.RawTable;
@@ -136,7 +137,8 @@ final class TableReview {
         recur
             && (survey.holdsNumericCodes()
                 || KeyName.of(label.name()).mayBeCode()
-                || LeakReview.labelActsAsCodes(raw(fields, rows, notes)));
+                || (!TimeNames.countsTime(label.name())
+                    && LeakReview.labelActsAsCodes(raw(fields, rows, notes))));
     if (codes && options.acts()) {
       throw notes.refusal(
           "%s: its %d different numbers look like codes; say task:classification if they are classes, or task:regression if they are amounts"

@@ -163,7 +163,7 @@ class LosslessGuessesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"lfd,1,false", "entry,5001,false", "age,0,true", "season,1901,true"})
+  @CsvSource({"lfd,1,false", "entry,5001,false", "age,0,true", "season,1901,true", "rank,1,true"})
   void aColumnThatCountsTheRowsIsLeftOutUnlessItIsATime(String name, int first, boolean stays) {
     Path file =
         Tables.write(folder, name + ",x,y", 100, k -> (first + k) + "," + noise() + "," + (k < 50));

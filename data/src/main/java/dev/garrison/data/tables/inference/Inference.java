@@ -713,7 +713,7 @@ public final class Inference {
         || (names.get(k).startsWith("Unnamed: 0") && (survey.holdsIntegers() || rowNames));
   }
 
-  /** A column that counts the rows gives sorted labels away, but may be a time or a rank. */
+  /** A column that counts the rows gives sorted labels away, but may be a time, a rank or x. */
   private boolean isCounter(int k) {
     double first = Numbers.read(file.sample().getFirst().cell(k)).any();
     boolean years = first >= FIRST_YEAR && first + rows <= LAST_YEAR;
@@ -728,7 +728,7 @@ public final class Inference {
         && hasOthers
         && !years
         && !TimeNames.countsTime(names.get(k))
-        && !names.get(k).equalsIgnoreCase("rank");
+        && !names.get(k).matches("(?i:rank)|x");
   }
 
   private Kind labelKind(int label) {
