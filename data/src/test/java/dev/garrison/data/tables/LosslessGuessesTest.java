@@ -248,4 +248,22 @@ class LosslessGuessesTest {
     assertEquals(1 + 4, table.schema().shape().features());
     assertEquals(2020.25, table.split().train().cells(3).orElseThrow()[0]);
   }
+
+  @Test
+  void weeksAreYears() {
+    Path file =
+        Tables.write(
+            folder,
+            "week,y",
+            200,
+            k -> "%d W%02d,%s".formatted(2020 + k / 50, 1 + k % 50, noise()));
+
+    assertEquals(
+        2021,
+        Tables.read(file, "identifiers:drop,split:latest")
+            .split()
+            .train()
+            .cells(50)
+            .orElseThrow()[0]);
+  }
 }

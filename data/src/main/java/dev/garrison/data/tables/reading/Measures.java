@@ -16,11 +16,12 @@ public final class Measures {
   /** The unit of cells like 13:45, whose value is their share of a day. */
   private static final String TIME_OF_DAY = "time of day";
 
-  /** The unit of cells like 2024-01 or 2024 Q1, whose value is in years. */
-  private static final String PERIOD = "month or quarter";
+  /** The unit of cells like 2024-01, 2024 Q1 or 2024 W05, whose value is in years. */
+  private static final String PERIOD = "period of a year";
 
   private static final Pattern PERIODS =
-      Pattern.compile("(?i)([12]\\d{3})(?:[- ]?Q([1-4])|[-/ ]([a-z]{3,9}|0[1-9]|1[0-2]))");
+      Pattern.compile(
+          "(?i)([12]\\d{3})(?:[- ]?Q([1-4])|[-/ ]([a-z]{3,9}|0[1-9]|1[0-2])|[- ]?W([0-5]\\d))");
 
   private Measures() {}
 
@@ -37,6 +38,9 @@ public final class Measures {
     Matcher period = PERIODS.matcher(cell);
     if (!period.matches()) {
       return Double.NaN;
+    }
+    if (period.group(4) != null) {
+      return Integer.parseInt(period.group(1)) + (Integer.parseInt(period.group(4)) - 1) / 53.0;
     }
     int month =
         period.group(2) == null
