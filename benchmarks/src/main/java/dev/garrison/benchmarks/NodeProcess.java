@@ -7,7 +7,9 @@ import dev.garrison.attacks.Attack;
 import dev.garrison.cluster.FixedTimeout;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.node.Limits;
 import dev.garrison.cluster.node.NodeOptions;
 import dev.garrison.cluster.node.NodeServer;
@@ -88,16 +90,22 @@ final class NodeProcess extends ConsoleProgram implements AutoCloseable {
   /** Connects to the nodes, and waits until all are ready. */
   static RemotePool pool(
       List<NodeProcess> nodes, Optional<CertificateAuthority> authority, RunSetup run) {
+    Optional<Credentials> own = authority.map(signer -> signer.issue(SERVER));
+    ImmutableList<Route> routes =
+        nodes.stream()
+            .<Route>map(node -> new Dialler(node.address(), own))
+            .collect(ImmutableList.toImmutableList());
     RemotePool pool =
         new RemotePool(
-            nodes.stream().map(NodeProcess::address).collect(ImmutableList.toImmutableList()),
-            authority.map(signer -> signer.issue(SERVER)),
+            routes,
             run,
             FixedTimeout.none(),
             nodes.size(),
             0,
             Optional.empty(),
-            () -> false);
+            () -> false,
+            Optional.empty(),
+            Optional.empty());
     pool.awaitReady(PATIENCE);
     return pool;
   }

@@ -101,8 +101,9 @@ public final class WireBenchmark extends ConsoleProgram {
         new WorkerSettings(
             workers, ImmutableSet.of(), ImmutableSet.of(), Optional.empty(), 0, new Seed(1)),
         dimension,
+        0,
         codec,
-        new SharedSetup(data, ImmutableMap.of()));
+        new SharedSetup(data, ImmutableMap.of(), Optional.empty()));
   }
 
   /**

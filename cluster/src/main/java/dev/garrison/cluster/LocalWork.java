@@ -12,17 +12,7 @@ package dev.garrison.cluster;
  */
 public record LocalWork(int steps, float rate, int shift, float momentum) {
   /** One gradient. */
-  public static final LocalWork GRADIENT = new LocalWork(0, 0);
-
-  /** Without local momentum. */
-  public LocalWork(int steps, float rate, int shift) {
-    this(steps, rate, shift, 0);
-  }
-
-  /** On the worker's own batch. */
-  public LocalWork(int steps, float rate) {
-    this(steps, rate, 0);
-  }
+  public static final LocalWork GRADIENT = new LocalWork(0, 0, 0, 0);
 
   /** The same work as an audit. */
   public LocalWork shifted(int by) {

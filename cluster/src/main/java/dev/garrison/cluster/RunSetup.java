@@ -23,17 +23,6 @@ public record RunSetup(
     int stateSize,
     ChosenCodec codec,
     SharedSetup setup) {
-  /** For a model without running averages. */
-  public RunSetup(
-      PluginSpec experiment,
-      ReplicaOptions replica,
-      WorkerSettings workers,
-      int dimension,
-      ChosenCodec codec,
-      SharedSetup setup) {
-    this(experiment, replica, workers, dimension, 0, codec, setup);
-  }
-
   /** Checks the range. */
   public RunSetup {
     if (dimension < 1) {

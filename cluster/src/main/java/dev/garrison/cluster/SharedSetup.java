@@ -32,11 +32,6 @@ public record SharedSetup(
           LocalAttack.class,
           Codec.class);
 
-  /** For a model that comes from no file. */
-  public SharedSetup(DataFingerprint data, ImmutableMap<String, String> plugins) {
-    this(data, plugins, Optional.empty());
-  }
-
   /**
    * Hashes of the code of the user's plugins, which an edit of an unrelated class leaves unchanged;
    * only for plugins that nodes build too. Reads their files.

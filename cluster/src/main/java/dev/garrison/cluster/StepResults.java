@@ -4,21 +4,21 @@ import com.google.common.collect.ImmutableList;
 import dev.garrison.cluster.codec.Payload;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * The workers' answers in one step. The rows return to the pool when the last owner closes this
- * object; until then they must not be modified. Any thread.
+ * The workers' answers in one step. The rows return to the pool when its owner closes this object;
+ * until then they must not be modified. Any thread.
  */
 public final class StepResults implements AutoCloseable {
   private final ImmutableList<WorkerResult> answers;
   private final Runnable release;
-  private final AtomicInteger owners = new AtomicInteger(1);
+  private final AtomicBoolean closed = new AtomicBoolean();
 
   /**
    * @param answers by strictly increasing worker id
-   * @param giveBack called with each proposal when the last owner closes this object
+   * @param giveBack called with each proposal when its owner closes this object
    */
   public StepResults(ImmutableList<WorkerResult> answers, Consumer<Payload> giveBack) {
     this(answers, () -> answers.forEach(answer -> giveBack.accept(answer.proposal())));
@@ -48,21 +48,11 @@ public final class StepResults implements AutoCloseable {
     return answers;
   }
 
-  /** Adds an owner, which must close this object too. */
-  public StepResults retain() {
-    if (owners.getAndIncrement() <= 0) {
-      throw new IllegalStateException("round is closed");
-    }
-    return this;
-  }
-
   @Override
   public void close() {
-    int left = owners.decrementAndGet();
-    if (left == 0) {
-      release.run();
-    } else if (left < 0) {
+    if (closed.getAndSet(true)) {
       throw new IllegalStateException("round is closed already");
     }
+    release.run();
   }
 }

@@ -13,13 +13,6 @@ import dev.garrison.cluster.codec.Payload;
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record WorkerResult(int worker, Payload proposal, float loss, float[] averages) {
-  private static final float[] NONE = {};
-
-  /** An answer without running averages. */
-  public WorkerResult(int worker, Payload proposal, float loss) {
-    this(worker, proposal, loss, NONE);
-  }
-
   /** The proposal as floats, length d; a new array unless the proposal consists of floats. */
   public float[] row() {
     return proposal.toFloats();

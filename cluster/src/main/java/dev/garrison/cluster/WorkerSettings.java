@@ -37,31 +37,6 @@ public record WorkerSettings(
     float clip,
     ImmutableSet<Integer> copying,
     boolean silentKeepShards) {
-  /** For a run in which only silent workers are left out of the partition. */
-  public WorkerSettings(
-      int count,
-      ImmutableSet<Integer> silent,
-      ImmutableSet<Integer> attacked,
-      Optional<PluginSpec> localAttack,
-      float momentum,
-      Seed seed,
-      ImmutableIntArray batches,
-      ImmutableDoubleArray code,
-      float clip) {
-    this(
-        count,
-        silent,
-        attacked,
-        localAttack,
-        momentum,
-        seed,
-        batches,
-        code,
-        clip,
-        ImmutableSet.of(),
-        false);
-  }
-
   /** For workers with a batch of their own each. */
   public WorkerSettings(
       int count,
@@ -79,7 +54,9 @@ public record WorkerSettings(
         seed,
         ImmutableIntArray.of(),
         ImmutableDoubleArray.of(),
-        0);
+        0,
+        ImmutableSet.of(),
+        false);
   }
 
   /** Checks the ranges. */

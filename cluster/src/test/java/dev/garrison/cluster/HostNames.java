@@ -31,7 +31,7 @@ final class HostNames {
                 script -> new ProcessBuilder("sh", "-c", script).start())) {
       HostAndPort worker = address(hosts[0], nodes.addresses().get(0).address().getPort());
       try (RemotePool pool =
-          new RemotePool(
+          TestRuns.dial(
               ImmutableList.of(new NodeAddress(TestNodes.slot(0), worker)),
               nodes.credentials(TestNodes.SERVER),
               nodes.run(

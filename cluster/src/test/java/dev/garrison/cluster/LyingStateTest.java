@@ -64,6 +64,7 @@ class LyingStateTest {
             ReplicaOptions.defaults(),
             settings,
             D,
+            0,
             codec(codec),
             TestRuns.SETUP);
     pool = TestRuns.pool(routes.build(), run);

@@ -347,7 +347,7 @@ class MisbehavingNodesTest {
   private RemotePool pool(FakeNode fake, float momentum, Duration timeout) {
     ImmutableList<NodeAddress> nodes =
         ImmutableList.of(honest.addresses().get(0), fake.address(TestNodes.slot(1)));
-    return new RemotePool(
+    return TestRuns.dial(
         nodes,
         Optional.empty(),
         honest.run(PluginSpec.of("toy"), settings(momentum), D),
@@ -512,7 +512,7 @@ class MisbehavingNodesTest {
   }
 
   private RemotePool signs(FakeNode fake) {
-    return new RemotePool(
+    return TestRuns.dial(
         ImmutableList.of(honest.addresses().get(0), fake.address(TestNodes.slot(1))),
         Optional.empty(),
         new RunSetup(
@@ -520,6 +520,7 @@ class MisbehavingNodesTest {
             ReplicaOptions.defaults(),
             settings(0),
             D,
+            0,
             WorkerPoolContract.codec("sign"),
             TestRuns.SETUP),
         new FixedTimeout(TestRuns.LONG),

@@ -458,7 +458,7 @@ class RemotePoolTest extends WorkerPoolContract {
 
   private void assertRefused(RunSetup run, String reason) {
     try (RemotePool pool =
-        new RemotePool(
+        TestRuns.dial(
             nodes.addresses(), Optional.empty(), run, NONE, 1, 0, Optional.empty(), stop::get)) {
       UserException e = assertThrows(UserException.class, () -> pool.awaitReady(TestRuns.LONG));
       assertTrue(e.getMessage().contains(": refuses: " + reason), e.getMessage());
@@ -472,7 +472,7 @@ class RemotePoolTest extends WorkerPoolContract {
         assertThrows(
             UserException.class,
             () ->
-                new RemotePool(
+                TestRuns.dial(
                     ImmutableList.of(far),
                     Optional.empty(),
                     nodes.run(PluginSpec.of("toy"), settings(0), 9),
@@ -498,8 +498,9 @@ class RemotePoolTest extends WorkerPoolContract {
             toy.replica(),
             toy.workers(),
             toy.dimension(),
+            0,
             toy.codec(),
-            new SharedSetup(other, ImmutableMap.of()));
+            new SharedSetup(other, ImmutableMap.of(), Optional.empty()));
     try (RemoteEvaluator evaluator =
             new RemoteEvaluator(nodes.addresses().get(1), Optional.empty(), run);
         Parameters parameters = Parameters.copyOf(START)) {

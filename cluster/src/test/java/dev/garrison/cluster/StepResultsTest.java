@@ -13,12 +13,10 @@ class StepResultsTest {
   private final List<Payload> returned = new ArrayList<>();
   private final Payload row = new Payload.Floats(new float[] {1});
   private final StepResults round =
-      new StepResults(ImmutableList.of(new WorkerResult(0, row, 0)), returned::add);
+      new StepResults(ImmutableList.of(new WorkerResult(0, row, 0, new float[0])), returned::add);
 
   @Test
-  void rowsGoBackWhenTheLastOwnerCloses() {
-    round.retain();
-    round.close();
+  void rowsGoBackWhenTheOwnerCloses() {
     assertEquals(List.of(), returned);
     round.close();
     assertEquals(List.of(row), returned);
@@ -28,6 +26,5 @@ class StepResultsTest {
   void closingOnceTooOftenIsABug() {
     round.close();
     assertThrows(IllegalStateException.class, round::close);
-    assertThrows(IllegalStateException.class, round::retain);
   }
 }

@@ -126,7 +126,7 @@ public final class TestNodes implements AutoCloseable {
   /** A pool of all nodes, ready or not. */
   public RemotePool unready(
       WorkerSettings settings, StepTimeout timeout, int minimum, BooleanSupplier stopAsked) {
-    return new RemotePool(
+    return TestRuns.dial(
         addresses(),
         credentials(SERVER),
         run(PluginSpec.of("toy"), settings, ToyExperiment.DIMENSION),
@@ -143,6 +143,7 @@ public final class TestNodes implements AutoCloseable {
         ReplicaOptions.defaults(),
         settings,
         dimension,
+        0,
         ChosenCodec.FLOAT32,
         TestRuns.SETUP);
   }

@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import dev.garrison.attacks.Attack;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.remote.RemotePool;
@@ -33,7 +34,7 @@ import java.util.function.BooleanSupplier;
 public final class TestRuns {
   /** What the toy's data are. */
   static final SharedSetup SETUP =
-      new SharedSetup(new ToyExperiment().fingerprint(), ImmutableMap.of());
+      new SharedSetup(new ToyExperiment().fingerprint(), ImmutableMap.of(), Optional.empty());
 
   /** Longer than anything takes on a busy machine. */
   public static final Duration LONG = Duration.ofMinutes(5);
@@ -71,8 +72,7 @@ public final class TestRuns {
       Optional<UdpOptions> udp,
       BooleanSupplier stopAsked) {
     RunSetup run = setup(experiment, settings, codec);
-    RemotePool pool =
-        new RemotePool(addresses, credentials, run, timeout, minimum, resync, udp, stopAsked);
+    RemotePool pool = dial(addresses, credentials, run, timeout, minimum, resync, udp, stopAsked);
     try {
       pool.awaitReady(LONG);
       return pool;
@@ -82,6 +82,24 @@ public final class TestRuns {
     }
   }
 
+  /** Creates a pool that dials fixed addresses, and waits for nodes without a time limit. */
+  static RemotePool dial(
+      ImmutableList<NodeAddress> nodes,
+      Optional<Credentials> own,
+      RunSetup run,
+      StepTimeout timeout,
+      int needed,
+      int resync,
+      Optional<UdpOptions> udp,
+      BooleanSupplier stopAsked) {
+    ImmutableList<Route> routes =
+        nodes.stream()
+            .<Route>map(node -> new Dialler(node, own))
+            .collect(ImmutableList.toImmutableList());
+    return new RemotePool(
+        routes, run, timeout, needed, resync, udp, stopAsked, Optional.empty(), Optional.empty());
+  }
+
   /** What nodes are told of a run of the toy. */
   public static RunSetup setup(Experiment experiment, WorkerSettings settings, ChosenCodec codec) {
     return new RunSetup(
@@ -89,6 +107,7 @@ public final class TestRuns {
         ReplicaOptions.defaults(),
         settings,
         ToyExperiment.DIMENSION,
+        0,
         codec,
         SETUP);
   }

@@ -151,7 +151,9 @@ public abstract class WorkerPoolContract {
             SEED,
             ImmutableIntArray.of(),
             code,
-            0);
+            0,
+            ImmutableSet.of(),
+            false);
     try (WorkerPool pool = open(new ToyExperiment(), settings);
         WorkerPool plain = open(new ToyExperiment(), settings(0))) {
       float[][] gradients = rows(plain, 1);
@@ -180,7 +182,7 @@ public abstract class WorkerPoolContract {
       for (long step = 0; step < 3; step++) {
         StepRequest request =
             new StepRequest(
-                step, Optional.empty(), parameters, Optional.empty(), new LocalWork(4, 0.5f));
+                step, Optional.empty(), parameters, Optional.empty(), new LocalWork(4, 0.5f, 0, 0));
         try (StepResults round = pool.step(request)) {
           for (WorkerResult answer : round.answers()) {
             SoftmaxLoop loop =
@@ -204,7 +206,7 @@ public abstract class WorkerPoolContract {
       float[][] gradients = rows(plain, 2);
       StepRequest request =
           new StepRequest(
-              2, Optional.empty(), parameters, Optional.empty(), new LocalWork(1, 0.25f));
+              2, Optional.empty(), parameters, Optional.empty(), new LocalWork(1, 0.25f, 0, 0));
       try (StepResults round = pool.step(request)) {
         for (WorkerResult answer : round.answers()) {
           double[] expected = doubles(gradients[answer.worker()]);
@@ -528,7 +530,9 @@ public abstract class WorkerPoolContract {
                 usual.seed(),
                 usual.batches(),
                 usual.code(),
-                0.01f))) {
+                0.01f,
+                ImmutableSet.of(),
+                false))) {
       assertEquals(
           0.005,
           Math.sqrt(Vectors.squaredDistance(rows(pool, 0)[0], new float[START.length])),

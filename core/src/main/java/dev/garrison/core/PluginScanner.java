@@ -24,13 +24,13 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** Finds classes that carry {@link Plugin} by scanning class folders and jars. */
-final class PluginScanner {
+public final class PluginScanner {
   private static final String ANNOTATION = Plugin.class.descriptorString();
 
   private PluginScanner() {}
 
   /** The jar or class folder that a class came from. */
-  static Path place(Class<?> type) {
+  public static Path place(Class<?> type) {
     try {
       return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
     } catch (URISyntaxException e) {

@@ -4,10 +4,10 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.core.PluginKind;
 import dev.garrison.core.PluginRegistry;
+import dev.garrison.core.PluginScanner;
 import dev.garrison.core.UserException;
 import dev.garrison.deploy.launchers.Launcher;
 import dev.garrison.runner.training.Kinds;
-import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
@@ -65,15 +65,7 @@ final class LauncherPlugins {
     return registry.kinds().stream()
         .filter(wanted)
         .flatMap(kind -> registry.list(kind).stream())
-        .map(plugin -> origin(plugin.type()))
+        .map(plugin -> PluginScanner.place(plugin.type()))
         .collect(ImmutableSet.toImmutableSet());
-  }
-
-  private static Path origin(Class<?> type) {
-    try {
-      return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
-    } catch (URISyntaxException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

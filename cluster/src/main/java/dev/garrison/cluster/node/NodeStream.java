@@ -278,7 +278,7 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
   }
 
   private static LocalWork work(Work work) {
-    return new LocalWork(work.getSteps(), work.getRate(), work.getShift());
+    return new LocalWork(work.getSteps(), work.getRate(), work.getShift(), 0);
   }
 
   private void checkHosts(long step, List<Integer> workers) throws ViolationException {

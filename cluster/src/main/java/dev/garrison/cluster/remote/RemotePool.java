@@ -15,12 +15,9 @@ import dev.garrison.cluster.WorkerCounts;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.accounts.ServerClock;
 import dev.garrison.cluster.codec.Codec;
-import dev.garrison.cluster.dial.Dialler;
-import dev.garrison.cluster.dial.NodeAddress;
 import dev.garrison.cluster.dial.Route;
 import dev.garrison.cluster.pools.RestoringPool;
 import dev.garrison.cluster.pools.RunUpdates;
-import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.udp.UdpOptions;
 import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.core.UserException;
@@ -56,34 +53,6 @@ public final class RemotePool implements WorkerPool, RestoringPool {
   private final ServerClock clock = new ServerClock(Ticker.systemTicker());
   private final Readiness readiness;
   private boolean skipsDeclined;
-
-  /**
-   * Creates a pool that dials fixed addresses, and waits for nodes without a time limit.
-   *
-   * @param own as for {@link Dialler}
-   */
-  public RemotePool(
-      ImmutableList<NodeAddress> nodes,
-      Optional<Credentials> own,
-      RunSetup run,
-      StepTimeout timeout,
-      int needed,
-      int resync,
-      Optional<UdpOptions> udp,
-      BooleanSupplier stopAsked) {
-    this(
-        nodes.stream()
-            .<Route>map(node -> new Dialler(node, own))
-            .collect(ImmutableList.toImmutableList()),
-        run,
-        timeout,
-        needed,
-        resync,
-        udp,
-        stopAsked,
-        Optional.empty(),
-        Optional.empty());
-  }
 
   /**
    * Dials all nodes in the background.

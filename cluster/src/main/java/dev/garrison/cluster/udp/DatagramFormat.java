@@ -1,7 +1,6 @@
 package dev.garrison.cluster.udp;
 
 import dev.garrison.cluster.codec.Codec;
-import dev.garrison.cluster.codec.Float32;
 
 /**
  * The format of a datagram. All numbers are little-endian.
@@ -60,11 +59,6 @@ public record DatagramFormat(int size, Codec codec) {
       throw new IllegalArgumentException(
           "size: expected from %d to %d, got %d".formatted(least, GREATEST_SIZE, size));
     }
-  }
-
-  /** The format for rows of floats. */
-  public static DatagramFormat ofFloats(int size) {
-    return new DatagramFormat(size, new Float32());
   }
 
   /** Number of coordinates in a full datagram. */

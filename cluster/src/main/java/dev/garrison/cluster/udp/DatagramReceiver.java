@@ -3,10 +3,8 @@ package dev.garrison.cluster.udp;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.util.concurrent.Uninterruptibles;
-import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Payload;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
@@ -70,18 +68,6 @@ public final class DatagramReceiver implements AutoCloseable {
         port,
         granted >> 10,
         granted < BUFFER ? " of " + (BUFFER >> 10) + " asked for" : "");
-  }
-
-  /**
-   * Opens a socket on a free port, for datagrams of the default size.
-   *
-   * @param bind address of this machine to receive at, or the wildcard
-   * @param codec of the rows
-   * @throws IOException if the address is not this machine's, or no socket can be opened
-   */
-  public static DatagramReceiver open(InetAddress bind, Codec codec) throws IOException {
-    return open(
-        new InetSocketAddress(bind, 0), new DatagramFormat(DatagramFormat.DEFAULT_SIZE, codec));
   }
 
   /**

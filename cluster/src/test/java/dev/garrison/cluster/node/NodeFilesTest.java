@@ -119,8 +119,9 @@ class NodeFilesTest {
             new WorkerSettings(
                 1, ImmutableSet.of(), ImmutableSet.of(), Optional.empty(), 0, new Seed(1)),
             dimension,
+            0,
             ChosenCodec.FLOAT32,
-            new SharedSetup(fingerprint, ImmutableMap.of()));
+            new SharedSetup(fingerprint, ImmutableMap.of(), Optional.empty()));
     Route route =
         new Dialler(
             new NodeAddress(

@@ -5,10 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.cluster.codec.Float32;
 import org.junit.jupiter.api.Test;
 
 class DatagramFormatTest {
-  private final DatagramFormat format = DatagramFormat.ofFloats(DatagramFormat.DEFAULT_SIZE);
+  private final DatagramFormat format =
+      new DatagramFormat(DatagramFormat.DEFAULT_SIZE, new Float32());
 
   @Test
   void aFullDatagramFillsThePayload() {
@@ -29,7 +31,7 @@ class DatagramFormatTest {
 
   @Test
   void theSmallestHoldsOneCoordinate() {
-    DatagramFormat smallest = DatagramFormat.ofFloats(48);
+    DatagramFormat smallest = new DatagramFormat(48, new Float32());
     assertEquals(1, smallest.coordinates());
     assertTrue(smallest.fits(48));
     assertFalse(smallest.fits(47));
@@ -39,11 +41,12 @@ class DatagramFormatTest {
   void sizesThatUdpCannotCarryAreRefused() {
     assertEquals(
         "size: expected from 48 to 65507, got 47",
-        assertThrows(IllegalArgumentException.class, () -> DatagramFormat.ofFloats(47))
+        assertThrows(IllegalArgumentException.class, () -> new DatagramFormat(47, new Float32()))
             .getMessage());
     assertEquals(
         "size: expected from 48 to 65507, got 65508",
-        assertThrows(IllegalArgumentException.class, () -> DatagramFormat.ofFloats(65_508))
+        assertThrows(
+                IllegalArgumentException.class, () -> new DatagramFormat(65_508, new Float32()))
             .getMessage());
   }
 

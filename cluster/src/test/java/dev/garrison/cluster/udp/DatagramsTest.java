@@ -38,7 +38,8 @@ class DatagramsTest {
   private final DatagramReceiver receiver;
 
   DatagramsTest() throws IOException {
-    receiver = DatagramReceiver.open(InetAddress.getByName("127.0.0.1"), new Float32());
+    receiver =
+        DatagramReceiver.open(new InetSocketAddress(InetAddress.getByName("127.0.0.1"), 0), FORMAT);
     receiver.admit(0, key(1), ImmutableSet.of(0, 1));
     receiver.admit(1, key(2), ImmutableSet.of(9));
   }
@@ -79,7 +80,7 @@ class DatagramsTest {
   void rowsArriveOverIpv6() throws Exception {
     assumeTrue(hasIpv6(), "no IPv6 on this machine");
     try (DatagramReceiver wide =
-        DatagramReceiver.open(InetAddress.getByName("::1"), new Float32())) {
+        DatagramReceiver.open(new InetSocketAddress(InetAddress.getByName("::1"), 0), FORMAT)) {
       wide.admit(0, key(1), ImmutableSet.of(0, 1));
       assertRowsArrive(wide, "::1");
     }
@@ -87,8 +88,7 @@ class DatagramsTest {
 
   @Test
   void theWildcardAddressTakesIpv4() throws Exception {
-    try (DatagramReceiver wide =
-        DatagramReceiver.open(new InetSocketAddress(0).getAddress(), new Float32())) {
+    try (DatagramReceiver wide = DatagramReceiver.open(new InetSocketAddress(0), FORMAT)) {
       wide.admit(0, key(1), ImmutableSet.of(0, 1));
       assertRowsArrive(wide, "127.0.0.1");
     }
@@ -130,13 +130,14 @@ class DatagramsTest {
     float[] sent = ramp(10_000);
     for (int size : new int[] {48, 1472, 8952, 65_507}) {
       InetSocketAddress any = new InetSocketAddress("127.0.0.1", 0);
-      try (DatagramReceiver sized = DatagramReceiver.open(any, DatagramFormat.ofFloats(size));
+      try (DatagramReceiver sized =
+              DatagramReceiver.open(any, new DatagramFormat(size, new Float32()));
           DatagramSender sender =
               new DatagramSender(
                   new InetSocketAddress("127.0.0.1", sized.port()),
                   0,
                   key(1),
-                  DatagramFormat.ofFloats(sized.size()),
+                  new DatagramFormat(sized.size(), new Float32()),
                   0)) {
         sized.admit(0, key(1), ImmutableSet.of(0));
         float[] row = new float[sent.length];
@@ -151,7 +152,8 @@ class DatagramsTest {
   void longerDatagramsThanAgreedAreNotCutToSize() throws Exception {
     float[] sent = ramp(1000);
     try (DatagramSender longer =
-            new DatagramSender(address(), 0, key(1), DatagramFormat.ofFloats(SIZE + 4), 0);
+            new DatagramSender(
+                address(), 0, key(1), new DatagramFormat(SIZE + 4, new Float32()), 0);
         DatagramSender marker = new DatagramSender(address(), 1, key(2), FORMAT, 0)) {
       Arrival arrival = receiver.expect(0, 0, floats(new float[1000]));
       longer.send(0, 0, floats(sent));

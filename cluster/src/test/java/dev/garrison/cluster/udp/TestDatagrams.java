@@ -1,5 +1,6 @@
 package dev.garrison.cluster.udp;
 
+import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.codec.Payload;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -8,7 +9,8 @@ import java.util.SplittableRandom;
 
 /** Keys, rows and datagrams for tests. */
 final class TestDatagrams {
-  static final DatagramFormat FORMAT = DatagramFormat.ofFloats(DatagramFormat.DEFAULT_SIZE);
+  static final DatagramFormat FORMAT =
+      new DatagramFormat(DatagramFormat.DEFAULT_SIZE, new Float32());
 
   private TestDatagrams() {}
 

@@ -10,7 +10,6 @@ import dev.garrison.core.StateNames;
 import dev.garrison.core.marks.Internal;
 import dev.garrison.core.state.State;
 import dev.garrison.experiments.Parameters;
-import java.util.Map;
 
 /**
  * Everything needed to resume a run: named vectors and values, the step and the run's identity.
@@ -141,12 +140,6 @@ public record Checkpoint(
     public Builder putAll(State state) {
       state.vectors().forEach(this::put);
       values.putAll(state.json());
-      return this;
-    }
-
-    /** Adds vectors under a prefix, each as by {@link #put(String, Parameters)}. */
-    public Builder putAll(String prefix, Map<String, Parameters> all) {
-      all.forEach((name, vector) -> put(prefix + "/" + name, vector));
       return this;
     }
 

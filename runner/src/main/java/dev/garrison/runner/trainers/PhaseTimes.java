@@ -13,11 +13,6 @@ package dev.garrison.runner.trainers;
  */
 public record PhaseTimes(
     long compute, long attack, long aggregate, long apply, long waiting, long total) {
-  /** The times of a step that waits for no neighbours. */
-  public PhaseTimes(long compute, long attack, long aggregate, long apply, long total) {
-    this(compute, attack, aggregate, apply, 0, total);
-  }
-
   /** Nanoseconds as milliseconds. */
   public static double ms(long nanos) {
     return nanos / 1e6;

@@ -53,30 +53,6 @@ public record RunResult(
     @Internal Optional<Degradation> degradation) {
   static final String NOT_JUDGED = "not judged: ";
 
-  /** Describes a run that did its work. */
-  public RunResult(
-      long step,
-      Evaluation evaluation,
-      OptionalDouble bestAccuracy,
-      boolean text,
-      double stepsPerSecond,
-      long skipped,
-      Optional<Path> dir,
-      String timing,
-      ImmutableList<WorkerTotals> workers) {
-    this(
-        step,
-        evaluation,
-        bestAccuracy,
-        text,
-        stepsPerSecond,
-        skipped,
-        dir,
-        timing,
-        workers,
-        Optional.empty());
-  }
-
   /** {@code top1-X-acc 0.9731}, or {@code test loss 0.1123} for a regression. */
   static String quality(Evaluation evaluation) {
     return evaluation.accuracy().isPresent()

@@ -26,7 +26,7 @@ class SlowDefenceNoticeTest {
       long defence = (step == 1 ? first : later) * SECOND;
       String prefix = step + ": ";
       notice
-          .after(new PhaseTimes(SECOND, 0, defence, 0, SECOND + defence), steps - step)
+          .after(new PhaseTimes(SECOND, 0, defence, 0, 0, SECOND + defence), steps - step)
           .ifPresent(text -> said.append(prefix).append(text, 0, text.indexOf(';')));
     }
     assertEquals(expected, said.toString());

@@ -175,7 +175,8 @@ public class RunOutcomeTest {
               2,
               result.dir(),
               "degraded (alone): only a note\n",
-              result.workers());
+              result.workers(),
+              Optional.empty());
       assertEquals(Optional.empty(), reworded.degraded());
       assertEquals(
           3,

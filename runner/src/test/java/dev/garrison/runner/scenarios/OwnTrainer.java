@@ -95,7 +95,7 @@ public final class OwnTrainer implements Trainer {
             Attendance.ALL,
             false,
             0,
-            new PhaseTimes(time, 0, 0, 0, time),
+            new PhaseTimes(time, 0, 0, 0, 0, time),
             ImmutableList.of(),
             TrafficCounts.NONE),
         Map::of);

@@ -181,13 +181,13 @@ class CheckpointStoreTest {
             new ServerGraph(new Adam(0.9, 0.999, 1e-3f, 0, OptionalInt.empty()), 3, 1)) {
       first.initialize(new float[] {4, 5, 6});
       first.apply(gradient, 0.1f, 1).close();
-      try (Snapshot snapshot = first.snapshot();
-          Checkpoint saved =
-              Checkpoint.builder(1, "run")
-                  .put("parameters", snapshot.parameters())
-                  .putAll("optimizer", snapshot.slots())
-                  .build()) {
-        store.save(saved);
+      try (Snapshot snapshot = first.snapshot()) {
+        Checkpoint.Builder builder =
+            Checkpoint.builder(1, "run").put("parameters", snapshot.parameters());
+        snapshot.slots().forEach((name, slot) -> builder.put("optimizer/" + name, slot));
+        try (Checkpoint saved = builder.build()) {
+          store.save(saved);
+        }
       }
       try (Checkpoint latest = store.latest().orElseThrow()) {
         second.restore(latest.vectors().get("parameters"), latest.under("optimizer"));

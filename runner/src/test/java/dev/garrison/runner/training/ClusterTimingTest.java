@@ -22,7 +22,7 @@ class ClusterTimingTest {
     long waited = (computing + moving + 4) * MS;
     timing.add(
         proposals,
-        new PhaseTimes(waited, 0, 3 * MS, MS, waited + 6 * MS),
+        new PhaseTimes(waited, 0, 3 * MS, MS, 0, waited + 6 * MS),
         new TrafficCounts(2_000_000, 500_000, 0),
         waits);
   }

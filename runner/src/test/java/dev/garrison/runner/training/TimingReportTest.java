@@ -19,7 +19,7 @@ class TimingReportTest {
   /** A step whose rule takes a quarter and whose attack half of the time given. */
   private static StepReport step(long number, long ms, long defenceRuns) {
     long part = ms * MS / 8;
-    return step(number, new PhaseTimes(part, 4 * part, 2 * part, part, 8 * part), defenceRuns);
+    return step(number, new PhaseTimes(part, 4 * part, 2 * part, part, 0, 8 * part), defenceRuns);
   }
 
   private static StepReport step(long number, PhaseTimes times, long defenceRuns) {
@@ -79,7 +79,7 @@ class TimingReportTest {
     TimingReport report = new TimingReport();
     assertEquals("timing: no step was done\n", report.text());
     assertEquals(0, report.stepsPerSecond());
-    report.add(step(1, new PhaseTimes(50 * MS, 0, 25 * MS, 25 * MS, 100 * MS), 0));
+    report.add(step(1, new PhaseTimes(50 * MS, 0, 25 * MS, 25 * MS, 0, 100 * MS), 0));
     assertFalse(report.text().contains("attack"), report.text());
     assertEquals(10, report.stepsPerSecond());
   }

@@ -126,8 +126,9 @@ public final class TestFederation implements AutoCloseable {
             ReplicaOptions.defaults(),
             workers,
             D,
+            0,
             ChosenCodec.FLOAT32,
-            new SharedSetup(experiment.fingerprint(), ImmutableMap.of()));
+            new SharedSetup(experiment.fingerprint(), ImmutableMap.of(), Optional.empty()));
     return new SitePool(federation, run, experiment, OneDnn.byDefault(), patience);
   }
 

@@ -172,7 +172,7 @@ public final class EnsembleTrainer extends LocalTrainer {
             Attendance.ALL,
             false,
             0,
-            new PhaseTimes(computed - start, end - computed, 0, 0, total),
+            new PhaseTimes(computed - start, end - computed, 0, 0, 0, total),
             ImmutableList.of(),
             TrafficCounts.NONE),
         Map::of);

@@ -202,7 +202,7 @@ public final class ReplicatedServersTrainer extends LocalTrainer {
             Attendance.ALL,
             !applied,
             defenceRuns() - runsBefore,
-            new PhaseTimes(computed - start, forged - computed, end - forged, 0, total),
+            new PhaseTimes(computed - start, forged - computed, end - forged, 0, 0, total),
             ImmutableList.of(),
             TrafficCounts.NONE),
         this::distances);

@@ -36,6 +36,6 @@ final class StepClock {
     long start = previousEnd;
     previousEnd = System.nanoTime();
     return new PhaseTimes(
-        nanos.get(COLLECT), attack, nanos.get(AGGREGATE), nanos.get(APPLY), previousEnd - start);
+        nanos.get(COLLECT), attack, nanos.get(AGGREGATE), nanos.get(APPLY), 0, previousEnd - start);
   }
 }

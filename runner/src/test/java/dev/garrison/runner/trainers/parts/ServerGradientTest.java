@@ -149,7 +149,7 @@ class ServerGradientTest {
         Vectors.axpy(-0.5f, row, model);
         Vectors.axpy(0.5f, row, expected);
       }
-      own.computeAt(0, start, new LocalWork(3, 0.5f));
+      own.computeAt(0, start, new LocalWork(3, 0.5f, 0, 0));
       own.compute(0, row);
     }
     // A difference of rounded models

@@ -56,7 +56,7 @@ final class ComputingPool implements WorkerPool {
             !faults.containsKey(worker)
                 || faults.get(worker).tamper(request.step() + ((long) shift << 40), row);
         if (sent) {
-          answers.add(new WorkerResult(worker, new Payload.Floats(row), 1));
+          answers.add(new WorkerResult(worker, new Payload.Floats(row), 1, new float[0]));
         }
       }
     }

@@ -28,7 +28,7 @@ final class FakePool implements WorkerPool {
 
   /** What comes at the next step; nothing, unless this was called. */
   FakePool answer(int worker, float loss, float... row) {
-    answers.add(new WorkerResult(worker, new Payload.Floats(row), loss));
+    answers.add(new WorkerResult(worker, new Payload.Floats(row), loss, new float[0]));
     return this;
   }
 

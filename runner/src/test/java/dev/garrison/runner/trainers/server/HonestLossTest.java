@@ -19,7 +19,8 @@ class HonestLossTest {
   private static List<WorkerResult> answers(float... losses) {
     List<WorkerResult> answers = new ArrayList<>();
     for (float loss : losses) {
-      answers.add(new WorkerResult(answers.size(), new Payload.Floats(new float[1]), loss));
+      answers.add(
+          new WorkerResult(answers.size(), new Payload.Floats(new float[1]), loss, new float[0]));
     }
     return answers;
   }
@@ -65,7 +66,8 @@ class HonestLossTest {
         .of(
             Floats.asList(Floats.concat(told, new float[] {WithheldLoss.FLOAT, WithheldLoss.FLOAT}))
                 .stream()
-                .map(loss -> new WorkerResult(0, new Payload.Floats(new float[1]), loss))
+                .map(loss ->
+                    new WorkerResult(0, new Payload.Floats(new float[1]), loss, new float[0]))
                 .toList());
   }
 

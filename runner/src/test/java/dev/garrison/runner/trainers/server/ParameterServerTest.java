@@ -150,7 +150,7 @@ class ParameterServerTest {
         pool.answer(first, 1, 0, 0);
         advance(server);
         assertEquals(two.at(step), pool.asked.get((int) step).participants());
-        assertEquals(new LocalWork(3, 0.25f), pool.asked.get((int) step).work());
+        assertEquals(new LocalWork(3, 0.25f, 0, 0), pool.asked.get((int) step).work());
         assertEquals(
             drawn.stream().filter(id -> id != first).toList(),
             reports.get((int) step).attendance().missing());

@@ -21,7 +21,7 @@ class RollCallTest {
 
   private static List<WorkerResult> from(int... workers) {
     return IntStream.of(workers)
-        .mapToObj(id -> new WorkerResult(id, new Payload.Floats(new float[1]), 0))
+        .mapToObj(id -> new WorkerResult(id, new Payload.Floats(new float[1]), 0, new float[0]))
         .toList();
   }
 
