@@ -99,8 +99,8 @@ class NodeMeetingsTest {
         .missing();
   }
 
-  private float missesOfTheEdge() {
-    return exchange.state().getOrDefault("missed0", new float[NODES])[1];
+  private int missesOfTheEdge() {
+    return exchange.save().value("missed0", int[].class)[1];
   }
 
   @Test
