@@ -13,6 +13,7 @@ import dev.garrison.core.PluginSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -77,7 +78,9 @@ final class BitsOfEveryPlugin {
   private static String ofManyRows() {
     Cohort many = new Cohort(67, 20);
     float[] out =
-        new Pipeline(List.of(new Nnm(many)), new TrimmedMean(many, Weights.equal()))
+        new Pipeline(
+                List.of(new Nnm(many)),
+                new TrimmedMean(many, Weights.equal(), OptionalDouble.empty()))
             .aggregate(Rows.random(1, many.n(), D));
     return Integer.toHexString(Arrays.hashCode(out));
   }

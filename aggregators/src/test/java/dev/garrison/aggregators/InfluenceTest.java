@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.OptionalDouble;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -106,7 +107,7 @@ class InfluenceTest {
     Cohort cohort = new Cohort(7, 1);
     Weights weights = Weights.of(1, 2, 3, 4, 2, 4, 1);
     assertExplains(new Median(cohort, weights), 7, true);
-    assertExplains(new TrimmedMean(cohort, weights), 7, true);
+    assertExplains(new TrimmedMean(cohort, weights, OptionalDouble.empty()), 7, true);
     assertExplains(new Average(cohort, weights), 7, false);
   }
 

@@ -5,16 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import dev.garrison.core.UserException;
 import java.util.Arrays;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 class TrimmedMeanTest extends CoordinateWiseContract implements WeightedCoordinates {
   TrimmedMeanTest() {
-    super("trimmed-mean", cohort -> new TrimmedMean(cohort, Weights.equal()), 0x19c0f64d);
+    super(
+        "trimmed-mean",
+        cohort -> new TrimmedMean(cohort, Weights.equal(), OptionalDouble.empty()),
+        0x19c0f64d);
   }
 
   @Override
   public Aggregator build(Cohort cohort, Weights weights) {
-    return new TrimmedMean(cohort, weights);
+    return new TrimmedMean(cohort, weights, OptionalDouble.empty());
   }
 
   @Override

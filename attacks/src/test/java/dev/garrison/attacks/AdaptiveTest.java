@@ -19,6 +19,7 @@ import dev.garrison.aggregators.Weights;
 import dev.garrison.attacks.Adaptive.Against;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,7 +80,8 @@ class AdaptiveTest extends ColludingAttackContract {
       float[][] rows = Arrays.copyOf(honest, 11);
       System.arraycopy(forged, 0, rows, 8, 3);
       float[] out = new float[300];
-      new TrimmedMean(Defences.COHORT, Weights.equal()).aggregate(Proposals.of(rows), out);
+      new TrimmedMean(Defences.COHORT, Weights.equal(), OptionalDouble.empty())
+          .aggregate(Proposals.of(rows), out);
       double[] mean = Defences.mean(honest);
       for (int k = 0; k < 300; k++) {
         assertTrue((mean[k] - out[k]) * mean[k] > 0, "seed %d, column %d".formatted(seed, k));

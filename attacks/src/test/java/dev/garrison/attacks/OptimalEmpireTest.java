@@ -16,6 +16,7 @@ import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.TrimmedMean;
 import dev.garrison.aggregators.Weights;
 import java.util.List;
+import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,7 +115,7 @@ class OptimalEmpireTest extends ColludingAttackContract {
             new MinimumDiameterAveraging(Defences.COHORT),
             new Pipeline(
                 List.of(new Nnm(Defences.COHORT)),
-                new TrimmedMean(Defences.COHORT, Weights.equal())))) {
+                new TrimmedMean(Defences.COHORT, Weights.equal(), OptionalDouble.empty())))) {
       double ours = 0;
       double theirs = 0;
       for (long seed = 0; seed < 12; seed++) {

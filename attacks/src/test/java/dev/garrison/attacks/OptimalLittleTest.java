@@ -15,6 +15,7 @@ import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.TrimmedMean;
 import dev.garrison.aggregators.Weights;
 import java.util.List;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -50,11 +51,11 @@ class OptimalLittleTest extends ColludingAttackContract {
       float[][] honest = Defences.honest(seed, 8, 40);
       for (Aggregator defence :
           List.of(
-              new TrimmedMean(Defences.COHORT, Weights.equal()),
+              new TrimmedMean(Defences.COHORT, Weights.equal(), OptionalDouble.empty()),
               new Krum(Defences.COHORT),
               new Pipeline(
                   List.of(new Clipping(3), new Nnm(Defences.COHORT)),
-                  new TrimmedMean(Defences.COHORT, Weights.equal())))) {
+                  new TrimmedMean(Defences.COHORT, Weights.equal(), OptionalDouble.empty())))) {
         double z = z(Defences.forge("optimal-little", defence, honest)[0], honest);
         double found = harm(defence, honest, z);
         double best = 0;
@@ -90,7 +91,10 @@ class OptimalLittleTest extends ColludingAttackContract {
     Proposals honest = Proposals.of(Defences.honest(2, 8, 20));
     for (int evaluations : new int[] {1, 7, 20}) {
       AdversaryView view =
-          Views.of(honest, Defences.COHORT, new TrimmedMean(Defences.COHORT, Weights.equal()));
+          Views.of(
+              honest,
+              Defences.COHORT,
+              new TrimmedMean(Defences.COHORT, Weights.equal(), OptionalDouble.empty()));
       ColludingAttack attack =
           (ColludingAttack)
               AttackPlugins.create("optimal-little,distinct:false,evaluations:" + evaluations);

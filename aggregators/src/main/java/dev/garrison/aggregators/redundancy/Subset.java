@@ -1,9 +1,13 @@
 package dev.garrison.aggregators.redundancy;
 
+import com.google.common.collect.ContiguousSet;
+import com.google.common.collect.Sets;
 import com.google.common.math.IntMath;
+import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.Indices;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -40,14 +44,16 @@ public final class Subset implements BatchAssignment {
     }
     List<IntStream.Builder> batches =
         IntStream.range(0, workers).mapToObj(worker -> IntStream.builder()).toList();
-    int[] set = IntStream.range(0, replication).toArray();
-    int batch = 0;
-    do {
-      for (int worker : set) {
+    List<int[]> sets =
+        Sets.combinations(ContiguousSet.closedOpen(0, workers), replication).stream()
+            .map(Ints::toArray)
+            .sorted(Arrays::compare)
+            .toList();
+    for (int batch = 0; batch < sets.size(); batch++) {
+      for (int worker : sets.get(batch)) {
         batches.get(worker).add(batch);
       }
-      batch++;
-    } while (next(set, workers));
+    }
     List<Indices> all = batches.stream().map(own -> Indices.copyOf(own.build())).toList();
     return new Copies(all, new AnyPlacement(workers, replication));
   }
@@ -59,22 +65,6 @@ public final class Subset implements BatchAssignment {
       workers++;
     }
     return workers;
-  }
-
-  /** Moves to the next set in lexicographic order; returns false after the last one. */
-  private static boolean next(int[] set, int workers) {
-    int i = set.length - 1;
-    while (i >= 0 && set[i] == workers - set.length + i) {
-      i--;
-    }
-    if (i < 0) {
-      return false;
-    }
-    set[i]++;
-    for (int j = i + 1; j < set.length; j++) {
-      set[j] = set[j - 1] + 1;
-    }
-    return true;
   }
 
   /**
