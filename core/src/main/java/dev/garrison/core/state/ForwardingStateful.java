@@ -1,11 +1,8 @@
 package dev.garrison.core.state;
 
-import dev.garrison.core.marks.Internal;
-
 /** A part whose whole state is that of one of its own parts. */
 public interface ForwardingStateful extends TypedStateful {
   /** Returns that part, which need not be stateful. */
-  @Internal
   Object memory();
 
   @Override

@@ -1,7 +1,6 @@
 package dev.garrison.core.state;
 
 import dev.garrison.core.Stateful;
-import dev.garrison.core.marks.Internal;
 import java.util.Map;
 
 /**
@@ -10,11 +9,9 @@ import java.util.Map;
  */
 public interface TypedStateful extends Stateful {
   /** Returns a new state, on the terms of {@link #state}. */
-  @Internal
   State save();
 
   /** Goes back to a saved state, on the terms of {@link #restore}. */
-  @Internal
   void load(State state);
 
   @Override
