@@ -48,10 +48,11 @@ class ReferencePagesIT {
           + "|ntasks|array|wrap|archives|conf|class|master|deploy-mode|add-modules|create|file|set|entrypoint|logdir"
           + "|no-deps|reuse-values|retry|retry-connrefused|web|system|create-home|home-dir|now|for|timeout"
           + "|insecure|host|port|fleet-api-address|control-api-address|superlink|node-config|stream"
-          + "|jars|nproc-per-node)";
+          + "|jars|nproc-per-node|enable-native-access|sun-misc-unsafe-memory-access)";
 
-  /** Scripts of an earlier release, whose successors the page on upgrading names. */
-  private static final String REMOVED = "bin/(faults|majority-vote|signsgd-study)";
+  /** Scripts and options of earlier releases, whose successors the pages on upgrading name. */
+  private static final String REMOVED =
+      "bin/(faults|majority-vote|signsgd-study|detox)|--(benchmark|short|keep-exact)";
 
   @TempDir private Path folder;
   private Desk desk;
@@ -81,11 +82,11 @@ class ReferencePagesIT {
         List<Stream<String>> unknown = new ArrayList<>();
         unknown.add(
             Desk.all(OPTION, page).stream()
-                .filter(option -> !known.contains(option) && !option.matches(FOREIGN)));
+                .filter(option -> !known.contains(option) && !option.matches(FOREIGN))
+                .filter(option -> !(name.endsWith("/upgrading.md") && option.matches(REMOVED))));
         unknown.add(
             Desk.all("(?<![\\w/])((?:bin|examples)/[\\w./-]*\\w)", page).stream()
-                .filter(
-                    file -> !(name.equals("docs/archive/upgrading.md") && file.matches(REMOVED)))
+                .filter(file -> !(name.endsWith("/upgrading.md") && file.matches(REMOVED)))
                 .filter(
                     file -> !file.equals("bin/java") && !Files.exists(Desk.ROOT.resolve(file))));
         unknown.add(
