@@ -170,7 +170,7 @@ final class RunConfigReader {
   }
 
   /** The total number of steps, or 0 if the options do not tell. */
-  static long length(OptionValues options) {
+  private static long length(OptionValues options) {
     if (Flags.MAX_EPOCH.isGiven(options)) {
       return 0;
     }

@@ -39,7 +39,10 @@ public final class SamplingRisk {
     DrawnFaults faults =
         new DrawnFaults(roles.workers(), roles.declared(), config.rounds().participants());
     int declared = config.rounds().declared();
-    long length = RunConfigReader.length(config.options());
+    long length = config.epochs().last() > 0 ? 0 : config.maxSteps();
+    if (config.resuming().untilStep() > 0) {
+      length = config.resuming().untilStep();
+    }
     int safe = length > 0 ? faults.least(length) : Math.min(faults.byzantine(), faults.drawn());
     if (declared >= safe) {
       return Optional.empty();

@@ -54,8 +54,7 @@ public final class AttackerDataChoice {
     }
     int workers = attacked.population().workers();
     int honest = workers - attacked.population().byzantine().size();
-    boolean staysWithOwners =
-        Flags.PRIVACY.find(attacked.options()).isPresent() || data.train().rowSources().isPresent();
+    boolean staysWithOwners = attacked.isPrivate() || data.train().rowSources().isPresent();
     if (staysWithOwners && divides(data, workers, seeds)) {
       return AttackerData.OWN;
     }

@@ -72,7 +72,8 @@ final class NamedRuleRate {
     OptionValues options =
         RunOptions.repeatable(RunOptions.anew(run.given))
             .without(RunOptions.ELSEWHERE)
-            .without(OF_PEERS);
+            .without(OF_PEERS)
+            .without(run.config.abilities().idleArguments(run.given));
     return RunConfig.of(options.without(OF_THE_RULE).with(Flags.AGGREGATOR.name(), standIn));
   }
 }

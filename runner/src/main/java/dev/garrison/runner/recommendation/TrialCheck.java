@@ -8,7 +8,6 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.runner.config.Participation;
 import dev.garrison.runner.config.RunConfig;
-import dev.garrison.runner.defence.DefenceSpec;
 import dev.garrison.runner.options.Flags;
 import dev.garrison.runner.options.RunOption;
 import dev.garrison.runner.process.Quietly;
@@ -40,7 +39,7 @@ final class TrialCheck {
     TrainerParts own = start.parts();
     PluginRegistry registry = own.registry();
     checkArguments(registry, Flags.TRAINER, Trainer.KIND, List.of(config.trainer()));
-    boolean named = config.isServed() && !DefenceSpec.isLeftOpen(config.options());
+    boolean named = config.isServed() && config.isGiven(Flags.AGGREGATOR);
     List<PluginSpec> rule = named ? List.of(config.aggregator()) : List.of();
     checkArguments(registry, Flags.AGGREGATOR, Aggregator.KIND, rule);
     checkArguments(registry, Flags.PRE_AGGREGATORS, PreAggregator.KIND, config.preAggregators());
