@@ -54,11 +54,11 @@ final class Verdict {
     }
     List<String> reasons = new ArrayList<>();
     long independent = scores.groups() < ENOUGH_GROUPS ? scores.examples() : scores.groups();
-    // Class weights trade accuracy for the rare classes' recall, which is no failure
-    if (beatsGuessing(independent) || leadsInAccuracy(independent)) {
+    if (leadsInAccuracy(independent) || (!trails() && beatsGuessing(independent))) {
       return List.of();
     }
-    if (trails() && !hasOneLabel()) {
+    // Class weights trade accuracy for the rare classes' recall, which is no failure
+    if (trails() && !hasOneLabel() && !beatsGuessing(independent)) {
       reasons.add(comparison());
     }
     classes(one -> one.predicted() == 0)

@@ -148,15 +148,17 @@ class ShortFormChoicesTest {
   }
 
   @Test
-  void aColumnOfCodesStaysAnInputWithAWarning() throws IOException {
+  void aColumnOfCodesIsAnInputOnceTheUserSaysSo() throws IOException {
     write("fault,x,y", 400, k -> "E" + (101 + k % 24) + "," + random.nextInt(15) + "," + k % 2);
-    Outcome outcome = train("--model", "logistic", "--max-step", "100");
+    Outcome refused =
+        Runs.run(
+            List.of(folder.resolve("t.csv").toString(), "--label", "y", "--checkpoint-dir", "-"));
+    assertEquals(2, refused.status());
+    assertHas(refused.err(), "category:fault", "split-by:fault");
+
+    Outcome outcome = train("category:fault", "--model", "logistic", "--max-step", "100");
     assertFalse(command(outcome).contains("split-by"), outcome.out());
     assertEquals(1, outcome.result("top1-X-acc"));
-    assertHas(
-        outcome.err(),
-        "category:fault",
-        "if it is a key, keep their rows together with split-by:fault");
   }
 
   @Test
