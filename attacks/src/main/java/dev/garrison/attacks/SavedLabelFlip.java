@@ -94,7 +94,7 @@ public final class SavedLabelFlip implements ColludingAttack, TypedStateful {
     boolean saves = honest.step() % period < period / 2;
     for (int k = 0; k < forged.length; k++) {
       float[] sum = sumOf(view.byzantine().asList().get(k), mean.length);
-      approach(forged[k], saves ? -steps : steps, limit, sum);
+      approach(forged[k], (double) (saves ? -steps : steps), limit, sum);
     }
   }
 

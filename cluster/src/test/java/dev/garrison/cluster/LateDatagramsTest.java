@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.google.common.collect.ImmutableList;
+import com.google.common.net.InetAddresses;
 import dev.garrison.cluster.codec.ChosenCodec;
 import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.codec.Payload;
@@ -56,7 +57,8 @@ class LateDatagramsTest {
   }
 
   private void connect(Datagrams plan) {
-    InetSocketAddress server = new InetSocketAddress("127.0.0.1", plan.getPort());
+    InetSocketAddress server =
+        new InetSocketAddress(InetAddresses.forString("127.0.0.1"), plan.getPort());
     DatagramFormat format = new DatagramFormat(plan.getSize(), new Float32());
     byte[] key = plan.getKey().toByteArray();
     UncheckedIo.run(() -> sender = new DatagramSender(server, plan.getNode(), key, format, 0));
@@ -66,7 +68,7 @@ class LateDatagramsTest {
     long step = message.getStep().getStep();
     for (int worker : message.getStep().getWorkersList()) {
       line.answered(worker, step, true);
-      var unused =
+      var _ =
           network.schedule(
               () -> sender.send(worker, step, new Payload.Floats(ROW)),
               lagMillis,

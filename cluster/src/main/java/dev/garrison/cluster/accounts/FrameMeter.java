@@ -83,7 +83,7 @@ public final class FrameMeter extends ChannelInboundHandlerAdapter {
 
   /** Closes a connection past gRPC's handlers, which would wait for the other end to read. */
   public static void closeAfterGrace(Channel channel) {
-    var unused =
+    var _ =
         channel
             .eventLoop()
             .schedule(

@@ -31,7 +31,7 @@ public final class ServerClock extends Ticker {
   /** Probes the one thread of an executor, until that is shut down. */
   public void watch(ScheduledExecutorService thread) {
     probed(thread);
-    var unused =
+    var _ =
         thread.scheduleWithFixedDelay(
             () -> probed(thread), 0, PROBE_PERIOD.toMillis(), TimeUnit.MILLISECONDS);
   }

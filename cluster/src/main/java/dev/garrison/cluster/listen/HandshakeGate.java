@@ -75,7 +75,7 @@ final class HandshakeGate extends ChannelInboundHandlerAdapter {
     open = true;
     context.fireUserEventTriggered(start.orElseThrow());
     SslHandler tls = context.pipeline().get(SslHandler.class);
-    var unused =
+    var _ =
         tls.handshakeFuture()
             .addListener(handshake -> {
               if (handshake.isSuccess()) {

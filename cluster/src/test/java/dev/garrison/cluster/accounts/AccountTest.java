@@ -63,7 +63,8 @@ class AccountTest {
       assertEquals(Optional.empty(), account.beginCall());
     }
     for (int restart = 0; restart < 100; restart++) {
-      assertTrue(account.beginCall().isPresent() && account.beginCall().isPresent());
+      assertTrue(account.beginCall().isPresent());
+      assertTrue(account.beginCall().isPresent());
       clock.advance(Duration.ofSeconds(2));
       assertEquals(Optional.empty(), account.beginCall());
     }

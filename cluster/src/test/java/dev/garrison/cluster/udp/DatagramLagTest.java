@@ -26,7 +26,7 @@ class DatagramLagTest {
   void aDatagramOfAStepLongPastLengthensTheWaitUntilTheLagIsGone() {
     lag.lost();
     for (int step = 0; step < 10; step++) {
-      assertEquals(20 * MS, waitOf(step, step * 20 * MS));
+      assertEquals(20 * MS, waitOf(step, step * 20L * MS));
     }
     lag.arrived(0, 200 * MS);
     assertEquals(370 * MS, waitOf(10, 200 * MS));

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 class StateTest {
   private record Account(float score, DayOfWeek day, int left, boolean idle, long step) {}
 
+  @SuppressWarnings("ArrayRecordComponent") // Parts store arrays, and no test compares two clocks
   private record Clock(long time, long[] ends, long[] turns) {}
 
   private static final Account ACCOUNT =

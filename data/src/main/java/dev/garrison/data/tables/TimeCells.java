@@ -99,7 +99,7 @@ final class TimeCells {
     return !dates
         && TimeNames.isNamedAsDate(name())
         && !sample().isEmpty()
-        && sample().stream().map(cell -> Numbers.read(cell).any()).allMatch(SERIALS::contains);
+        && sample().stream().map(cell -> Numbers.read(cell).any()).allMatch(SERIALS);
   }
 
   private List<String> sample() {

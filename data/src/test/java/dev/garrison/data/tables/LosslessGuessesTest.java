@@ -192,7 +192,7 @@ class LosslessGuessesTest {
           }
         };
 
-    Tables.assertRefuses("add --table accept:x", () -> predict.applyAsInt(""));
+    Tables.assertRefuses("add --table accept:x", () -> assertEquals(rows, predict.applyAsInt("")));
     assertEquals(rows, predict.applyAsInt("accept:x"));
   }
 

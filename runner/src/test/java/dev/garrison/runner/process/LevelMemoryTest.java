@@ -24,13 +24,16 @@ class LevelMemoryTest {
       WeakReference<Object> garbage = new WeakReference<>(new Object());
       byte[] rows = new byte[140 << 20];
       Instant limit = Instant.now().plusSeconds(120);
-      while (!garbage.refersTo(null)) {
-        if (Instant.now().isAfter(limit)) {
-          System.exit(1);
+      try {
+        while (!garbage.refersTo(null)) {
+          if (Instant.now().isAfter(limit)) {
+            System.exit(1);
+          }
+          LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
         }
-        LockSupport.parkNanos(Duration.ofMillis(20).toNanos());
+      } finally {
+        Reference.reachabilityFence(rows);
       }
-      Reference.reachabilityFence(rows);
     }
   }
 

@@ -55,7 +55,7 @@ final class TappedSite implements Closeable {
             .build();
     call = new ScriptedSite(channel, hello(), reads);
     call.answered.join();
-    var unused = socket.eventLoop().submit(this::tapPings).syncUninterruptibly();
+    var _ = socket.eventLoop().submit(this::tapPings).syncUninterruptibly();
   }
 
   private void tapPings() {
@@ -79,13 +79,13 @@ final class TappedSite implements Closeable {
     ChannelHandlerContext http = socket.pipeline().context(Http2ConnectionHandler.class);
     for (int from = 0; from < bytes.length; from += perRecord) {
       int length = Math.min(perRecord, bytes.length - from);
-      var unused = http.writeAndFlush(Unpooled.wrappedBuffer(bytes, from, length));
+      var _ = http.writeAndFlush(Unpooled.wrappedBuffer(bytes, from, length));
     }
   }
 
   @Override
   public void close() {
     channel.shutdownNow();
-    var unused = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+    var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
   }
 }

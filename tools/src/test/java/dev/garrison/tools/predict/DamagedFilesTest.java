@@ -53,7 +53,7 @@ class DamagedFilesTest {
     PLOT
   }
 
-  private enum Kind {
+  enum Kind {
     TABLE("--dataset csv,file:%s,label:y,drop:note --model jvm-logistic --aggregator median"),
     KEPT_BEST(
         "--dataset csv,file:%s,label:y,drop:note --model mlp,hidden:4 --aggregator median --validation-share 0.2 --keep-best"),
@@ -104,13 +104,13 @@ class DamagedFilesTest {
     Random random = new Random(1);
     for (int i = 0; i < 150; i++) {
       boolean high = random.nextInt(23) < i % 23;
-      String note = "a%d %s b%d";
+
       rows.add(
           "%d.5,%s,%s,%s"
               .formatted(
                   i % 23,
                   i % 3 == 0 ? "a" : "b",
-                  note.formatted(i % 13, high ? "thanks" : "refund", i / 13),
+                  "a%d %s b%d".formatted(i % 13, high ? "thanks" : "refund", i / 13),
                   high));
     }
     Files.write(folder.resolve("table.csv"), rows);

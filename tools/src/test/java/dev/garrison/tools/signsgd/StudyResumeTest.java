@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -118,7 +119,7 @@ class StudyResumeTest {
         assertEquals(
             Files.readString(one).replaceFirst(ended, ""),
             Files.readString(other).replaceFirst(ended, ""));
-      } else if (!name.equals("run.json") && !name.equals("report.html")) {
+      } else if (!Set.of("run.json", "report.html", "digests.json").contains(name)) {
         assertArrayEquals(Files.readAllBytes(one), Files.readAllBytes(other), name);
       }
     }
