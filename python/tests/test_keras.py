@@ -280,7 +280,7 @@ def test_a_damaged_run_gives_no_other_weights(train, tmp_path):
     export(model, tmp_path / "model", raw_inputs=True)
     table = tmp_path / "table.csv"
     table.write_text(
-        "a,b,c,d,y\n" + "".join(f"{k},{k % 7},{k % 5},{k % 4},c{k % 3}\n" for k in range(60))
+        "a,b,c,d,y\n" + "".join(f"{k % 9},{k % 7},{k % 5},{k % 4},c{k % 3}\n" for k in range(60))
     )
     train(tmp_path / "model", f"csv,file:{table},label:y", tmp_path)
     run = tmp_path / "run"
