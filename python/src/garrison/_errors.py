@@ -2,6 +2,7 @@ import shlex
 import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
+from importlib import metadata
 from pathlib import Path
 
 
@@ -31,14 +32,12 @@ def extra(name: str) -> Iterator[None]:
 
 def _pip_install(extra: str) -> str:
     """Returns the command that adds an extra to this very copy of the package."""
-    from garrison import __version__
-
     source = Path(__file__).parents[2]
     if (source / "hatch_build.py").exists():
         package = f"{source}[{extra}]"
     else:
         # The installed copy satisfies this, so pip asks no index for it
-        package = f"garrison[{extra}]=={__version__}"
+        package = f"garrison[{extra}]=={metadata.version('garrison')}"
     return shlex.join([sys.executable, "-m", "pip", "install", package])
 
 
