@@ -12,6 +12,7 @@ import dev.garrison.cluster.codec.Payload;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
+import dev.garrison.core.marks.Internal;
 import dev.garrison.core.state.State;
 import dev.garrison.core.state.TypedStateful;
 import dev.garrison.experiments.Experiment;
@@ -61,6 +62,9 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
   private final StepTimeout timeout;
   private final WorkerTallies tallies;
   private final Map<Integer, WorkerStep> running = new HashMap<>();
+
+  private final Supplier<Optional<JointGradients>> joining;
+  private Optional<JointGradients> joint = Optional.empty();
 
   /** Workers that have computed the last step, and have not read their next batch. */
   private final Queue<LogicalWorker> unprepared = new ConcurrentLinkedQueue<>();
@@ -128,6 +132,18 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
         Executors.newSingleThreadScheduledExecutor(
             new ThreadFactoryBuilder().setNameFormat("late-answers").build());
     this.slots = slots.get();
+    this.joining = () -> JointGradients.of(replica, experiment, codec);
+  }
+
+  /**
+   * Computes a step's gradients in one call from now on, where the model prefers that. Not for a
+   * run with audits, which compare bits. Shared batches and a step's deadline rule it out too.
+   */
+  @Internal
+  public void allowJointGradients() {
+    if (batches.isEmpty() && slots.isOneMachine() && timeout.equals(FixedTimeout.none())) {
+      joint = joint.or(joining);
+    }
   }
 
   @Override
@@ -172,6 +188,7 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
         computing.add(task);
       }
     }
+    joint.ifPresent(gradients -> gradients.compute(computing, parameters));
     boolean here = computesHere();
     if (here) {
       computeHere(computing);
@@ -311,6 +328,7 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
     Uninterruptibles.awaitTerminationUninterruptibly(threads);
     later.shutdownNow();
     slots.close();
+    joint.ifPresent(JointGradients::close);
     coded.ifPresent(CodedParameters::close);
     workers.forEach(LogicalWorker::close);
   }

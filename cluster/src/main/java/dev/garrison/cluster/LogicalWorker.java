@@ -12,6 +12,7 @@ import dev.garrison.cluster.update.Transforms;
 import dev.garrison.core.Seed;
 import dev.garrison.core.state.State;
 import dev.garrison.core.state.TypedStateful;
+import dev.garrison.experiments.BatchGradient;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.traits.ClientRound;
 import java.time.Duration;
@@ -33,6 +34,10 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     }
   }
 
+  /** What came with a gradient that was computed together with those of others. */
+  @SuppressWarnings("ArrayRecordComponent") // Never compared
+  private record Joint(float loss, float[] averages) {}
+
   /** Faults in an audit are drawn apart from those at the same step. */
   private static final int AUDIT_BITS = 40;
 
@@ -45,6 +50,9 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
   private final SparseSender sparse;
   private final double stateDecay;
   private boolean closed;
+
+  /** Null except between {@link #accept} and {@link #compute}. */
+  private Joint joint;
 
   /**
    * @param workers their number n
@@ -87,6 +95,32 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     return id;
   }
 
+  /** Whether the work is one gradient at the given parameters, so that {@link #prepare} serves. */
+  boolean needsOneGradient(LocalWork work) {
+    return work.steps() == 0
+        && !work.isAudit()
+        && own.size() == 1
+        && own.getFirst().gradients().isOneBatch()
+        && !Iterables.any(attacks, LocalAttack::corruptsParameters);
+  }
+
+  /**
+   * Begins a step whose gradient the caller computes. It then calls {@link #accept}, and {@link
+   * #compute} with the same row.
+   */
+  synchronized BatchGradient prepare(
+      long step, LocalWork work, Parameters parameters, ComputeSlot bench, float[] row) {
+    begin(own, step, work, parameters, bench);
+    float[] averages = new float[bench.lane().stateSize()];
+    return own.getFirst()
+        .gradients()
+        .prepare(bench.withNewBatch().request(step, parameters, attacks, row, averages));
+  }
+
+  synchronized void accept(float loss, float[] averages) {
+    joint = new Joint(loss, averages);
+  }
+
   /**
    * Computes this worker's proposal.
    *
@@ -103,7 +137,12 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     long number = step + ((long) work.shift() << AUDIT_BITS);
     float loss;
     try (Parameters seen = seen(number, parameters)) {
-      if (work.isAudit()) {
+      if (joint != null) {
+        loss = joint.loss();
+        averages = joint.averages();
+        joint = null;
+        attacks.forEach(attack -> attack.steer(row));
+      } else if (work.isAudit()) {
         ImmutableList<Part> others = sources.apply((id + work.shift()) % workers);
         loss = compute(others, step, work, seen, bench, row, averages);
         others.forEach(Part::close);
@@ -152,9 +191,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
       ComputeSlot bench,
       float[] row,
       float[] averages) {
-    for (LocalAttack attack : attacks) {
-      attack.begin(step, () -> cleanGradient(batches, step, work, parameters, bench));
-    }
+    begin(batches, step, work, parameters, bench);
     if (batches.size() == 1) {
       return compute(batches.get(0), step, work, parameters, bench, row, averages);
     }
@@ -245,6 +282,13 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
       attack.steer(row);
     }
     return loss;
+  }
+
+  private void begin(
+      List<Part> batches, long step, LocalWork work, Parameters parameters, ComputeSlot bench) {
+    for (LocalAttack attack : attacks) {
+      attack.begin(step, () -> cleanGradient(batches, step, work, parameters, bench));
+    }
   }
 
   /** The mean gradient over all batches of a step, or a client's delta, before any attack. */

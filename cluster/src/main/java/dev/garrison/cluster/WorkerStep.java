@@ -3,6 +3,7 @@ package dev.garrison.cluster;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.attacks.ProtocolFault;
 import dev.garrison.cluster.codec.Payload;
+import dev.garrison.experiments.BatchGradient;
 import dev.garrison.experiments.Parameters;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +36,9 @@ final class WorkerStep implements Runnable {
   private final CountDownLatch computed = new CountDownLatch(1);
   private final List<WorkerStep> twins = new ArrayList<>();
   private volatile boolean finished;
+
+  /** Null unless {@link #prepare} has taken the row. */
+  private Payload prepared;
 
   /**
    * @param parameters closed by this task when it is done
@@ -75,6 +79,21 @@ final class WorkerStep implements Runnable {
   /** The workers that send what this one computes. */
   List<WorkerStep> twins() {
     return twins;
+  }
+
+  boolean needsOneGradient() {
+    return worker.needsOneGradient(work);
+  }
+
+  /** See {@link LogicalWorker#prepare}. Before this runs, and only for proposals of floats. */
+  BatchGradient prepare(ComputeSlot bench) {
+    prepared = rows.take();
+    return worker.prepare(step, work, parameters, bench, ((Payload.Floats) prepared).values());
+  }
+
+  /** In place of running. */
+  void cancel() {
+    parameters.close();
   }
 
   int worker() {
@@ -133,7 +152,7 @@ final class WorkerStep implements Runnable {
     Payload row;
     WorkerOutcome outcome;
     try (parameters) {
-      row = rows.take();
+      row = prepared == null ? rows.take() : prepared;
       outcome = slots.compute(worker, step, work, parameters, row);
     } finally {
       computed.countDown();

@@ -2,6 +2,7 @@ package dev.garrison.experiments;
 
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
+import java.util.List;
 
 /**
  * What computes for a {@link GradientComputer}, which has checked the arguments' lengths. One
@@ -9,6 +10,19 @@ import dev.garrison.core.Seed;
  */
 interface Gradients extends AutoCloseable {
   float gradient(Parameters parameters, Batch batch, Seed seed, float[] out, float[] statistics);
+
+  /** Computes several gradients at the same parameters, and returns their losses. */
+  default float[] gradients(Parameters parameters, List<BatchGradient> wanted) {
+    float[] losses = new float[wanted.size()];
+    for (int k = 0; k < losses.length; k++) {
+      losses[k] = gradient(parameters, wanted.get(k));
+    }
+    return losses;
+  }
+
+  default float gradient(Parameters parameters, BatchGradient wanted) {
+    return gradient(parameters, wanted.batch(), wanted.seed(), wanted.out(), wanted.statistics());
+  }
 
   @Override
   default void close() {}

@@ -11,6 +11,7 @@ import dev.garrison.experiments.models.Cnn;
 import dev.garrison.experiments.models.JvmLogistic;
 import dev.garrison.experiments.models.Mlp;
 import dev.garrison.experiments.sites.ClassCounts;
+import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,9 @@ class OffsetGradientsTest {
           // The additions come in another order
           assertEquals(
               lane.gradient(moved, batch, SEED, expected),
-              lane.offsetGradient(start, batch, offsets, SEED, actual, new float[0]),
+              lane.gradients(
+                      start,
+                      List.of(new BatchGradient(batch, offsets, SEED, actual, new float[0])))[0],
               1e-5f);
           assertArrayEquals(expected, actual, 1e-5f);
         }

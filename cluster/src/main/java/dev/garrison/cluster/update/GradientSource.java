@@ -1,6 +1,7 @@
 package dev.garrison.cluster.update;
 
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.BatchGradient;
 import dev.garrison.experiments.ComputedInPython;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.sites.ClassCounts;
@@ -60,6 +61,19 @@ public final class GradientSource implements AutoCloseable {
     float loss = gradient.compute(request, samples, random);
     custody.answerTime().await(start);
     return custody.withholds(spec) ? Float.NaN : loss;
+  }
+
+  /** Whether a gradient is just that of one batch, so that {@link #prepare} serves. */
+  public boolean isOneBatch() {
+    return gradient instanceof BatchComputation
+        && samples instanceof BatchSource
+        && client.isEmpty()
+        && spec.privacy().isEmpty();
+  }
+
+  /** In place of {@link #compute}, reads the batch and leaves its gradient to the caller. */
+  public BatchGradient prepare(GradientRequest request) {
+    return ((BatchComputation) gradient).prepare(request, samples, random);
   }
 
   /** May read the next sample now, if it has at most this many values. */

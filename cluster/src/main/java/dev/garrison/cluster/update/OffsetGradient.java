@@ -1,7 +1,6 @@
 package dev.garrison.cluster.update;
 
 import dev.garrison.core.Plugin;
-import dev.garrison.core.Seed;
 import java.util.function.Supplier;
 
 /**
@@ -22,24 +21,6 @@ public record OffsetGradient() implements GradientStage {
 
   @Override
   public GradientStage.Computation open(Supplier<float[]> logShares) {
-    float[] offsets = logShares.get();
-    return (request, samples, random) -> {
-      Seed dropout = random.seed().derive("step", request.number());
-      float[] loss = new float[1];
-      samples.read(
-          request,
-          (batch, count) ->
-              loss[0] =
-                  request
-                      .lane()
-                      .offsetGradient(
-                          request.parameters(),
-                          batch,
-                          offsets,
-                          dropout,
-                          request.row(),
-                          request.averages()));
-      return loss[0];
-    };
+    return new BatchComputation(logShares.get());
   }
 }

@@ -31,14 +31,19 @@ public final class InProcess implements Transport {
 
   @Override
   public WorkerPool open(TransportRun run) {
-    return new InProcessPool(
-        run.registry(),
-        run.experiment(),
-        run.replica(),
-        run.setup().workers(),
-        run.setup().codec().codec(),
-        lanes(),
-        config.behaviour().stepWait().timeout());
+    InProcessPool pool =
+        new InProcessPool(
+            run.registry(),
+            run.experiment(),
+            run.replica(),
+            run.setup().workers(),
+            run.setup().codec().codec(),
+            lanes(),
+            config.behaviour().stepWait().timeout());
+    if (!config.audit().isOn()) {
+      pool.allowJointGradients();
+    }
+    return pool;
   }
 
   @Override

@@ -1,0 +1,19 @@
+package dev.garrison.experiments;
+
+import dev.garrison.core.Batch;
+import dev.garrison.core.Seed;
+import dev.garrison.core.marks.Internal;
+
+/**
+ * One of the gradients that {@link GradientComputer#gradients} computes, and its buffers.
+ *
+ * @param offsets added to each class's logit; of length 0 for none, as a {@link ModelWithGradient}
+ *     needs
+ * @param seed of what the model draws
+ * @param out gets the gradient, length d
+ * @param statistics gets the batch's part in the running averages; of length 0 if not wanted
+ */
+@Internal
+@SuppressWarnings("ArrayRecordComponent") // Buffers, which are never compared
+public record BatchGradient(
+    Batch batch, float[] offsets, Seed seed, float[] out, float[] statistics) {}
