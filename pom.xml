@@ -251,6 +251,13 @@
       </dependency>
       <dependency>
         <groupId>dev.garrison</groupId>
+        <artifactId>garrison-aggregators</artifactId>
+        <version>${project.version}</version>
+        <type>test-jar</type>
+        <scope>test</scope>
+      </dependency>
+      <dependency>
+        <groupId>dev.garrison</groupId>
         <artifactId>garrison-experiments</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>

@@ -35,6 +35,12 @@
       <groupId>dev.garrison</groupId>
       <artifactId>garrison-test-fixtures</artifactId>
     </dependency>
+    <dependency>
+      <!-- DeviceContract runs the rules' own suites again -->
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-launcher</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

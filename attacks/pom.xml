@@ -38,6 +38,11 @@
       <groupId>dev.garrison</groupId>
       <artifactId>garrison-test-fixtures</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
+      <artifactId>garrison-aggregators</artifactId>
+      <type>test-jar</type>
+    </dependency>
   </dependencies>
 
   <build>

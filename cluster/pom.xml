@@ -75,6 +75,11 @@
     </dependency>
     <dependency>
       <groupId>dev.garrison</groupId>
+      <artifactId>garrison-aggregators</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
       <artifactId>garrison-experiments</artifactId>
       <type>test-jar</type>
     </dependency>

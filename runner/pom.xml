@@ -99,6 +99,11 @@
     </dependency>
     <dependency>
       <groupId>dev.garrison</groupId>
+      <artifactId>garrison-aggregators</artifactId>
+      <type>test-jar</type>
+    </dependency>
+    <dependency>
+      <groupId>dev.garrison</groupId>
       <artifactId>garrison-data</artifactId>
       <type>test-jar</type>
     </dependency>

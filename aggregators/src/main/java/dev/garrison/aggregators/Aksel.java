@@ -3,6 +3,10 @@ package dev.garrison.aggregators;
 import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.ColumnSorter;
+import dev.garrison.aggregators.space.ColumnSorters;
+import dev.garrison.aggregators.space.ColumnStatistic;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 
@@ -36,9 +40,9 @@ import dev.garrison.core.Plugin;
     summary = "mean of the proposals nearest to the coordinate-wise median",
     paper = "Boussetta et al. 2021, AKSEL: Fast Byzantine SGD, OPODIS")
 @Requires(perF = 2, plus = 1)
-public final class Aksel implements Aggregator {
+public final class Aksel implements RowRule {
   private final FiniteRows rows;
-  private final ColumnSorter median = new ColumnSorter(Median.MIDDLE);
+  private final ColumnSorter median = ColumnSorters.of(ColumnStatistic.MEDIAN);
   private final Mode mode;
 
   /** How many rows are averaged. */
@@ -64,14 +68,23 @@ public final class Aksel implements Aggregator {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
-    double[] squared = rows.selectBy(proposals, CentreDistances.squared(proposals.rows(), median));
+    double[] squared = rows.selectBy(proposals, squaredToMedian(proposals.handles(), out));
     int n = rows.count();
     if (n < proposals.count()) {
-      squared = CentreDistances.squared(rows.all(), median);
+      squared = squaredToMedian(rows.handles(), out);
     }
     int[] nearest = KrumScores.least(squared, mode == Mode.HALF ? (n + 1) / 2 : n - rows.f());
     rows.mean(nearest, out);
+  }
+
+  private double[] squaredToMedian(Row[] some, Row scratch) {
+    RowSpace space = some[0].space();
+    if (space.isHeap()) {
+      return CentreDistances.squared(Row.valuesOf(some), median);
+    }
+    space.columns(ColumnStatistic.MEDIAN, some, 0, scratch);
+    return space.squaredDistances(some, scratch);
   }
 }

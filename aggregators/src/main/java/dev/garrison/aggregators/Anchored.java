@@ -1,8 +1,11 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.aggregators.kernels.ColumnBlocks;
-import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Formula;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
+import dev.garrison.aggregators.space.Term;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.state.ForwardingStateful;
@@ -46,7 +49,7 @@ import java.util.List;
 @KeepsOutliers(onlyAtZeroF = true)
 @NeedsDenseRows(unless = "clamp:false")
 @Traits({Traits.Trait.CLAMPS_BY_ARGUMENT, Traits.Trait.REMEMBERS_ONLY_SUMS})
-public final class Anchored implements Aggregator, ForwardingStateful {
+public final class Anchored implements RowRule, ForwardingStateful {
   /** The share of the gap to the balances' robust mean that one step closes. */
   private static final double GAIN = 0.1;
 
@@ -56,16 +59,24 @@ public final class Anchored implements Aggregator, ForwardingStateful {
   /** In units of σ. A farther row would stay in its sender's balance for good. */
   private static final double MAX_DEVIATION = 3;
 
+  /**
+   * Adds a row less the mean to a balance, in place. It subtracts first, so that a long common part
+   * of the rows costs the balance no digits.
+   */
+  private static final Formula BOOKING =
+      Formula.of(Term.row(0).plus(Term.row(1).minus(Term.row(2))))
+          .withLoop((_, in, out, from, to) -> book(in[1], in[2], out[0], from, to));
+
   private final Cohort cohort;
   private final boolean clamp;
   private final FiniteRows rows;
-  private final Aggregator ofRows;
+  private final RowRule ofRows;
 
   /** A second chain, since the first one computes the rows' influence only when it is asked. */
-  private final Aggregator ofBalances;
+  private final RowRule ofBalances;
 
   private final WorkerRows balances = new WorkerRows();
-  private float[] lag = {};
+  private final OwnRows lags = new OwnRows();
 
   /**
    * Creates the rule.
@@ -86,62 +97,70 @@ public final class Anchored implements Aggregator, ForwardingStateful {
     this.ofBalances = chain(cohort, clamp);
   }
 
-  private static Aggregator chain(Cohort cohort, boolean clamp) {
+  private static RowRule chain(Cohort cohort, boolean clamp) {
     Caf filter = new Caf(cohort);
     return clamp ? new Pipeline(List.of(new Winsorize(cohort)), filter) : filter;
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
     rows.selectFinite(proposals);
     ofRows.aggregate(proposals, out);
     if (cohort.f() == 0) {
       return;
     }
-    double[] distances = new double[rows.count()];
-    Arrays.setAll(distances, i -> Math.sqrt(Vectors.squaredDistance(rows.row(i), out)));
+    RowSpace space = proposals.space();
+    double[] distances = distancesTo(out);
     double sigma = Arrays.stream(distances).sorted().toArray()[(distances.length - 1) / 2];
     if (Double.isInfinite(sigma)) {
       return;
     }
 
     // A row that is not finite stands in for its balance, and so spends one of the f again
-    float[][] present = proposals.rows();
-    float[][] booked = new float[rows.count()][];
+    Row[] present = proposals.handles();
+    Row[] booked = new Row[rows.count()];
     int bookings = 0;
     for (int i = 0; i < rows.count(); i++) {
-      float[] balance = balances.of(proposals.worker(rows.index(i)), out.length);
+      Row balance = balances.in(space, proposals.worker(rows.index(i)), out.dimension());
       present[rows.index(i)] = balance;
       if (distances[i] <= MAX_DEVIATION * sigma) {
-        addDifference(rows.row(i), out, balance);
+        space.evaluate(BOOKING, new double[0], new Row[] {balance, rows.handle(i), out}, balance);
         booked[bookings++] = balance;
       }
     }
 
-    float gain = measureLag(proposals.withRows(present), sigma);
-    Vectors.axpy(gain, lag, out);
+    Row lag = lags.get(0, present[0]);
+    float gain = measureLag(proposals.withHandles(present), sigma, lag);
+    space.addScaled(gain, lag, out);
     for (int k = 0; k < bookings; k++) {
-      Vectors.axpy(-gain, lag, booked[k]);
+      space.addScaled(-gain, lag, booked[k]);
     }
   }
 
-  /** Subtracts first, so that a long common part of the rows costs the balance no digits. */
-  private static void addDifference(float[] row, float[] mean, float[] balance) {
-    ColumnBlocks.forEach(
-        balance.length,
-        (from, to, block) -> {
-          for (int c = from; c < to; c++) {
-            balance[c] += row[c] - mean[c];
-          }
-        });
+  /** Returns each finite row's distance to the mean, or +∞ if its square overflows a float. */
+  private double[] distancesTo(Row mean) {
+    RowSpace space = rows.handle(0).space();
+    if (space.isHeap()) {
+      return Arrays.stream(rows.all())
+          .mapToDouble(row -> Math.sqrt(Vectors.squaredDistance(row, mean.values())))
+          .toArray();
+    }
+    return Arrays.stream(space.squaredDistances(rows.handles(), mean))
+        .map(squared -> squared > Float.MAX_VALUE ? Double.POSITIVE_INFINITY : Math.sqrt(squared))
+        .toArray();
+  }
+
+  private static void book(float[] row, float[] mean, float[] balance, int from, int to) {
+    for (int c = from; c < to; c++) {
+      balance[c] += row[c] - mean[c];
+    }
   }
 
   /** Sets the lag to the balances' robust mean, and returns the factor that makes it c. */
-  private float measureLag(Proposals present, double sigma) {
-    lag = Vectors.sized(lag, present.dimension());
+  private float measureLag(Proposals present, double sigma, Row lag) {
     ofBalances.aggregate(present, lag);
-    double length = RowNorms.of(lag);
+    double length = Math.sqrt(lag.space().squaredNorms(lag)[0]);
     double gain = length > 0 ? Math.min(GAIN, MAX_CORRECTION * sigma / length) : 0;
     // A sample's balances also differ from the others' by chance, which would add noise
     return (float) (gain * rows.count() / balances.count());

@@ -1,7 +1,7 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.aggregators.kernels.ColumnBlocks;
-import dev.garrison.aggregators.kernels.RowMeans;
+import dev.garrison.aggregators.space.ColumnStatistic;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 
 /**
@@ -33,7 +33,7 @@ import dev.garrison.core.Plugin;
 @KeepsOutliers
 @SkipsNan
 @Traits(Traits.Trait.PLAIN_MEAN)
-public final class AverageNan implements Aggregator {
+public final class AverageNan implements RowRule {
   /**
    * @param cohort any
    */
@@ -42,11 +42,10 @@ public final class AverageNan implements Aggregator {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
-    float[][] rows = proposals.rows();
+    Row[] rows = proposals.handles();
     proposals.weigh(() -> ColumnInfluence.ALL.of(rows, 0, proposals.step()));
-    ColumnBlocks.forEach(
-        out.length, (from, to, block) -> RowMeans.meanOfFinite(rows, from, to, 0, out));
+    proposals.space().columns(ColumnStatistic.MEAN, rows, 0, out);
   }
 }

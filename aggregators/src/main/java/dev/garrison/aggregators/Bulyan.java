@@ -1,8 +1,12 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.BulyanSelection;
-import dev.garrison.aggregators.kernels.ColumnSorter;
+import dev.garrison.aggregators.algorithms.RowGroups;
 import dev.garrison.aggregators.kernels.RowMixtures;
+import dev.garrison.aggregators.space.ColumnSorters;
+import dev.garrison.aggregators.space.ColumnStatistic;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
@@ -46,7 +50,7 @@ import java.util.Arrays;
 @Requires(perF = 4, plus = 3)
 @NeedsDenseRows
 @Traits(Traits.Trait.REFUSES_SPARSE_ROWS)
-public final class Bulyan implements Aggregator {
+public final class Bulyan implements RowRule {
   /** Whose Bulyan. */
   public enum Variant {
     /** One row per round, scores over the rows that remain. */
@@ -55,16 +59,11 @@ public final class Bulyan implements Aggregator {
     MULTI_KRUM
   }
 
-  private static final ColumnSorter.Combiner NEAR_THE_UPPER_MEDIAN =
-      (sorted, f, out, at) -> {
-        sorted.upperMedian(out, at);
-        sorted.meanNearest(sorted.count() - f, out, at);
-      };
-
   private final MeasuredRows rows;
   private final Variant variant;
-  private final ColumnSorter sorter = new ColumnSorter(MeanAroundMedian.NEAREST);
-  private final RowMixtures mixtures = new RowMixtures(new ColumnSorter(NEAR_THE_UPPER_MEDIAN));
+  private final GroupMeans means = new GroupMeans();
+  private final RowMixtures mixtures =
+      new RowMixtures(ColumnSorters.of(ColumnStatistic.NEAR_UPPER_MEDIAN));
 
   /**
    * @param cohort n ≥ 4f + 3
@@ -83,23 +82,32 @@ public final class Bulyan implements Aggregator {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
     rows.measure(proposals);
     int f = rows.f();
+    RowSpace space = proposals.space();
     if (variant == Variant.PAPER) {
       int[] selection = BulyanSelection.paper(rows.count(), f, rows::squaredDistance);
       rows.keep(
           selection,
-          () -> ColumnInfluence.NEAR_MEDIAN.of(rows.select(selection), 2 * f, proposals.step()));
-      sorter.combine(rows.select(selection), 2 * f, out);
+          () -> ColumnInfluence.NEAR_MEDIAN.of(rows.handles(selection), 2 * f, proposals.step()));
+      space.columns(ColumnStatistic.NEAR_MEDIAN, rows.handles(selection), 2 * f, out);
     } else {
       int[][] rounds = BulyanSelection.multiKrum(rows.count(), f, rows::squaredDistance);
       rows.excludeAllBut(Arrays.stream(rounds).flatMapToInt(Arrays::stream).toArray());
-      float[][][] groups = Arrays.stream(rounds).map(rows::select).toArray(float[][][]::new);
-      mixtures.combine(groups, 2 * f, out);
+      if (space.isHeap()) {
+        mixtures.combine(RowGroups.rows(rows.all(), rounds), 2 * f, out.values());
+      } else {
+        space.columns(
+            ColumnStatistic.NEAR_UPPER_MEDIAN,
+            means.ofFiniteRows(rows.handles(), rounds),
+            2 * f,
+            out);
+      }
       rows.weigh(() ->
-          ColumnInfluence.NEAR_UPPER_MEDIAN.ofMeans(rows.all(), groups, 2 * f, proposals.step()));
+          ColumnInfluence.NEAR_UPPER_MEDIAN.ofMeans(
+              rows.handles(), rounds, 2 * f, proposals.step()));
     }
   }
 

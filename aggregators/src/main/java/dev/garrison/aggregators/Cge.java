@@ -1,7 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.KrumScores;
-import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 
 /**
@@ -32,7 +32,7 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
 @KeepsOutliers(onlyAtZeroF = true)
-public final class Cge implements Aggregator {
+public final class Cge implements RowRule {
   private final FiniteRows rows;
 
   /**
@@ -43,9 +43,10 @@ public final class Cge implements Aggregator {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
-    double[] squared = rows.selectBy(proposals, RowNorms.squared(proposals.rows()));
+    double[] squared =
+        rows.selectBy(proposals, proposals.space().squaredNorms(proposals.handles()));
     int[] shortest = KrumScores.least(squared, rows.count() - rows.f());
     rows.mean(shortest, out);
   }

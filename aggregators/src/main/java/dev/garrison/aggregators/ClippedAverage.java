@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.WeightedMedian;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.marks.Internal;
@@ -35,7 +36,7 @@ import java.util.OptionalDouble;
         "mean of the proposals, long ones clipped; bounds an attacker's influence, no guarantee")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
-public final class ClippedAverage implements Aggregator, NormLimit {
+public final class ClippedAverage implements RowRule, NormLimit {
   private final FiniteRows rows;
   private final OptionalDouble threshold;
 
@@ -61,7 +62,7 @@ public final class ClippedAverage implements Aggregator, NormLimit {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
     double[] lengths = rows.selectByNorm(proposals);
     long[] weights = rows.weights();

@@ -4,6 +4,8 @@ import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.SharedArrays;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +23,7 @@ final class ClippedRows {
   private Proposals proposals;
   private double[] norms = {};
   private float[][] own = {};
+  private final OwnRows onDevice = new OwnRows();
 
   /** The array that may have changed when {@link #proposals} come again. */
   private Optional<float[]> changing = Optional.empty();
@@ -36,13 +39,12 @@ final class ClippedRows {
   /** Measures the rows of a step. */
   void measure(Proposals step) {
     Optional<float[]> promised = step.change().map(Proposals.Change::row);
-    float[][] rows = step.rows();
     if (step == proposals && changing.isPresent() && changing.equals(promised)) {
       double norm = RowNorms.of(changing.get());
-      Arrays.setAll(norms, i -> rows[i] == changing.get() ? norm : norms[i]);
+      Arrays.setAll(norms, i -> step.row(i) == changing.get() ? norm : norms[i]);
       return;
     }
-    norms = RowNorms.of(rows);
+    norms = Arrays.stream(step.space().squaredNorms(step.handles())).map(Math::sqrt).toArray();
     proposals = step;
     changing = promised;
     kept = Optional.empty();
@@ -55,6 +57,9 @@ final class ClippedRows {
 
   /** The proposals with every norm at most {@code threshold}; may be the given ones if all were. */
   Proposals clip(double threshold) {
+    if (!proposals.space().isHeap()) {
+      return clipOnDevice(threshold);
+    }
     float[][] rows = proposals.rows();
     if (own.length < rows.length) {
       own = new float[rows.length][];
@@ -111,15 +116,32 @@ final class ClippedRows {
     ColumnBlocks.forEach(
         proposals.dimension(),
         (from, to, block) -> scalings.forEach(scaling -> scaling.accept(from, to, block)));
-    return proposals
-        .withRows(rows)
-        .madeOf(
-            proposals,
-            weights ->
-                IntStream.range(0, weights.length)
-                    .mapToDouble(
-                        i -> norms[i] > threshold ? weights[i] * threshold / norms[i] : weights[i])
-                    .toArray());
+    return traced(proposals.withRows(rows), threshold);
+  }
+
+  private Proposals clipOnDevice(double threshold) {
+    Row[] given = proposals.handles();
+    Row[] rows = given.clone();
+    for (int i = 0; i < rows.length; i++) {
+      int first = Arrays.asList(given).indexOf(given[i]);
+      if (first < i) {
+        rows[i] = rows[first];
+      } else if (norms[i] > threshold) {
+        rows[i] = onDevice.get(i, given[i]);
+        proposals.space().scale(threshold / norms[i], given[i], rows[i]);
+      }
+    }
+    return traced(proposals.withHandles(rows), threshold);
+  }
+
+  private Proposals traced(Proposals clipped, double threshold) {
+    return clipped.madeOf(
+        proposals,
+        weights ->
+            IntStream.range(0, weights.length)
+                .mapToDouble(
+                    i -> norms[i] > threshold ? weights[i] * threshold / norms[i] : weights[i])
+                .toArray());
   }
 
   private float[] own(int i) {
@@ -131,17 +153,6 @@ final class ClippedRows {
 
   /** Returns the work that scales a block of a row into this object's array for it. */
   private ColumnBlocks.Body scaling(int i, float[] row, double factor) {
-    float[] out = own(i);
-    // A factor that is no normal float has lost digits: the product is made in double
-    boolean wide = factor < Float.MIN_NORMAL;
-    return (from, to, block) -> {
-      if (wide) {
-        for (int k = from; k < to; k++) {
-          out[k] = (float) (row[k] * factor);
-        }
-      } else {
-        Vectors.scale((float) factor, row, out, from, to);
-      }
-    };
+    return Vectors.scaling(factor, row, own(i));
   }
 }

@@ -1,5 +1,8 @@
 package dev.garrison.aggregators;
 
+import dev.garrison.aggregators.algorithms.RowGroups;
+import dev.garrison.aggregators.space.ColumnStatistic;
+import dev.garrison.aggregators.space.Row;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 
@@ -23,32 +26,51 @@ enum ColumnInfluence {
 
   private static final int COLUMNS = 32;
 
+  /** Returns the influence under a statistic. */
+  static ColumnInfluence under(ColumnStatistic statistic) {
+    return switch (statistic) {
+      case MEAN -> ALL;
+      case MEDIAN -> MEDIAN;
+      case TRIMMED_MEAN -> TRIMMED;
+      case NEAR_MEDIAN -> NEAR_MEDIAN;
+      case NEAR_UPPER_MEDIAN -> NEAR_UPPER_MEDIAN;
+      case NEAR_TRIMMED_MEAN -> NEAR_TRIMMED;
+    };
+  }
+
   /** The weight of each row, if all workers weigh the same. */
-  double[] of(float[][] rows, int f, long step) {
+  double[] of(Row[] rows, int f, long step) {
     return of(rows, Influence.equal(rows.length), f, step);
   }
 
   /** The weight of each row, given the weight of its worker. */
-  double[] of(float[][] rows, double[] widths, int f, long step) {
+  double[] of(Row[] rows, double[] widths, int f, long step) {
     float[][][] alone =
-        Arrays.stream(rows).map(row -> new float[][] {row}).toArray(float[][][]::new);
-    return ofGroups(alone, widths, f, step);
+        Arrays.stream(sample(rows, step)).map(row -> new float[][] {row}).toArray(float[][][]::new);
+    return ofGroups(alone, widths, f);
   }
 
   /** The weight of each row, if the rule sees the means of groups of them. */
-  double[] ofMeans(float[][] rows, float[][][] groups, int f, long step) {
+  double[] ofMeans(Row[] rows, int[][] groups, int f, long step) {
+    float[][][] sampled = RowGroups.rows(sample(rows, step), groups);
     return Influence.throughMeans(
-        rows, groups, ofGroups(groups, Influence.equal(groups.length), f, step));
+        rows, groups, ofGroups(sampled, Influence.equal(groups.length), f));
   }
 
-  private double[] ofGroups(float[][][] groups, double[] widths, int f, long step) {
-    int d = groups[0][0].length;
+  /** Returns the rows at the step's columns. */
+  private static float[][] sample(Row[] rows, long step) {
+    int d = rows[0].dimension();
     SplittableRandom random = new SplittableRandom(step);
+    int[] columns = new int[Math.min(d, COLUMNS)];
+    Arrays.setAll(columns, k -> d <= COLUMNS ? k : random.nextInt(d));
+    return rows[0].space().gather(rows, columns);
+  }
+
+  private double[] ofGroups(float[][][] groups, double[] widths, int f) {
     double[] sums = new double[groups.length];
     double[] values = new double[groups.length];
     boolean differ = false;
-    for (int k = 0; k < Math.min(d, COLUMNS); k++) {
-      int column = d <= COLUMNS ? k : random.nextInt(d);
+    for (int column = 0; column < groups[0][0].length; column++) {
       boolean agree = true;
       for (int g = 0; g < groups.length; g++) {
         values[g] = meanOfFinite(groups[g], column);

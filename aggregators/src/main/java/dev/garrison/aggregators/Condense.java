@@ -2,6 +2,8 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.ColumnStatistic;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
@@ -58,14 +60,14 @@ public final class Condense implements Aggregator {
       @Arg(name = "p", value = "0.9", min = 0, max = 1, help = "probability of the median")
           double p,
       Seed seed) {
-    this.step = new SortingStep(Condense.class, cohort, Median.MIDDLE, ColumnInfluence.MEDIAN);
+    this.step = new SortingStep(Condense.class, cohort, ColumnStatistic.MEDIAN);
     this.p = p;
     this.seed = seed;
   }
 
   @Override
   public void aggregate(Proposals proposals, float[] out) {
-    step.aggregate(proposals, out);
+    step.aggregate(proposals, Row.of(out));
     proposals.weigh(() -> expectedInfluence(proposals));
     float[] first = proposals.row(0);
     ColumnBlocks.forEach(

@@ -1,11 +1,7 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowGram;
-import dev.garrison.aggregators.kernels.RowMeans;
-import dev.garrison.aggregators.kernels.RowNorms;
-import dev.garrison.aggregators.kernels.Vectors;
-import dev.garrison.aggregators.kernels.WeightedSums;
+import dev.garrison.aggregators.space.Row;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -80,7 +76,8 @@ class FiniteRows {
    * @throws NotEnoughProposalsException as {@link #select(Proposals, IntPredicate)} does
    */
   double[] selectByNorm(Proposals step) {
-    return selectBy(step, RowNorms.of(step.rows()));
+    double[] squared = step.space().squaredNorms(step.handles());
+    return selectBy(step, Arrays.stream(squared).map(Math::sqrt).toArray());
   }
 
   /** Takes the rows whose value, such as a distance, is finite, and returns their values. */
@@ -131,6 +128,25 @@ class FiniteRows {
     return IntStream.range(0, count).mapToObj(this::row).toArray(float[][]::new);
   }
 
+  /** The row where it lies. */
+  Row handle(int i) {
+    return proposals.handle(index[i]);
+  }
+
+  /** All of them where they lie, in order. */
+  Row[] handles() {
+    Row[] handles = new Row[count];
+    Arrays.setAll(handles, this::handle);
+    return handles;
+  }
+
+  /** Those of these numbers where they lie, in the order given. */
+  Row[] handles(int[] numbers) {
+    Row[] handles = new Row[numbers.length];
+    Arrays.setAll(handles, k -> handle(numbers[k]));
+    return handles;
+  }
+
   /** Notes that a row had no part in the result. */
   void exclude(int i) {
     proposals.exclude(index[i]);
@@ -162,10 +178,7 @@ class FiniteRows {
 
   /** Whether each row is finite; in parallel. */
   static boolean[] find(Proposals step) {
-    boolean[] finite = new boolean[step.count()];
-    ColumnBlocks.forEach(
-        finite.length, 1, (i, next, block) -> finite[i] = Vectors.allFinite(step.row(i)));
-    return finite;
+    return step.space().finite(step.handles());
   }
 
   /**
@@ -203,14 +216,14 @@ class FiniteRows {
   }
 
   /** Writes a weighted sum of the finite rows, and notes its weights. */
-  void sum(double[] factors, float[] out) {
-    WeightedSums.sum(factors, all(), out);
+  void sum(double[] factors, Row out) {
+    proposals.space().sum(factors, handles(), out);
     weigh(() -> factors);
   }
 
   /** Writes the mean of the rows with these numbers, summed in that order, and notes it. */
-  void mean(int[] numbers, float[] out) {
+  void mean(int[] numbers, Row out) {
     keep(numbers);
-    RowMeans.mean(select(numbers), out);
+    proposals.space().mean(handles(numbers), out);
   }
 }

@@ -2,6 +2,7 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.ReferenceProducts;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 
 /**
@@ -65,7 +66,7 @@ public final class Fltrust implements Aggregator {
           "fltrust: the server's own gradient of step " + proposals.step() + " is not finite");
     }
     rows.select(proposals, i -> Double.isFinite(products.squared(i)));
-    rows.sum(weights(length), out);
+    rows.sum(weights(length), Row.of(out));
   }
 
   private double[] weights(double length) {

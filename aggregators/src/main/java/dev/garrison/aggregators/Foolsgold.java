@@ -4,6 +4,7 @@ import com.google.common.primitives.Doubles;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowGram;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Stateful;
@@ -81,7 +82,7 @@ public final class Foolsgold implements Aggregator, Stateful {
         weights[i] /= total;
       }
     }
-    rows.sum(weights, out);
+    rows.sum(weights, Row.of(out));
   }
 
   private static void add(float[] row, float[] sum, int from, int to) {

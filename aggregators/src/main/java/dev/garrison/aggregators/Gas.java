@@ -6,6 +6,7 @@ import dev.garrison.aggregators.kernels.CentreDistances;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.PieceDistances;
 import dev.garrison.aggregators.kernels.Spares;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.ParameterRanges;
 import dev.garrison.core.Plugin;
@@ -87,7 +88,7 @@ public final class Gas implements Aggregator {
             scores(
                 proposals.only(IntStream.range(0, rows.count()).map(rows::index).toArray()), out),
             rows.count() - rows.f());
-    rows.mean(kept, out);
+    rows.mean(kept, Row.of(out));
   }
 
   /** The vector is scratch. */

@@ -3,11 +3,14 @@ package dev.garrison.aggregators;
 import dev.garrison.aggregators.algorithms.RowGroups;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.RowMeans;
+import dev.garrison.aggregators.space.ColumnFormulas;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
 import java.util.Arrays;
 
-/** The means of groups of rows, in arrays that are reused. One call at a time. */
+/** The means of groups of rows, in rows that are reused. One call at a time. */
 final class GroupMeans {
-  private float[][] own = {};
+  private final OwnRows own = new OwnRows();
 
   /**
    * Averages the finite values of each group. A mean carries the id of its group's first worker.
@@ -16,20 +19,46 @@ final class GroupMeans {
    * @return valid until the next call
    */
   Proposals of(Proposals proposals, int[][] groups) {
-    float[][][] rows = RowGroups.rows(proposals.rows(), groups);
-    if (own.length < groups.length || own[0].length != proposals.dimension()) {
-      own = new float[groups.length][proposals.dimension()];
+    Row[] rows = proposals.handles();
+    Row[] means = own.first(groups.length, rows[0]);
+    if (proposals.space().isHeap()) {
+      averageOnHeap(RowGroups.rows(proposals.rows(), groups), Row.valuesOf(means));
+    } else {
+      for (int g = 0; g < groups.length; g++) {
+        Row[] members = Arrays.stream(groups[g]).mapToObj(i -> rows[i]).toArray(Row[]::new);
+        proposals
+            .space()
+            .evaluate(ColumnFormulas.finiteMean(members.length), new double[0], members, means[g]);
+      }
     }
-    float[][] means = Arrays.copyOf(own, groups.length);
+    int[] workers = Arrays.stream(groups).mapToInt(group -> proposals.worker(group[0])).toArray();
+    return Proposals.ofRows(proposals.step(), workers, means)
+        .madeOf(proposals, weights -> Influence.throughMeans(rows, groups, weights));
+  }
+
+  private static void averageOnHeap(float[][][] groups, float[][] means) {
     ColumnBlocks.forEach(
-        proposals.dimension(),
+        means[0].length,
         (from, to, block) -> {
           for (int g = 0; g < means.length; g++) {
-            RowMeans.meanOfFinite(rows[g], from, to, Float.NaN, means[g]);
+            RowMeans.meanOfFinite(groups[g], from, to, Float.NaN, means[g]);
           }
         });
-    int[] workers = Arrays.stream(groups).mapToInt(group -> proposals.worker(group[0])).toArray();
-    return new Proposals(proposals.step(), workers, means)
-        .madeOf(proposals, weights -> Influence.throughMeans(proposals.rows(), rows, weights));
+  }
+
+  /**
+   * Averages groups of finite rows, which are valid until the next call. Each mean weighs all rows,
+   * so that a device compiles one sum for groups of every size.
+   */
+  Row[] ofFiniteRows(Row[] rows, int[][] groups) {
+    Row[] means = own.first(groups.length, rows[0]);
+    for (int g = 0; g < groups.length; g++) {
+      double[] weights = new double[rows.length];
+      for (int member : groups[g]) {
+        weights[member] = 1.0 / groups[g].length;
+      }
+      rows[0].space().sum(weights, rows, means[g]);
+    }
+    return means;
   }
 }

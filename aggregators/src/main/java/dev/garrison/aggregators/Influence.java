@@ -1,7 +1,9 @@
 package dev.garrison.aggregators;
 
+import dev.garrison.aggregators.space.Row;
 import java.util.Arrays;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /**
@@ -50,10 +52,10 @@ interface Influence {
   }
 
   /**
-   * Divides the weight of each group's mean among its rows. Rows that are one array share equally.
+   * Divides the weight of each group's mean among its rows. Rows that are one vector share equally.
    */
-  static double[] throughMeans(float[][] rows, float[][][] groups, double[] ofGroups) {
-    IdentityHashMap<float[], Integer> first = new IdentityHashMap<>();
+  static double[] throughMeans(Row[] rows, int[][] groups, double[] ofGroups) {
+    Map<Row, Integer> first = new HashMap<>();
     int[] copies = new int[rows.length];
     for (int i = 0; i < rows.length; i++) {
       first.putIfAbsent(rows[i], i);
@@ -61,8 +63,8 @@ interface Influence {
     }
     double[] sums = new double[rows.length];
     for (int g = 0; g < groups.length; g++) {
-      for (float[] row : groups[g]) {
-        sums[first.get(row)] += ofGroups[g] / groups[g].length;
+      for (int member : groups[g]) {
+        sums[first.get(rows[member])] += ofGroups[g] / groups[g].length;
       }
     }
     return Arrays.stream(rows).mapToInt(first::get).mapToDouble(i -> sums[i] / copies[i]).toArray();

@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.KrumScores;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 
 /**
@@ -32,7 +33,7 @@ import dev.garrison.core.Plugin;
     paper = "Blanchard et al. 2017, Machine Learning with Adversaries, NeurIPS")
 @Requires(perF = 2, plus = 3)
 @RotationEquivariant
-public final class Krum implements Aggregator, DistanceRule {
+public final class Krum implements RowRule, DistanceRule {
   private final MeasuredRows rows;
 
   /**
@@ -43,13 +44,13 @@ public final class Krum implements Aggregator, DistanceRule {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
     rows.measure(proposals);
     double[] scores =
         KrumScores.of(rows.count(), rows::squaredDistance, rows.count() - rows.f() - 2);
     int[] best = KrumScores.least(scores, 1);
     rows.keep(best);
-    System.arraycopy(rows.row(best[0]), 0, out, 0, out.length);
+    rows.handle(best[0]).copyTo(out);
   }
 }

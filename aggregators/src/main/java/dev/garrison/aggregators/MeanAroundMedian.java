@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.aggregators.kernels.ColumnSorter;
+import dev.garrison.aggregators.space.ColumnStatistic;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 
 /**
@@ -34,13 +35,7 @@ import dev.garrison.core.Plugin;
 @KeepsOutliers(onlyAtZeroF = true)
 @SkipsNan
 @Traits(Traits.Trait.REFUSES_SPARSE_ROWS)
-public final class MeanAroundMedian implements Aggregator {
-  /** Mean of all values but f, those nearest the median. */
-  static final ColumnSorter.Combiner NEAREST =
-      (sorted, f, out, at) -> {
-        sorted.median(out, at);
-        sorted.meanNearest(sorted.count() - f, out, at);
-      };
+public final class MeanAroundMedian implements RowRule {
 
   private final SortingStep step;
 
@@ -48,12 +43,11 @@ public final class MeanAroundMedian implements Aggregator {
    * @param cohort n ≥ 2f + 1
    */
   public MeanAroundMedian(Cohort cohort) {
-    this.step =
-        new SortingStep(MeanAroundMedian.class, cohort, NEAREST, ColumnInfluence.NEAR_MEDIAN);
+    this.step = new SortingStep(MeanAroundMedian.class, cohort, ColumnStatistic.NEAR_MEDIAN);
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     step.aggregate(proposals, out);
   }
 }

@@ -2,7 +2,6 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.Distances;
 import dev.garrison.aggregators.algorithms.RowGeometry;
-import dev.garrison.aggregators.kernels.PairwiseDistances;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -11,7 +10,7 @@ import java.util.function.Consumer;
  * Reused from step to step, one thread at a time.
  */
 final class MeasuredRows extends FiniteRows {
-  private final PairwiseDistances distances = new PairwiseDistances();
+  private final StepDistances distances = new StepDistances();
   private Optional<Distances> assumed = Optional.empty();
 
   /**
@@ -36,7 +35,7 @@ final class MeasuredRows extends FiniteRows {
    * @throws NotEnoughProposalsException if too few are finite
    */
   void measure(Proposals step) {
-    take(step, step::measure);
+    take(step, distances::measure);
   }
 
   /**
@@ -44,13 +43,13 @@ final class MeasuredRows extends FiniteRows {
    * apart.
    */
   void measureInFloat(Proposals step) {
-    take(step, step::measureInFloat);
+    take(step, distances::measureInFloat);
   }
 
-  private void take(Proposals step, Consumer<PairwiseDistances> measuring) {
+  private void take(Proposals step, Consumer<Proposals> measuring) {
     assumed = step.assumed();
     if (assumed.isEmpty()) {
-      measuring.accept(distances);
+      measuring.accept(step);
     }
     select(step, i -> assumed.isPresent() || distances.isFinite(i));
   }

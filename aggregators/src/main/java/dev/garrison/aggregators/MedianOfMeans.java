@@ -1,8 +1,10 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.RowGroups;
-import dev.garrison.aggregators.kernels.ColumnSorter;
 import dev.garrison.aggregators.kernels.RowMixtures;
+import dev.garrison.aggregators.space.ColumnSorters;
+import dev.garrison.aggregators.space.ColumnStatistic;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.Seed;
@@ -46,12 +48,14 @@ import java.util.OptionalInt;
             + " cost much accuracy; take more buckets, or median.")
 @SkipsNan
 @Traits(Traits.Trait.REFUSES_SPARSE_ROWS)
-public final class MedianOfMeans implements Aggregator {
+public final class MedianOfMeans implements RowRule {
   private final Requirement requirement = Requirement.of(MedianOfMeans.class);
   private final int f;
   private final int buckets;
   private final Seed seed;
-  private final RowMixtures mixtures = RowMixtures.ofFinite(new ColumnSorter(Median.MIDDLE));
+  private final RowMixtures mixtures =
+      RowMixtures.ofFinite(ColumnSorters.of(ColumnStatistic.MEDIAN));
+  private final GroupMeans means = new GroupMeans();
 
   /**
    * @param cohort n ≥ 2f + 1
@@ -76,16 +80,21 @@ public final class MedianOfMeans implements Aggregator {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
     requirement.checkStep(proposals.count(), f);
     int n = proposals.count();
     int[][] groups =
         RowGroups.shuffled(
             n, seed.derive("median-of-means", proposals.step()), Math.min(buckets, n));
-    float[][][] members = RowGroups.rows(proposals.rows(), groups);
-    mixtures.combine(members, f, out);
+    if (proposals.space().isHeap()) {
+      mixtures.combine(RowGroups.rows(proposals.rows(), groups), f, out.values());
+    } else {
+      proposals
+          .space()
+          .columns(ColumnStatistic.MEDIAN, means.of(proposals, groups).handles(), f, out);
+    }
     proposals.weigh(
-        () -> ColumnInfluence.MEDIAN.ofMeans(proposals.rows(), members, f, proposals.step()));
+        () -> ColumnInfluence.MEDIAN.ofMeans(proposals.handles(), groups, f, proposals.step()));
   }
 }

@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.LeastDiameter;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 
 /**
@@ -34,7 +35,7 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
 @KeepsOutliers(onlyAtZeroF = true)
-public final class MinimumDiameterAveraging implements Aggregator, DistanceRule, LongSearch {
+public final class MinimumDiameterAveraging implements RowRule, DistanceRule, LongSearch {
   private final Cohort cohort;
   private final MeasuredRows rows;
 
@@ -53,7 +54,7 @@ public final class MinimumDiameterAveraging implements Aggregator, DistanceRule,
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
     rows.measure(proposals);
     int n = rows.count();

@@ -6,7 +6,7 @@ package dev.garrison.aggregators;
  */
 abstract class MixingStep implements PreAggregator {
   /** For each row, those whose mean it becomes. */
-  abstract float[][][] groups(Proposals proposals);
+  abstract int[][] groups(Proposals proposals);
 
   /** Whether all rows were finite at the last call of {@link #groups}. */
   abstract boolean sawOnlyFinite();

@@ -4,8 +4,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 
 import com.google.common.base.Joiner;
 import dev.garrison.aggregators.algorithms.KrumScores;
-import dev.garrison.aggregators.kernels.CentreDistances;
-import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.OptionalInt;
@@ -42,7 +41,7 @@ import java.util.OptionalInt;
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
 @Traits(Traits.Trait.NEEDS_TRUSTED_WORKER)
-public final class Monna implements Aggregator {
+public final class Monna implements RowRule {
   private final FiniteRows rows;
   private final int trusted;
 
@@ -77,15 +76,16 @@ public final class Monna implements Aggregator {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
     int centre = find(proposals);
-    if (centre < 0 || !Vectors.allFinite(proposals.row(centre))) {
-      rows.select(proposals, i -> Vectors.allFinite(proposals.row(i)));
+    if (centre < 0 || !proposals.space().finite(proposals.handle(centre))[0]) {
+      rows.selectFinite(proposals);
       throw new NotEnoughProposalsException(
           "monna: needs a finite proposal of worker " + trusted + ", got none");
     }
-    double[] all = CentreDistances.squared(proposals.rows(), proposals.row(centre));
+    double[] all =
+        proposals.space().squaredDistances(proposals.handles(), proposals.handle(centre));
     // Its copies are as near, but it comes first
     all[centre] = -1;
     double[] squared = rows.selectBy(proposals, all);

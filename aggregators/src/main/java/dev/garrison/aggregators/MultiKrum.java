@@ -1,7 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.KrumScores;
-import dev.garrison.aggregators.kernels.RowMeans;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.OptionalInt;
@@ -38,7 +38,7 @@ import java.util.OptionalInt;
     paper = "Blanchard et al. 2017, Machine Learning with Adversaries, NeurIPS")
 @Requires(perF = 2, plus = 3)
 @RotationEquivariant
-public final class MultiKrum implements Aggregator, DistanceRule {
+public final class MultiKrum implements RowRule, DistanceRule {
   private final MeasuredRows rows;
   private final int m;
 
@@ -68,9 +68,9 @@ public final class MultiKrum implements Aggregator, DistanceRule {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
-    RowMeans.mean(rows.select(best(proposals)), out);
+    proposals.space().mean(rows.handles(best(proposals)), out);
   }
 
   @Override

@@ -1,12 +1,15 @@
 package dev.garrison.aggregators;
 
 import com.google.common.primitives.Doubles;
+import com.google.common.primitives.Ints;
+import dev.garrison.aggregators.algorithms.RowGroups;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.MixingTiles;
-import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.RowMixtures;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.IntStream;
 
 /**
@@ -49,7 +52,8 @@ public final class Nnm extends MixingStep {
 
   private final Requirement requirement = Requirement.of(Nnm.class);
   private final int declaredF;
-  private final PairwiseDistances distances = new PairwiseDistances();
+  private final StepDistances distances = new StepDistances();
+  private final GroupMeans means = new GroupMeans();
   private final MixingTiles tiles = new MixingTiles();
   private float[][] own = {};
 
@@ -63,7 +67,35 @@ public final class Nnm extends MixingStep {
 
   @Override
   public Proposals apply(Proposals proposals) {
-    float[][][] groups = groups(proposals);
+    int[][] groups = groups(proposals);
+    Row[] rows = proposals.handles();
+    Row[] mixed =
+        proposals.space().isHeap()
+            ? mixOnHeap(proposals, RowGroups.rows(proposals.rows(), groups))
+            : mixOnDevice(rows, groups);
+    return proposals
+        .withHandles(mixed)
+        .madeOf(proposals, weights -> Influence.throughMeans(rows, groups, weights));
+  }
+
+  private Row[] mixOnDevice(Row[] rows, int[][] groups) {
+    List<List<Integer>> distinct =
+        IntStream.range(0, rows.length)
+            .filter(distances::isFinite)
+            .mapToObj(i -> Ints.asList(groups[i]))
+            .distinct()
+            .toList();
+    Row[] ofDistinct =
+        means.ofFiniteRows(rows, distinct.stream().map(Ints::toArray).toArray(int[][]::new));
+    Row[] mixed = new Row[rows.length];
+    Arrays.setAll(
+        mixed,
+        i ->
+            distances.isFinite(i) ? ofDistinct[distinct.indexOf(Ints.asList(groups[i]))] : rows[i]);
+    return mixed;
+  }
+
+  private Row[] mixOnHeap(Proposals proposals, float[][][] groups) {
     int[] first = RowMixtures.firstOfEach(groups);
     reserve(groups.length, proposals.dimension());
     int[] mixed =
@@ -74,29 +106,25 @@ public final class Nnm extends MixingStep {
         proposals.rows(),
         IntStream.of(mixed).mapToObj(i -> groups[i]).toArray(float[][][]::new),
         IntStream.of(mixed).mapToObj(i -> own[i]).toArray(float[][]::new));
-    return proposals
-        .withRows(
-            IntStream.range(0, groups.length)
-                .mapToObj(i -> distances.isFinite(i) ? own[first[i]] : proposals.row(i))
-                .toArray(float[][]::new))
-        .madeOf(proposals, weights -> Influence.throughMeans(proposals.rows(), groups, weights));
+    return IntStream.range(0, groups.length)
+        .mapToObj(i -> Row.of(distances.isFinite(i) ? own[first[i]] : proposals.row(i)))
+        .toArray(Row[]::new);
   }
 
   @Override
-  float[][][] groups(Proposals proposals) {
-    float[][] rows = proposals.rows();
-    proposals.measure(distances);
-    int finite = (int) IntStream.range(0, rows.length).filter(distances::isFinite).count();
-    int f = Math.max(0, declaredF - (rows.length - finite));
+  int[][] groups(Proposals proposals) {
+    int n = proposals.count();
+    distances.measure(proposals);
+    int finite = (int) IntStream.range(0, n).filter(distances::isFinite).count();
+    int f = Math.max(0, declaredF - (n - finite));
     requirement.checkStep(finite, f);
-    float[][][] groups = new float[rows.length][][];
+    int[][] groups = new int[n][];
     ColumnBlocks.forEach(
-        rows.length,
+        n,
         ROWS_PER_THREAD,
         (from, to, block) -> {
           for (int i = from; i < to; i++) {
-            groups[i] =
-                distances.isFinite(i) ? nearest(rows, i, finite - f) : new float[][] {rows[i]};
+            groups[i] = distances.isFinite(i) ? nearest(i, finite - f) : new int[] {i};
           }
         });
     return groups;
@@ -108,9 +136,9 @@ public final class Nnm extends MixingStep {
   }
 
   /** The {@code m} finite rows nearest row i, in the order of the workers. */
-  private float[][] nearest(float[][] rows, int i, int m) {
-    double[] squared = new double[rows.length];
-    for (int j = 0; j < rows.length; j++) {
+  private int[] nearest(int i, int m) {
+    double[] squared = new double[distances.count()];
+    for (int j = 0; j < squared.length; j++) {
       // Less than any distance: a row is its own neighbour whatever copies of it there are
       squared[j] =
           j == i ? -1 : distances.isFinite(j) ? distances.squared(i, j) : Double.POSITIVE_INFINITY;
@@ -119,10 +147,10 @@ public final class Nnm extends MixingStep {
     Arrays.sort(sorted);
     double farthest = sorted[m - 1];
     int ties = m - Doubles.indexOf(sorted, farthest);
-    float[][] nearest = new float[m][];
+    int[] nearest = new int[m];
     for (int j = 0, taken = 0; taken < m; j++) {
       if (squared[j] < farthest || (squared[j] == farthest && ties-- > 0)) {
-        nearest[taken++] = rows[j];
+        nearest[taken++] = j;
       }
     }
     return nearest;

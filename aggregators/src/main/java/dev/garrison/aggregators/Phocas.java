@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.aggregators.kernels.ColumnSorter;
+import dev.garrison.aggregators.space.ColumnStatistic;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 
 /**
@@ -35,12 +36,7 @@ import dev.garrison.core.Plugin;
 @KeepsOutliers(onlyAtZeroF = true)
 @SkipsNan
 @Traits(Traits.Trait.REFUSES_SPARSE_ROWS)
-public final class Phocas implements Aggregator {
-  private static final ColumnSorter.Combiner NEAREST =
-      (sorted, f, out, at) -> {
-        sorted.mean(f, sorted.count() - f, out, at);
-        sorted.meanNearest(sorted.count() - f, out, at);
-      };
+public final class Phocas implements RowRule {
 
   private final SortingStep step;
 
@@ -48,11 +44,11 @@ public final class Phocas implements Aggregator {
    * @param cohort n ≥ 2f + 1
    */
   public Phocas(Cohort cohort) {
-    this.step = new SortingStep(Phocas.class, cohort, NEAREST, ColumnInfluence.NEAR_TRIMMED);
+    this.step = new SortingStep(Phocas.class, cohort, ColumnStatistic.NEAR_TRIMMED_MEAN);
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     step.aggregate(proposals, out);
   }
 }

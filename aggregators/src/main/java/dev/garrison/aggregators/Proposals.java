@@ -5,6 +5,8 @@ import static com.google.common.base.Preconditions.checkArgument;
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.algorithms.Distances;
 import dev.garrison.aggregators.kernels.PairwiseDistances;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.UserException;
 import dev.garrison.core.marks.Internal;
 import java.util.ArrayList;
@@ -30,6 +32,10 @@ import java.util.stream.IntStream;
 public final class Proposals {
   private final float[][] rows;
   private final Optional<SignRow[]> signs;
+
+  /** Null unless the rows lie on a device. */
+  private Row[] resident;
+
   private final Function<SignRow, float[]> unpack;
   private final int[] workers;
   private final int dimension;
@@ -118,6 +124,33 @@ public final class Proposals {
     return row;
   }
 
+  /**
+   * Proposals that lie in one {@link RowSpace}.
+   *
+   * @param step number of the step, from 0
+   * @param workers id of the worker of each row, strictly increasing
+   * @param rows at least one, all of length d
+   */
+  public static Proposals ofRows(long step, int[] workers, Row[] rows) {
+    if (Arrays.stream(rows).allMatch(row -> row.space().isHeap())) {
+      return new Proposals(step, workers, Row.valuesOf(rows));
+    }
+    int[] lengths = Arrays.stream(rows).mapToInt(Row::dimension).toArray();
+    Proposals proposals =
+        new Proposals(
+            step,
+            workers,
+            new float[rows.length][],
+            Optional.empty(),
+            Proposals::unpacked,
+            lengths);
+    proposals.resident = rows.clone();
+    for (int i = 1; i < rows.length; i++) {
+      checkArgument(rows[i].space() == rows[0].space(), "rows[%s]: expected one space", i);
+    }
+    return proposals;
+  }
+
   /** Rows of workers 0, 1, 2, … at step 0. */
   public static Proposals of(float[]... rows) {
     return new Proposals(0, IntStream.range(0, rows.length).toArray(), rows);
@@ -138,8 +171,28 @@ public final class Proposals {
     return step;
   }
 
-  /** A row itself, not a copy: not to be written to. */
+  /** Returns the memory that holds the rows. */
+  public RowSpace space() {
+    return resident == null ? RowSpace.heap() : resident[0].space();
+  }
+
+  /** Returns a row where it lies: not to be written to. */
+  public Row handle(int i) {
+    return resident == null ? Row.of(row(i)) : resident[i];
+  }
+
+  /** Returns all rows where they lie, in order. The array is a copy. */
+  public Row[] handles() {
+    Row[] handles = new Row[count()];
+    Arrays.setAll(handles, this::handle);
+    return handles;
+  }
+
+  /** A row as an array: not to be written to. A device's row is copied for it, once. */
   public float[] row(int i) {
+    if (resident != null) {
+      return resident[i].values();
+    }
     return signs.isEmpty() ? rows[i] : unpacked(i);
   }
 
@@ -169,6 +222,11 @@ public final class Proposals {
   /** Other rows, floats, of the same workers at the same step, nothing excluded. */
   public Proposals withRows(float[][] others) {
     return new Proposals(step, workers, others).notingTo(notes);
+  }
+
+  /** As {@link #withRows}, for rows of any one space. */
+  public Proposals withHandles(Row[] others) {
+    return ofRows(step, workers, others).notingTo(notes);
   }
 
   /**
@@ -251,6 +309,15 @@ public final class Proposals {
   }
 
   /** As {@link #checkOutput(float[])}. */
+  public void checkOutput(Row out) {
+    if (out.space().isHeap()) {
+      checkOutput(out.values());
+    } else {
+      checkOutput(out, out.dimension(), resident == null ? rows : resident);
+    }
+  }
+
+  /** As {@link #checkOutput(float[])}. */
   public void checkOutput(SignRow out) {
     checkOutput(out, out.dimension(), signs.orElseGet(() -> new SignRow[0]));
   }
@@ -268,10 +335,10 @@ public final class Proposals {
 
   /** Some of the rows, by rising number, with their workers and this step. */
   Proposals only(int... numbers) {
-    return new Proposals(
+    return ofRows(
             step,
             IntStream.of(numbers).map(this::worker).toArray(),
-            IntStream.of(numbers).mapToObj(this::row).toArray(float[][]::new))
+            IntStream.of(numbers).mapToObj(this::handle).toArray(Row[]::new))
         .notingTo(notes)
         .madeOf(this, weights -> Influence.ofSome(count(), numbers, weights));
   }

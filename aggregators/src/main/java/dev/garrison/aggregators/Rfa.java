@@ -3,8 +3,9 @@ package dev.garrison.aggregators;
 import dev.garrison.aggregators.algorithms.KrumScores;
 import dev.garrison.aggregators.algorithms.MeanDistances;
 import dev.garrison.aggregators.kernels.CentreDistances;
-import dev.garrison.aggregators.kernels.PairwiseDistances;
 import dev.garrison.aggregators.kernels.Ranks;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
@@ -37,7 +38,7 @@ import java.util.stream.IntStream;
     paper = "Pillutla et al. 2022, Robust Aggregation for Federated Learning, IEEE TSP")
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
-public final class Rfa implements Aggregator {
+public final class Rfa implements RowRule {
   /** The first point. */
   public enum Start {
     MEDOID,
@@ -47,7 +48,7 @@ public final class Rfa implements Aggregator {
 
   private static final double TOLERANCE = 1e-6;
   private final FiniteRows rows;
-  private final PairwiseDistances pairs = new PairwiseDistances();
+  private final StepDistances pairs = new StepDistances();
 
   private final Start start;
   private final int iterations;
@@ -70,7 +71,7 @@ public final class Rfa implements Aggregator {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
     double[] squared = begin(proposals, out);
     double[] shares = Weights.shares(rows.weights());
@@ -100,10 +101,10 @@ public final class Rfa implements Aggregator {
   }
 
   /** Selects the finite rows, and returns their squared distances to the first point. */
-  private double[] begin(Proposals proposals, float[] scratch) {
+  private double[] begin(Proposals proposals, Row scratch) {
     return switch (start) {
       case MEDOID -> {
-        proposals.measure(pairs);
+        pairs.measure(proposals);
         rows.select(proposals, pairs::isFinite);
         yield squaredDistancesTo(leave(medoid(rows.weights()), scratch), scratch);
       }
@@ -112,17 +113,26 @@ public final class Rfa implements Aggregator {
         yield squaredDistancesTo(Weights.shares(rows.weights()), scratch);
       }
       case ZERO -> {
-        Arrays.fill(scratch, 0);
-        yield rows.selectBy(proposals, CentreDistances.squared(proposals.rows(), scratch));
+        Row[] all = proposals.handles();
+        proposals.space().sum(new double[all.length], all, scratch);
+        yield rows.selectBy(proposals, proposals.space().squaredDistances(all, scratch));
       }
     };
   }
 
   /** The point is given as weights of the finite rows. */
-  private double[] squaredDistancesTo(double[] point, float[] scratch) {
+  private double[] squaredDistancesTo(double[] point, Row scratch) {
     Optional<double[]> inferred =
         start == Start.MEDOID ? MeanDistances.squared(this::squared, point, 0) : Optional.empty();
-    return inferred.orElseGet(() -> CentreDistances.squaredToSum(point, rows.all(), scratch));
+    if (inferred.isPresent()) {
+      return inferred.get();
+    }
+    RowSpace space = rows.handle(0).space();
+    if (space.isHeap()) {
+      return CentreDistances.squaredToSum(point, rows.all(), scratch.values());
+    }
+    space.sum(point, rows.handles(), scratch);
+    return space.squaredDistances(rows.handles(), scratch);
   }
 
   private double squared(int i, int j) {
@@ -156,7 +166,7 @@ public final class Rfa implements Aggregator {
    * A smoothed step from a row would be as short as ν, so the first one is Vardi and Zhang's
    * (2000).
    */
-  private double[] leave(int row, float[] scratch) {
+  private double[] leave(int row, Row scratch) {
     double[] shares = Weights.shares(rows.weights());
     double[] pulls = new double[shares.length];
     double held = 0;

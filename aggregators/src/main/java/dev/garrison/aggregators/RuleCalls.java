@@ -2,6 +2,8 @@ package dev.garrison.aggregators;
 
 import com.google.common.collect.MapMaker;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.UserException;
 import dev.garrison.core.checks.PluginCall;
 import dev.garrison.core.checks.PluginGuard;
@@ -65,6 +67,25 @@ public final class RuleCalls {
     guard.get().call(call);
     proposals.adoptNotes(call.noted);
     checkStep(rule, proposals);
+  }
+
+  /**
+   * Has any rule write its result to a row of any space. A rule that is no {@link RowRule} gets
+   * copies of a device's rows. So only such a rule is checked there, since the checks read arrays.
+   */
+  public static void aggregate(Aggregator rule, Proposals proposals, Row out) {
+    RowSpace space = proposals.space();
+    if (space.isHeap() && out.space().isHeap()) {
+      aggregate(rule, proposals, out.values());
+    } else if (rule instanceof Pipeline pipeline && !space.isHeap()) {
+      pipeline.aggregate(proposals, out);
+    } else if (rule instanceof RowRule inPlace && !space.isHeap()) {
+      space.reportingCopies(rule, () -> inPlace.aggregate(proposals, out));
+    } else {
+      float[] result = new float[out.dimension()];
+      space.reportingCopies(rule, () -> aggregate(rule, proposals, result));
+      Row.of(result).copyTo(out);
+    }
   }
 
   /** Calls {@link Aggregator#select}. */

@@ -1,7 +1,9 @@
 package dev.garrison.aggregators;
 
-import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Formula;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.Term;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.state.ForwardingStateful;
@@ -27,6 +29,13 @@ import dev.garrison.core.state.ForwardingStateful;
 @KeepsOutliers
 @FillsRows
 public final class ServerMomentum implements PreAggregator, ForwardingStateful {
+  private static final Formula MIXING =
+      Formula.of(Term.row(0).times(Term.number(0)).plus(Term.row(1).times(Term.number(1))))
+          .withLoop((shares, in, out, from, to) -> {
+            Vectors.scale((float) shares[0], in[0], out[0], from, to);
+            Vectors.axpy((float) shares[1], in[1], out[0], from, to);
+          });
+
   private final float beta;
   private final WorkerRows momenta = new WorkerRows();
 
@@ -39,22 +48,19 @@ public final class ServerMomentum implements PreAggregator, ForwardingStateful {
 
   @Override
   public Proposals apply(Proposals proposals) {
-    float[][] rows = proposals.rows();
+    Row[] rows = proposals.handles();
     boolean[] finite = FiniteRows.find(proposals);
     for (int i = 0; i < rows.length; i++) {
       if (finite[i]) {
-        float[] momentum = momenta.of(proposals.worker(i), proposals.dimension());
-        float[] row = rows[i];
-        ColumnBlocks.forEach(
-            row.length,
-            (from, to, block) -> {
-              Vectors.scale(beta, momentum, momentum, from, to);
-              Vectors.axpy(1 - beta, row, momentum, from, to);
-            });
+        Row momentum = momenta.in(proposals.space(), proposals.worker(i), proposals.dimension());
+        proposals
+            .space()
+            .evaluate(
+                MIXING, new double[] {beta, 1 - beta}, new Row[] {momentum, rows[i]}, momentum);
         rows[i] = momentum;
       }
     }
-    return proposals.withRows(rows).madeOf(proposals, weights -> weights);
+    return proposals.withHandles(rows).madeOf(proposals, weights -> weights);
   }
 
   @Override

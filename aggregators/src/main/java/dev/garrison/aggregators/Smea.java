@@ -2,6 +2,7 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.LeastVariance;
 import dev.garrison.aggregators.algorithms.RowGeometry;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 
 /**
@@ -37,7 +38,7 @@ import dev.garrison.core.Plugin;
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
 @KeepsOutliers(onlyAtZeroF = true)
-public final class Smea implements Aggregator, DistanceRule, LongSearch {
+public final class Smea implements RowRule, DistanceRule, LongSearch {
   private final Cohort cohort;
   private final MeasuredRows rows;
   private final RowGeometry geometry = new RowGeometry();
@@ -57,10 +58,10 @@ public final class Smea implements Aggregator, DistanceRule, LongSearch {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
     rows.measureInFloat(proposals);
-    geometry.measure(rows.all(), rows::squaredDistance);
+    geometry.measure(rows.handles(), rows::squaredDistance);
     int kept = rows.count() - rows.f();
     int[] chosen = new LeastVariance(geometry.matrix(), kept, LongSearch::checkInterrupt).choose();
     rows.mean(chosen, out);

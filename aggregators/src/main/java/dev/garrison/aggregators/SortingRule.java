@@ -1,9 +1,11 @@
 package dev.garrison.aggregators;
 
+import dev.garrison.aggregators.space.Row;
+
 /**
  * A rule that only sorts each coordinate, so that a {@link Pipeline} can mix its rows on the way.
  */
-abstract class SortingRule implements Aggregator {
+abstract class SortingRule implements RowRule {
   final SortingStep step;
 
   SortingRule(SortingStep step) {
@@ -11,7 +13,7 @@ abstract class SortingRule implements Aggregator {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     step.aggregate(proposals, out);
   }
 }

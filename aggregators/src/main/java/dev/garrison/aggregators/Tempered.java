@@ -2,8 +2,7 @@ package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.algorithms.RowGeometry;
 import dev.garrison.aggregators.algorithms.WeightedMedian;
-import dev.garrison.aggregators.kernels.RowNorms;
-import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Plugin;
 import java.util.Arrays;
 
@@ -36,7 +35,7 @@ import java.util.Arrays;
 @Requires(perF = 2, plus = 1)
 @RotationEquivariant
 @Traits(Traits.Trait.NEEDS_FIXED_CLIPPING)
-public final class Tempered implements Aggregator {
+public final class Tempered implements RowRule {
   /** The share of the weight that caf decides. */
   private static final double FILTERED_SHARE = 0.3;
 
@@ -56,12 +55,12 @@ public final class Tempered implements Aggregator {
   }
 
   @Override
-  public void aggregate(Proposals proposals, float[] out) {
+  public void aggregate(Proposals proposals, Row out) {
     proposals.checkOutput(out);
     boolean full = proposals.count() <= RowGeometry.MAX_FULL_ROWS;
     double[] weights =
         Caf.ofDistances(proposals, rows, geometry, full).weights(rows.count() - 2 * rows.f());
-    double[] squaredNorms = RowNorms.squared(rows.all());
+    double[] squaredNorms = proposals.space().squaredNorms(rows.handles());
     double[] lengths = Arrays.stream(squaredNorms).map(Math::sqrt).toArray();
     double limit = WeightedMedian.lower(lengths, rows.weights());
     double[] votes = votes(lengths, squaredNorms);
@@ -100,7 +99,7 @@ public final class Tempered implements Aggregator {
     double product =
         isAccurate
             ? (squaredNorms[i] + squaredNorms[j] - squaredDistance) / 2
-            : Vectors.dot(rows.row(i), rows.row(j), 0, rows.row(i).length);
+            : rows.handle(i).space().dot(rows.handle(i), rows.handle(j));
     return product / (first * second);
   }
 }

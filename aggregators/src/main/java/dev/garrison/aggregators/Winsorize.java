@@ -3,6 +3,10 @@ package dev.garrison.aggregators;
 import com.google.common.base.Suppliers;
 import dev.garrison.aggregators.algorithms.ClampingLoss;
 import dev.garrison.aggregators.kernels.ColumnClamp;
+import dev.garrison.aggregators.space.ColumnFormulas;
+import dev.garrison.aggregators.space.OwnRows;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.marks.Internal;
 import java.util.Arrays;
@@ -44,7 +48,7 @@ public final class Winsorize implements PreAggregator, ClampingStep {
   private final Requirement requirement = Requirement.of(Winsorize.class);
   private final int declaredF;
   private final ColumnClamp columns = new ColumnClamp();
-  private float[][] own = {};
+  private final OwnRows own = new OwnRows();
 
   /** Needs n ≥ 2f + 1. */
   public Winsorize(Cohort cohort) {
@@ -60,10 +64,11 @@ public final class Winsorize implements PreAggregator, ClampingStep {
 
   @Override
   public Proposals apply(Proposals proposals) {
-    float[][] rows = proposals.rows();
-    // Rows are usually finite, and the clamping notices if they are not
+    Row[] rows = proposals.handles();
+    // Rows are usually finite, and the heap's clamping notices if they are not
     boolean done =
-        declaredF > 0
+        proposals.space().isHeap()
+            && declaredF > 0
             && rows.length > 2 * declaredF
             && clamp(rows, IntStream.range(0, rows.length).toArray(), declaredF);
     if (!done) {
@@ -77,19 +82,23 @@ public final class Winsorize implements PreAggregator, ClampingStep {
       clamp(rows, kept, f);
     }
     return proposals
-        .withRows(rows)
-        .tracedTo(proposals, later -> new ClampedInfluence(later, proposals.rows(), rows));
+        .withHandles(rows)
+        .tracedTo(proposals, later -> new ClampedInfluence(later, proposals.handles(), rows));
   }
 
   /** Replaces the rows of these numbers by clamped copies, unless one of them is not finite. */
-  private boolean clamp(float[][] rows, int[] kept, int f) {
-    if (own.length < rows.length || own[0].length != rows[0].length) {
-      own = new float[rows.length][rows[0].length];
+  private boolean clamp(Row[] rows, int[] kept, int f) {
+    Row[] chosen = IntStream.of(kept).mapToObj(i -> rows[i]).toArray(Row[]::new);
+    Row[] clamped = own.first(chosen.length, rows[0]);
+    RowSpace space = rows[0].space();
+    boolean finite = true;
+    if (space.isHeap()) {
+      finite = columns.clamp(Row.valuesOf(chosen), f, Row.valuesOf(clamped));
+    } else {
+      space.evaluate(ColumnFormulas.clamp(chosen.length, f), new double[0], chosen, clamped);
     }
-    float[][] chosen = IntStream.of(kept).mapToObj(i -> rows[i]).toArray(float[][]::new);
-    boolean finite = columns.clamp(chosen, f, own);
     for (int i = 0; finite && i < kept.length; i++) {
-      rows[kept[i]] = own[i];
+      rows[kept[i]] = clamped[i];
     }
     return finite;
   }
@@ -100,7 +109,7 @@ public final class Winsorize implements PreAggregator, ClampingStep {
     private final Supplier<double[]> kept;
 
     /** Takes the weights that later stages gave to the clamped copies of the rows. */
-    ClampedInfluence(Influence later, float[][] rows, float[][] clamped) {
+    ClampedInfluence(Influence later, Row[] rows, Row[] clamped) {
       this.later = later;
       kept = Suppliers.memoize(() -> ClampingLoss.keptShares(rows, clamped));
     }

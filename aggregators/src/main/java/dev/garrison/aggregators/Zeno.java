@@ -1,6 +1,7 @@
 package dev.garrison.aggregators;
 
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.Comparator;
@@ -92,7 +93,7 @@ public final class Zeno implements Aggregator {
             .limit(rows.count() - rows.f())
             .mapToInt(Integer::intValue)
             .toArray();
-    rows.mean(best, out);
+    rows.mean(best, Row.of(out));
   }
 
   /** Returns L(x − γ·row), or infinity if that point or its loss is not finite. */

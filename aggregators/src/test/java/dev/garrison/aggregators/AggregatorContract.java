@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.abort;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Stateful;
 import dev.garrison.core.checks.PluginChecks;
 import java.util.Arrays;
@@ -32,6 +34,9 @@ public abstract class AggregatorContract {
   /** Half the distance between 1 and the next float: the relative error of one float operation. */
   static final double ROUNDING = 0x1p-24;
 
+  /** Where the rows of a suite that is built in this scope lie. */
+  static final ScopedValue<RowSpace> SPACE = ScopedValue.newInstance();
+
   private static final int F = 2;
 
   private static final String ROUNDS = "; if this is only rounding, override tolerance()";
@@ -44,6 +49,7 @@ public abstract class AggregatorContract {
   private final String requirement;
   private final Function<Cohort, Aggregator> rule;
   private final int golden;
+  private final RowSpace space = SPACE.orElse(RowSpace.heap());
 
   /** Tests a rule without pinning the bits of its results. */
   protected AggregatorContract(String name, String requirement, Function<Cohort, Aggregator> rule) {
@@ -136,7 +142,12 @@ public abstract class AggregatorContract {
 
   final float[] aggregate(Cohort cohort, float[]... rows) {
     float[] out = Rows.filled(rows[0].length, Float.NaN);
-    build(cohort).aggregate(Proposals.of(rows), out);
+    if (space.isHeap()) {
+      build(cohort).aggregate(Proposals.of(rows), out);
+    } else {
+      space.scoped(() ->
+          RuleCalls.aggregate(build(cohort), Rows.in(space, Proposals.of(rows)), Row.of(out)));
+    }
     return out;
   }
 
@@ -339,6 +350,7 @@ public abstract class AggregatorContract {
 
   @Test
   final void givesTheSameBitsWithEveryKernel() {
+    assumeTrue(space.isHeap(), "a device has bits of its own");
     int hash = 1;
     for (int d : new int[] {7, 5000}) {
       hash = 31 * hash + Arrays.hashCode(aggregate(new Cohort(n(), F), Rows.random(9, n(), d)));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.garrison.aggregators.algorithms.CovarianceFilter;
 import dev.garrison.aggregators.algorithms.RowGeometry;
+import dev.garrison.aggregators.space.Row;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +75,7 @@ class EigenSolverTest {
     CovarianceFilter filter =
         Caf.ofDistances(Proposals.of(rows), measured, new RowGeometry(), true);
     float[] out = new float[rows[0].length];
-    measured.sum(filter.weights(measured.count() - 2 * measured.f()), out);
+    measured.sum(filter.weights(measured.count() - 2 * measured.f()), Row.of(out));
     return out;
   }
 

@@ -2,6 +2,8 @@ package dev.garrison.aggregators;
 
 import com.google.common.base.Splitter;
 import com.google.common.primitives.Floats;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -140,5 +142,15 @@ final class Rows {
   static double[] clipped(double[] row, double limit) {
     double factor = Math.min(1, limit / norm(row));
     return Arrays.stream(row).map(x -> x * factor).toArray();
+  }
+
+  /** Returns the same proposals with copies of their rows in a space. */
+  static Proposals in(RowSpace space, Proposals proposals) {
+    Row[] rows = new Row[proposals.count()];
+    for (int i = 0; i < rows.length; i++) {
+      rows[i] = space.take(proposals.dimension());
+      proposals.handle(i).copyTo(rows[i]);
+    }
+    return proposals.withHandles(rows);
   }
 }

@@ -132,7 +132,7 @@ public final class KnownDefence implements Aggregator {
     Streams.forEachPair(
         Pipeline.statefulParts(defence).stream(),
         Pipeline.statefulParts(copy).stream(),
-        (real, part) -> State.of(real).copy().loadInto(part));
+        Pipeline::copyState);
     return copy;
   }
 

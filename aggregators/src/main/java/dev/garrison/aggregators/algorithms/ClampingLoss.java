@@ -1,8 +1,16 @@
 package dev.garrison.aggregators.algorithms;
 
-import dev.garrison.aggregators.kernels.Vectors;
+import com.google.common.collect.ObjectArrays;
+import dev.garrison.aggregators.space.Formula;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
+import dev.garrison.aggregators.space.Term;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
 
@@ -26,10 +34,18 @@ public record ClampingLoss(double removed, double unshared) {
   private static final int MIN_COLUMNS = 4096;
   private static final double UNSHARED_FACTOR = 10;
 
+  private static final Map<Integer, Formula> SUMS = new ConcurrentHashMap<>();
+
   /** Measures rows of equal length. A row that is not finite is left out, and lowers f by one. */
-  public static ClampingLoss of(float[][] all, int declaredF) {
-    float[][] rows = Arrays.stream(all).filter(Vectors::allFinite).toArray(float[][]::new);
-    int n = rows.length;
+  public static ClampingLoss of(Row[] all, int declaredF) {
+    RowSpace space = all.length == 0 ? RowSpace.heap() : all[0].space();
+    boolean[] isFinite = space.finite(all);
+    Row[] finite =
+        IntStream.range(0, all.length)
+            .filter(i -> isFinite[i])
+            .mapToObj(i -> all[i])
+            .toArray(Row[]::new);
+    int n = finite.length;
     int f = Math.min(declaredF - (all.length - n), (n - 1) / 2);
     if (f <= 0) {
       return new ClampingLoss(0, 0);
@@ -39,7 +55,8 @@ public record ClampingLoss(double removed, double unshared) {
     double[] unshared = new double[n];
     float[] values = new float[n];
     float[] magnitudes = new float[n];
-    for (int column : columns(rows)) {
+    float[][] rows = space.gather(finite, columns(finite));
+    for (int column = 0; column < rows[0].length; column++) {
       for (int i = 0; i < n; i++) {
         values[i] = rows[i][column];
         magnitudes[i] = Math.abs(values[i]);
@@ -68,25 +85,23 @@ public record ClampingLoss(double removed, double unshared) {
    *
    * @param clamped has the same array for a row that was not clamped; all other rows are finite
    */
-  public static double[] keptShares(float[][] rows, float[][] clamped) {
-    int[] columns = columns(rows);
-    double[] norms = new double[rows.length];
-    double[] products = new double[rows.length];
-    for (int i = 0; i < rows.length; i++) {
-      double squared = 0;
-      double product = 0;
-      for (int column : columns) {
-        double value = rows[i][column];
-        squared += value * value;
-        product += value * clamped[i][column];
-      }
-      norms[i] = Math.sqrt(squared);
-      products[i] = product;
-    }
+  public static double[] keptShares(Row[] rows, Row[] clamped) {
+    int n = rows.length;
+    RowSpace space = rows[0].space();
+    // A device reads all columns sooner than it sends a sample
+    double[] sums =
+        space.isHeap()
+            ? sampledSums(rows, clamped)
+            : space.totals(
+                SUMS.computeIfAbsent(n, ClampingLoss::sums),
+                new double[0],
+                ObjectArrays.concat(rows, clamped, Row.class));
+    double[] norms = Arrays.stream(sums, 0, n).map(Math::sqrt).toArray();
+    double[] products = Arrays.copyOfRange(sums, n, 2 * n);
     double median = lowerMedian(Arrays.stream(norms));
     double[] kept = new double[rows.length];
     for (int i = 0; i < rows.length; i++) {
-      if (clamped[i] == rows[i] || norms[i] == 0) {
+      if (clamped[i].equals(rows[i]) || norms[i] == 0) {
         kept[i] = 1;
       } else if (products[i] > 0) {
         kept[i] = Math.min(1, products[i] / norms[i] / Math.min(norms[i], median));
@@ -96,11 +111,43 @@ public record ClampingLoss(double removed, double unshared) {
   }
 
   /**
+   * For n rows and then their clamped copies: each row's square, and then each product with its
+   * copy.
+   */
+  private static Formula sums(int n) {
+    List<Term> terms = new ArrayList<>();
+    for (int i = 0; i < 2 * n; i++) {
+      terms.add(Term.row(i % n).wide().times(Term.row(i)));
+    }
+    return Formula.of(terms);
+  }
+
+  /** Returns the totals of {@link #sums} over a sample of the columns. */
+  private static double[] sampledSums(Row[] rows, Row[] clamped) {
+    int[] columns = columns(rows);
+    double[] sums = new double[2 * rows.length];
+    for (int i = 0; i < rows.length; i++) {
+      float[] row = rows[i].values();
+      float[] copy = clamped[i].values();
+      double squared = 0;
+      double product = 0;
+      for (int column : columns) {
+        double value = row[column];
+        squared += value * value;
+        product += value * copy[column];
+      }
+      sums[i] = squared;
+      sums[rows.length + i] = product;
+    }
+    return sums;
+  }
+
+  /**
    * Draws a column from each of equal stretches, since a fixed stride could follow a matrix's
    * shape.
    */
-  private static int[] columns(float[][] rows) {
-    long d = rows[0].length;
+  private static int[] columns(Row[] rows) {
+    long d = rows[0].dimension();
     int[] columns = new int[(int) Math.min(d, Math.max(MIN_COLUMNS, MAX_VALUES / rows.length))];
     SplittableRandom random = new SplittableRandom(0);
     Arrays.setAll(

@@ -1,7 +1,8 @@
 package dev.garrison.aggregators.algorithms;
 
-import dev.garrison.aggregators.kernels.RowGram;
+import dev.garrison.aggregators.space.Row;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Where finite rows lie relative to each other, for rules that iterate in the n-dimensional space
@@ -23,8 +24,7 @@ public final class RowGeometry {
   /** Each round's medoid is some 1e7 times nearer the others than the one before. */
   private static final int MOST_MEDOIDS = 5;
 
-  private final RowGram gram = new RowGram();
-  private float[][] rows;
+  private Row[] rows;
   private long[] counts;
   private double[][] g = {};
   private int medoid;
@@ -36,7 +36,7 @@ public final class RowGeometry {
    * @param finite at least one, without a non-finite entry; read again only when need be
    * @param distances between them, good to a float's digits
    */
-  public void measure(float[][] finite, Distances distances) {
+  public void measure(Row[] finite, Distances distances) {
     long[] once = new long[finite.length];
     Arrays.fill(once, 1);
     measure(finite, once, distances);
@@ -47,7 +47,7 @@ public final class RowGeometry {
    *
    * @param times how often each row counts, at least once
    */
-  public void measure(float[][] finite, long[] times, Distances distances) {
+  public void measure(Row[] finite, long[] times, Distances distances) {
     rows = finite;
     counts = times;
     int n = rows.length;
@@ -82,11 +82,9 @@ public final class RowGeometry {
     int before;
     int round = 0;
     do {
-      gram.compute(rows, rows[medoid]);
+      double[][] products = rows[0].space().products(rows, Optional.of(rows[medoid]));
       for (int i = 0; i < g.length; i++) {
-        for (int j = 0; j < g.length; j++) {
-          g[i][j] = gram.get(i, j);
-        }
+        System.arraycopy(products[i], 0, g[i], 0, g.length);
       }
       before = medoid;
       // About a row that is far from the others they are coarse: each round is about a nearer one

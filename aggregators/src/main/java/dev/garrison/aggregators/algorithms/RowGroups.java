@@ -41,8 +41,13 @@ public final class RowGroups {
 
   /** The rows of each group, themselves. */
   public static float[][][] rows(float[][] rows, int[][] groups) {
-    return Arrays.stream(groups)
-        .map(group -> Arrays.stream(group).mapToObj(i -> rows[i]).toArray(float[][]::new))
-        .toArray(float[][][]::new);
+    float[][][] members = new float[groups.length][][];
+    for (int g = 0; g < groups.length; g++) {
+      members[g] = new float[groups[g].length][];
+      for (int k = 0; k < groups[g].length; k++) {
+        members[g][k] = rows[groups[g][k]];
+      }
+    }
+    return members;
   }
 }

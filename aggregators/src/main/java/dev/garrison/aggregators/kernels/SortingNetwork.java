@@ -9,7 +9,7 @@ import java.util.Arrays;
  * <p>Paper: Batcher, Sorting Networks and Their Applications, AFIPS 1968; in the form of Knuth, The
  * Art of Computer Programming 3, algorithm 5.2.2M.
  */
-final class SortingNetwork {
+public final class SortingNetwork {
   /** Wires that are sorted in registers. */
   private static final int RUN = 4;
 
@@ -73,7 +73,7 @@ final class SortingNetwork {
     }
   }
 
-  private static int[] mergeSort(int n) {
+  public static int[] mergeSort(int n) {
     int[] pairs = new int[16];
     int count = 0;
     int top = Integer.highestOneBit(Math.max(n - 1, 0));

@@ -110,6 +110,21 @@ public final class Vectors {
     }
   }
 
+  /** Returns the work that writes factor·x for a block of columns. {@code out} may be x. */
+  public static ColumnBlocks.Body scaling(double factor, float[] x, float[] out) {
+    // A factor that is no normal float has lost digits: the product is made in double
+    boolean wide = Math.abs(factor) < Float.MIN_NORMAL || Math.abs(factor) > Float.MAX_VALUE;
+    return (from, to, block) -> {
+      if (wide) {
+        for (int k = from; k < to; k++) {
+          out[k] = (float) (x[k] * factor);
+        }
+      } else {
+        scale((float) factor, x, out, from, to);
+      }
+    };
+  }
+
   /**
    * Sets both vectors to β·momentum + (1 − β)·update, with 0 for each magnitude below the floor.
    */

@@ -3,6 +3,7 @@ package dev.garrison.aggregators.algorithms;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.garrison.aggregators.space.Row;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
@@ -16,7 +17,7 @@ class ClampingLossTest {
         rows[i][column + 7] = 3;
       }
     }
-    ClampingLoss loss = ClampingLoss.of(rows, 1);
+    ClampingLoss loss = ClampingLoss.of(Row.ofEach(rows), 1);
     // The sample has about 32,000 columns of each kind, so its error is near 0.002
     assertEquals(0.8, loss.removed(), 0.01);
     assertEquals(0.64, loss.unshared(), 0.01);
@@ -31,7 +32,7 @@ class ClampingLossTest {
         row[column] = random.nextFloat(-1, 1);
       }
     }
-    ClampingLoss loss = ClampingLoss.of(rows, 1);
+    ClampingLoss loss = ClampingLoss.of(Row.ofEach(rows), 1);
     assertTrue(loss.removed() > 0.5 && loss.unshared() < 0.1, loss.toString());
   }
 }

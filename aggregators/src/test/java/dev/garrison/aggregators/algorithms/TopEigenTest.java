@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.garrison.aggregators.kernels.DoubleRows;
+import dev.garrison.aggregators.space.Row;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.IntToDoubleFunction;
@@ -104,7 +105,7 @@ class TopEigenTest {
     RowGeometry geometry = new RowGeometry();
     // Distances in double keep the direction hidden, which a float's rounding would reveal
     geometry.measure(
-        new float[N][0],
+        Row.ofEach(new float[N][0]),
         (i, j) ->
             StrictMath.pow(decoy[i] - decoy[j], 2) + StrictMath.pow(hidden[i] - hidden[j], 2));
     assertArrayEquals(

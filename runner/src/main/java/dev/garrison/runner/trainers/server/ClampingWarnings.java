@@ -43,7 +43,7 @@ final class ClampingWarnings {
   }
 
   private void measure(PluginSpec stage, Proposals proposals) {
-    ClampingLoss loss = ClampingLoss.of(proposals.rows(), parts.defence.cohort().f());
+    ClampingLoss loss = ClampingLoss.of(proposals.handles(), parts.defence.cohort().f());
     // Gradients and later deltas are mostly noise, whose removal does no harm
     double share = sendsDeltas() && proposals.step() == 0 ? loss.removed() : loss.unshared();
     if (share > ClampingLoss.MAX_SHARE) {
