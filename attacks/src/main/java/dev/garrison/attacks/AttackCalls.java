@@ -2,6 +2,8 @@ package dev.garrison.attacks;
 
 import com.google.common.collect.ObjectArrays;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.UserException;
 import dev.garrison.core.checks.PluginCall;
 import dev.garrison.core.checks.PluginGuard;
@@ -21,6 +23,24 @@ public final class AttackCalls {
             guard -> guard.call(new ColludingCall(view, forged)), () -> attack.forge(view, forged));
   }
 
+  /**
+   * Has any attack write rows of any space. An attack that is no {@link RowAttack} gets copies of a
+   * device's rows. So only such an attack is checked there, since the checks read arrays.
+   */
+  public static void forge(ColludingAttack attack, AdversaryView view, Row[] forged) {
+    RowSpace space = view.honest().space();
+    space.reportingCopies(
+        attack,
+        () -> {
+          if (attack instanceof RowAttack inPlace && !space.isHeap()) {
+            ForgedRows.writeIn(space, forged, rows -> inPlace.forge(view, rows));
+          } else {
+            ForgedRows.writeIn(
+                RowSpace.heap(), forged, rows -> forge(attack, view, Row.valuesOf(rows)));
+          }
+        });
+  }
+
   /** Calls {@link NeighbourhoodAttack#forge(PeerView, int, float[])}. */
   public static void forge(
       NeighbourhoodAttack attack, PeerView view, int speaker, float[] message) {
@@ -33,6 +53,11 @@ public final class AttackCalls {
   /** Calls {@link AggregateWatcher#applied}. A user's attack may keep the array that it gets. */
   public static void applied(AggregateWatcher watcher, float[] aggregate) {
     watcher.applied(PluginGuard.of(watcher).isPresent() ? aggregate.clone() : aggregate);
+  }
+
+  /** The same for a row of any space. */
+  public static void applied(AggregateWatcher watcher, Row aggregate) {
+    aggregate.space().reportingCopies(watcher, () -> watcher.applied(aggregate));
   }
 
   private static final class ColludingCall extends PluginCall {
