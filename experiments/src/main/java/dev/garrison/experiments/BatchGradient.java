@@ -1,5 +1,6 @@
 package dev.garrison.experiments;
 
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import dev.garrison.core.marks.Internal;
@@ -10,10 +11,14 @@ import dev.garrison.core.marks.Internal;
  * @param offsets added to each class's logit; of length 0 for none, as a {@link ModelWithGradient}
  *     needs
  * @param seed of what the model draws
- * @param out gets the gradient, length d
+ * @param out gets the gradient, length d; an empty array if only the loss is wanted
  * @param statistics gets the batch's part in the running averages; of length 0 if not wanted
  */
 @Internal
 @SuppressWarnings("ArrayRecordComponent") // Buffers, which are never compared
-public record BatchGradient(
-    Batch batch, float[] offsets, Seed seed, float[] out, float[] statistics) {}
+public record BatchGradient(Batch batch, float[] offsets, Seed seed, Row out, float[] statistics) {
+  /** Wraps an array for the gradient. */
+  public BatchGradient(Batch batch, float[] offsets, Seed seed, float[] out, float[] statistics) {
+    this(batch, offsets, seed, Row.of(out), statistics);
+  }
+}

@@ -1,5 +1,6 @@
 package dev.garrison.experiments;
 
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
 import java.util.List;
@@ -21,7 +22,14 @@ interface Gradients extends AutoCloseable {
   }
 
   default float gradient(Parameters parameters, BatchGradient wanted) {
-    return gradient(parameters, wanted.batch(), wanted.seed(), wanted.out(), wanted.statistics());
+    Row out = wanted.out();
+    boolean isHeap = out.space().isHeap();
+    float[] values = isHeap ? out.values() : new float[out.dimension()];
+    float loss = gradient(parameters, wanted.batch(), wanted.seed(), values, wanted.statistics());
+    if (!isHeap) {
+      Row.of(values).copyTo(out);
+    }
+    return loss;
   }
 
   @Override

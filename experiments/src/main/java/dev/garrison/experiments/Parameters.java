@@ -1,21 +1,20 @@
 package dev.garrison.experiments;
 
+import dev.garrison.aggregators.space.DeviceSpace;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.marks.Internal;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
-import org.tensorflow.ndarray.Shape;
-import org.tensorflow.ndarray.buffer.ByteDataBuffer;
-import org.tensorflow.ndarray.buffer.DataBuffers;
 import org.tensorflow.types.TFloat32;
 
 /**
- * The flat parameter vector of one step as a TensorFlow tensor, made once and fed to every worker
- * and evaluation. Never changes. Whoever keeps it beyond a call {@link #retain}s it; every retain
- * and the creation are matched by one {@link #close}. Any thread.
+ * The flat parameter vector of one step, as a tensor or a device's row, made once and fed to every
+ * worker and evaluation. Never changes. Whoever keeps it beyond a call {@link #retain}s it; every
+ * retain and the creation are matched by one {@link #close}. Any thread.
  */
 public final class Parameters implements AutoCloseable {
-  private final TFloat32 tensor;
-  private final ByteDataBuffer bytes;
+  private final ParameterValues values;
   private final Runnable release;
   private final Optional<Parameters> state;
   private final Optional<Parameters> roundStart;
@@ -32,25 +31,47 @@ public final class Parameters implements AutoCloseable {
    * @param release what becomes of the tensor after the last owner
    */
   Parameters(TFloat32 tensor, Runnable release) {
-    this(tensor, release, Optional.empty(), Optional.empty());
+    this(new ParameterValues(tensor, release));
+  }
+
+  private Parameters(ParameterValues values) {
+    this(values, values::release, Optional.empty(), Optional.empty());
   }
 
   private Parameters(
-      TFloat32 tensor,
+      ParameterValues values,
       Runnable release,
       Optional<Parameters> state,
       Optional<Parameters> roundStart) {
     this.state = state;
     this.roundStart = roundStart;
-    this.tensor = tensor;
-    this.bytes = tensor.asRawTensor().data();
+    this.values = values;
     this.release = release;
   }
 
   /** A copy of an array. */
   public static Parameters copyOf(float[] values) {
-    return new Parameters(
-        TFloat32.tensorOf(Shape.of(values.length), DataBuffers.of(values, true, false)));
+    return new Parameters(ParameterValues.tensorOf(values));
+  }
+
+  /**
+   * Returns a copy of a row. That of a device's row is free, and is downloaded when its values are
+   * first read, which must be before the device is closed.
+   */
+  @Internal
+  public static Parameters of(Row row) {
+    return row.space() instanceof DeviceSpace<?> device
+        ? new Parameters(new ParameterValues(device, row))
+        : copyOf(row.values());
+  }
+
+  /**
+   * Returns the values as a row of a space, to which they are copied at most once. Nobody may write
+   * to it, and it is valid until the last owner closes this.
+   */
+  @Internal
+  public Row row(RowSpace space) {
+    return values.row(space);
   }
 
   /**
@@ -60,7 +81,7 @@ public final class Parameters implements AutoCloseable {
    */
   public Parameters withState(Parameters averages) {
     return new Parameters(
-        tensor,
+        values,
         () -> {
           close();
           averages.close();
@@ -77,7 +98,7 @@ public final class Parameters implements AutoCloseable {
    */
   @Internal
   public Parameters inRoundFrom(Parameters start) {
-    return new Parameters(tensor, this::close, state, Optional.of(start));
+    return new Parameters(values, this::close, state, Optional.of(start));
   }
 
   /** Returns the parameters that the round began with; empty if it begins with these. */
@@ -97,12 +118,12 @@ public final class Parameters implements AutoCloseable {
 
   /** Number of parameters d. */
   public int dimension() {
-    return Math.toIntExact(tensor.size());
+    return values.dimension;
   }
 
   /** The tensor, valid until the last owner closes this. */
   public TFloat32 tensor() {
-    return tensor;
+    return values.tensor();
   }
 
   /**
@@ -111,15 +132,15 @@ public final class Parameters implements AutoCloseable {
    * @param out length d
    */
   public void copyTo(float[] out) {
-    tensor.asRawTensor().data().asFloats().read(out);
+    tensor().asRawTensor().data().asFloats().read(out);
   }
 
   /** Returns a copy of the values, without the state. */
   @Internal
   public float[] toArray() {
-    float[] values = new float[dimension()];
-    copyTo(values);
-    return values;
+    float[] copy = new float[dimension()];
+    copyTo(copy);
+    return copy;
   }
 
   /**
@@ -129,7 +150,7 @@ public final class Parameters implements AutoCloseable {
    * @param out gets {@code count} values from its index 0 on
    */
   public void read(long position, float[] out, int count) {
-    tensor.asRawTensor().data().asFloats().offset(position).read(out, 0, count);
+    tensor().asRawTensor().data().asFloats().offset(position).read(out, 0, count);
   }
 
   /**
@@ -140,7 +161,7 @@ public final class Parameters implements AutoCloseable {
    * @param out gets {@code count} bytes from its index {@code at} on
    */
   public void readBytes(long position, byte[] out, int at, int count) {
-    bytes.offset(position).read(out, at, count);
+    values.bytes().offset(position).read(out, at, count);
   }
 
   /** One more owner. */

@@ -157,10 +157,15 @@ public final class DeviceSpace<T> implements RowSpace, AutoCloseable {
     contents.clear(key);
   }
 
+  /** As {@link #take}, for a row that outlives the work of {@link #scoped}. */
+  public Row takeLasting(int dimension) {
+    checkArgument(dimension >= 1, "dimension: expected at least 1, got %s", dimension);
+    return new DeviceRow(this, dimension);
+  }
+
   @Override
   public Row take(int dimension) {
-    checkArgument(dimension >= 1, "dimension: expected at least 1, got %s", dimension);
-    Row row = new DeviceRow(this, dimension);
+    Row row = takeLasting(dimension);
     if (scope.isBound()) {
       scope.get().add(row);
     }

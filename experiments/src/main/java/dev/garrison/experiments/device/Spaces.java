@@ -1,0 +1,46 @@
+package dev.garrison.experiments.device;
+
+import dev.garrison.aggregators.space.DeviceSpace;
+import dev.garrison.aggregators.space.RowSpace;
+import dev.garrison.core.UserException;
+import dev.garrison.experiments.Devices;
+import dev.garrison.experiments.ReplicaOptions;
+import org.apache.logging.log4j.LogManager;
+
+/** Chooses where a model's rows lie. */
+public final class Spaces {
+  /** A system property that takes the place of {@code GARRISON_ROWS}, for tests. */
+  public static final String PROPERTY = "garrison.rows";
+
+  private static final String VARIABLE = "GARRISON_ROWS";
+
+  private Spaces() {}
+
+  /**
+   * Returns the first GPU's space if the options allow one and there is one, and otherwise the
+   * heap, unless {@code GARRISON_ROWS} says {@code device} or {@code heap}. The caller closes a
+   * device's.
+   */
+  public static RowSpace open(ReplicaOptions options) {
+    String asked = System.getProperty(PROPERTY, System.getenv().getOrDefault(VARIABLE, ""));
+    return switch (asked) {
+      case "heap" -> RowSpace.heap();
+      case "device" -> onDevice(options);
+      case "" -> hasGpu(options) ? onDevice(options) : RowSpace.heap();
+      default ->
+          throw new UserException(VARIABLE + ": expected device or heap; correct it, or unset it");
+    };
+  }
+
+  /**
+   * Returns a space on the first GPU that the options allow, or else on TensorFlow's CPU device.
+   */
+  public static DeviceSpace<DeviceTensor> onDevice(ReplicaOptions options) {
+    return new DeviceSpace<>(
+        new TensorFlowDevice(options, hasGpu(options)), LogManager.getLogger(Spaces.class)::info);
+  }
+
+  private static boolean hasGpu(ReplicaOptions options) {
+    return options.gpu() && Devices.gpuCount(options.workerThreads()) > 0;
+  }
+}
