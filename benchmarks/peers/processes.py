@@ -3,6 +3,7 @@
 import csv
 import json
 import os
+import shutil
 import subprocess
 import sys
 import tempfile
@@ -11,9 +12,23 @@ from pathlib import Path
 from typing import NamedTuple
 
 HERE = Path(__file__).resolve().parent
-BIN = HERE.parents[1] / "bin"
 CORES = len(os.sched_getaffinity(0)) if hasattr(os, "sched_getaffinity") else os.cpu_count() or 1
 THREAD_VARIABLES = ["OMP_NUM_THREADS", "MKL_NUM_THREADS", "OPENBLAS_NUM_THREADS"]
+
+
+def find_programs() -> Path:
+    """This clone's bin. A copy of these scripts takes that of GARRISON_HOME, or of the command on the PATH."""
+    own = HERE.parent.parent / "bin"
+    if (own / "launch").is_file():
+        return own
+    if home := os.environ.get("GARRISON_HOME"):
+        return Path(home, "bin").absolute()
+    if command := shutil.which("garrison"):
+        return Path(command).resolve().parent
+    sys.exit("error: Garrison is not found; set GARRISON_HOME")
+
+
+BIN = find_programs()
 
 
 class Size(NamedTuple):

@@ -18,7 +18,7 @@ def multi_krum(n: int, f: int, d: int) -> Defence:
         gram = rows @ rows.T
         distances = gram.diag() + gram.diag()[:, None] - 2 * gram
         scores = distances.topk(n - f - 1, largest=False).values.sum(1)
-        return torch.zeros(n).scatter(0, scores.argsort()[: n - f - 2], 1 / (n - f - 2)) @ rows
+        return torch.zeros_like(scores).scatter(0, scores.argsort()[: n - f - 2], 1 / (n - f - 2)) @ rows
 
     return aggregate
 

@@ -70,7 +70,7 @@ def train(
     if run.exists():
         # An earlier release may refuse to overwrite it
         shutil.rmtree(run)
-    words = [f"--{name}={value}" for name, value in options.items() if value is not None]
+    words = [f"--{name}" if value is True else f"--{name}={value}" for name, value in options.items() if value is not None]
     ended = garrison("train", "--no-progress", *words, programs=programs)
     return list(csv.DictReader((run / "metrics.csv").read_text().splitlines())), ended.megabytes
 
