@@ -24,6 +24,7 @@ nav:
   - Start:
       - docs/README.md
       - docs/install.md
+      - docs/gpus.md
       - docs/tutorial.md
       - docs/concepts.md
   - Guides:

@@ -14,6 +14,7 @@ import org.tensorflow.Result;
 import org.tensorflow.Session;
 import org.tensorflow.ndarray.StdArrays;
 import org.tensorflow.op.Ops;
+import org.tensorflow.proto.ConfigProto;
 import org.tensorflow.types.TFloat32;
 import org.tensorflow.types.TInt32;
 
@@ -45,7 +46,7 @@ public final class GraphMedian implements Aggregator, AutoCloseable {
   public void aggregate(Proposals proposals, float[] out) {
     requirement.checkStep(proposals.count(), f);
     if (session == null) {
-      session = new Session(graph);
+      session = new Session(graph, ConfigProto.newBuilder().putDeviceCount("GPU", 0).build());
     }
     float[][] matrix = new float[proposals.count()][];
     Arrays.setAll(matrix, proposals::row);

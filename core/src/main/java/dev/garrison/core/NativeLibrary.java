@@ -24,6 +24,14 @@ public final class NativeLibrary {
     return System.getProperty("java.class.path", "").contains("-linux-x86_64-gpu.jar");
   }
 
+  /**
+   * The folder that {@code garrison gpu install} fills, and from which {@code bin/launch} loads
+   * TensorFlow if it exists. Empty on a platform that has no library for GPUs.
+   */
+  public static Optional<Path> gpuFolder() {
+    return Optional.ofNullable(System.getProperty("garrison.gpu")).map(Path::of);
+  }
+
   /** The unpacked size, rounded up. The deployer's bootstrap.sh has the same figures. */
   static long neededMegabytes(String system, String architecture, boolean gpu) {
     if (gpu) {

@@ -32,7 +32,7 @@ class ContainerIT extends EngineSuite {
     RunningProgram second = rank(0, last);
     assertEquals(0, second.status(), second::text);
     assertEquals(0, node.status(), node::text);
-    assertTrue(second.text().matches("(?s).*, (no|on a) GPU.*"), second::text);
+    assertTrue(second.text().matches("(?s).*, (no|on the) GPU.*"), second::text);
     assertEquals(last, steps("run").size());
     assertEndedInOrder("run");
     assertFalse(Files.exists(folder.resolve(".garrison-j")));

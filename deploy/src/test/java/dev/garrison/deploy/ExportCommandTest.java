@@ -10,6 +10,7 @@ import io.fabric8.kubernetes.api.model.GenericKubernetesResource;
 import io.fabric8.kubernetes.api.model.PersistentVolumeClaim;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.Quantity;
 import io.fabric8.kubernetes.api.model.batch.v1.JobTemplateSpec;
 import io.fabric8.kubernetes.client.utils.KubernetesSerialization;
 import java.nio.file.Files;
@@ -104,6 +105,21 @@ class ExportCommandTest {
           KubernetesObjects.expanded(pod.getSpec().getContainers().get(0).getArgs().get(3));
       assertTrue(run.contains(spec), run);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--use-gpu, 1", "--reuse-gpu, 1", "'', 0"})
+  @Tag("gate")
+  void eachNodeRequestsACardIfTheRunUsesGpus(String option, int cards) throws Exception {
+    List<Integer> requested =
+        KubernetesObjects.read(export("lab", "--max-step 9 " + option)).pods().stream()
+            .map(pod -> pod.getSpec().getContainers().get(0).getResources().getLimits())
+            .map(limits -> limits.getOrDefault("nvidia.com/gpu", new Quantity("0")))
+            .map(quantity -> quantity.getNumericalAmount().intValue())
+            .toList();
+
+    // The last is the server
+    assertEquals(List.of(cards, cards, cards, 0), requested);
   }
 
   @Test

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.base.Splitter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -146,6 +147,56 @@ class LaunchEnvironmentTest {
     tree.script("lib/tensorflow-core-native-1.1.0-linux-" + build + ".jar", "");
     tree.script("tools/bin/java", "echo \"java $TF_CPP_MIN_LOG_LEVEL\"; cat");
     assertEquals("java " + level, called(Map.of()));
+  }
+
+  @Test
+  void theLibrariesForGpusAreLoadedOnceTheyAreInstalled() throws Exception {
+    Files.delete(tree.home().resolve("pom.xml"));
+    tree.script("lib/tensorflow-core-native-9.9-linux-x86_64.jar", "");
+    Map<String, String> cache = Map.of("XDG_CACHE_HOME", folder.toString());
+    Path libraries = folder.resolve("garrison/gpu/tensorflow-9.9");
+
+    assertTrue(called(cache).contains(" -Dgarrison.gpu=" + libraries + " "));
+    assertFalse(called(cache).contains("preloadpath"));
+    Files.createDirectories(libraries);
+    assertTrue(called(cache).contains("preloadpath=" + libraries + "/tensorflow "));
+
+    Path cudnn = Files.createDirectories(libraries.resolve("nvidia/cudnn/lib"));
+    tree.script("tools/bin/java", "echo \"java $LD_LIBRARY_PATH $XLA_FLAGS\"; cat");
+    assertEquals(
+        "java %s:/cuda13 --xla_gpu_cuda_data_dir='%s/nvidia/cuda_nvcc' --mine"
+            .formatted(cudnn, libraries),
+        called(
+            Map.of(
+                "GARRISON_GPU_DIR", libraries.getParent().toString(),
+                "LD_LIBRARY_PATH", "/cuda13",
+                "XLA_FLAGS", "--mine")));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "node.NodeMain, GARRISON_CARD=4, 1",
+    "node.NodeMain, GARRISON_CARD=3 SLURM_LOCALID=1, 0",
+    "node.NodeMain, 'GARRISON_CARD=3 CUDA_VISIBLE_DEVICES=GPU-a,GPU-b', GPU-b",
+    "node.NodeMain, GARRISON_CARD=1 CUDA_VISIBLE_DEVICES=, ''",
+    "task.TaskMain, SLURM_LOCALID=2, 2",
+    "task.TaskMain, SLURM_LOCALID=0 OMPI_COMM_WORLD_LOCAL_RANK=1, 1",
+    "task.TaskMain, MPI_LOCALRANKID=5, 2",
+    "Main, SLURM_LOCALID=0, all"
+  })
+  void theNodesOfAHostTakeItsCardsInTurn(String main, String variables, String seen)
+      throws Exception {
+    tree.script("tools/bin/nvidia-smi", "printf 'GPU %s: NVIDIA L4\\n' 0 1 2");
+    tree.script("tools/bin/java", "echo \"java ${CUDA_VISIBLE_DEVICES-all}\"; cat");
+    tree.script("bin/runner", "exec bash -p bin/launch runner dev.garrison.deploy." + main);
+    assertEquals(
+        "java " + seen, called(Splitter.on(' ').withKeyValueSeparator('=').split(variables)));
+  }
+
+  @Test
+  void aSessionTakesOnlyTheMemoryOfACardThatItNeeds() throws Exception {
+    tree.script("tools/bin/java", "echo \"java $TF_FORCE_GPU_ALLOW_GROWTH\"; cat");
+    assertEquals("java true", called(Map.of()));
   }
 
   @Test

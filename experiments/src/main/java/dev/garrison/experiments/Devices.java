@@ -8,6 +8,9 @@ import static org.tensorflow.internal.c_api.global.tensorflow.TF_SetConfig;
 
 import dev.garrison.core.NativeLibrary;
 import dev.garrison.experiments.graphs.TensorAllocator;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
 import org.bytedeco.javacpp.BytePointer;
 import org.bytedeco.javacpp.PointerScope;
 import org.tensorflow.TensorFlow;
@@ -26,15 +29,41 @@ public final class Devices {
     return TensorFlow.version();
   }
 
-  /** Says why this process sees no GPU, and what to do. */
-  public static String whyNoGpu() {
-    return whyNoGpu(NativeLibrary.isGpuBuild());
+  /**
+   * The name of the card that this process computes on under {@code --use-gpu}, if there is one.
+   *
+   * @param workerThreads as for {@link #gpuCount}
+   */
+  public static Optional<String> gpuName(int workerThreads) {
+    return gpuCount(workerThreads) > 0 ? NvidiaDriver.firstCard() : Optional.empty();
   }
 
-  static String whyNoGpu(boolean gpuBuild) {
-    return gpuBuild
-        ? "this is a build for GPUs, but CUDA is missing or finds no device; put CUDA 12 and cuDNN 9 on LD_LIBRARY_PATH, and see with TF_CPP_MAX_VLOG_LEVEL=3 which library is missing"
-        : "this is a build for CPUs; GPUs need a clone that is built with mvn -Pgpu, see docs/install.md";
+  /** Says why this process sees no GPU, and what to do. */
+  public static String whyNoGpu() {
+    // A host that a deployer has sent the programs to does not have them on its PATH
+    Path home = Path.of(System.getProperty("garrison.home", ""));
+    boolean unpacked =
+        Files.exists(home.resolve("SHA256SUMS")) && Files.exists(home.resolve("lib"));
+    return whyNoGpu(
+        NvidiaDriver.firstCard(),
+        NativeLibrary.gpuFolder(),
+        unpacked ? home.resolve("bin/garrison").toString() : "garrison");
+  }
+
+  static String whyNoGpu(Optional<String> card, Optional<Path> libraries, String program) {
+    if (card.isEmpty()) {
+      return "this machine shows no NVIDIA card, or lacks its driver";
+    }
+    if (libraries.isEmpty()) {
+      return "TensorFlow can use the %s only on Linux x86-64, with the libraries of docs/gpus.md"
+          .formatted(card.get());
+    }
+    if (Files.isDirectory(libraries.get())) {
+      return "TensorFlow cannot use the %s with the libraries in %s; TF_CPP_MIN_LOG_LEVEL=0 TF_CPP_MAX_VLOG_LEVEL=1 shows why"
+          .formatted(card.get(), libraries.get());
+    }
+    return "the libraries for the %s are missing; run \"%s gpu install\" on this machine"
+        .formatted(card.get(), program);
   }
 
   /**

@@ -47,7 +47,7 @@ public record ReplicaOptions(int workerThreads, boolean gpu, double l1, double l
     if (gpu) {
       config
           .setAllowSoftPlacement(true)
-          .setGpuOptions(GPUOptions.newBuilder().setAllowGrowth(true));
+          .setGpuOptions(GPUOptions.newBuilder().setAllowGrowth(true).setVisibleDeviceList("0"));
     } else {
       // The optimizer gains nothing on processors (measured), and costs time at the first run.
       config

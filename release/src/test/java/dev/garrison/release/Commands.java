@@ -35,6 +35,7 @@ final class Commands {
           .put("evaluate", "tools.evaluate.Evaluate")
           .put("predict", "tools.predict.Predict")
           .put("plot", "tools.plot.Plot")
+          .put("gpu", "deploy.gpu.GpuCommand")
           .put("advise", "compare.advise.Advise")
           .put("redteam", "compare.redteam.RedTeam")
           .put("sweep", "compare.sweep.Sweep")

@@ -243,9 +243,9 @@ final class NodeStream extends ServerCall.Listener<Frame<ToNode>> {
         opening.run().workers().count());
     String machine = NodeHost.describe() + (TlsContexts.hasFallenBack() ? ", slow TLS" : "");
     if (opening.run().replica().gpu()) {
-      boolean found = Devices.gpuCount(opening.run().replica().workerThreads()) > 0;
-      machine += found ? ", on a GPU" : ", no GPU";
-      if (!found) {
+      Optional<String> card = Devices.gpuName(opening.run().replica().workerThreads());
+      machine += card.map(name -> ", on the GPU " + name).orElse(", no GPU");
+      if (card.isEmpty()) {
         LOG.warn("--use-gpu: this node computes on the CPU: {}", Devices.whyNoGpu());
       }
     }

@@ -133,13 +133,19 @@ public record Manifests(
     StringBuilder nodes = new StringBuilder();
     for (TaskId slot : slots) {
       secrets.append(secret(authority.issue(slot)));
-      nodes.append(fill("node", slot, Map.of()));
+      nodes.append(fill("node", slot, Map.of("limits", nodeLimits())));
     }
     folder.writeText("secrets.yaml", secrets.toString());
     folder.writeText("nodes.yaml", nodes.toString());
     for (String file : List.of("server", "network", "files", "kustomization")) {
       folder.writeText(file + ".yaml", fill(file, SERVER, Map.of()));
     }
+  }
+
+  /** CUDA's libraries need host memory too. The server keeps to its processor. */
+  private String nodeLimits() {
+    boolean gpu = HostFlags.USE_GPU.isGiven(run) || HostFlags.REUSE_GPU.isGiven(run);
+    return gpu ? "{memory: 8Gi, nvidia.com/gpu: 1}" : "{memory: 4Gi}";
   }
 
   private String secret(Credentials own) throws IOException {

@@ -52,6 +52,16 @@ public record Bootstrap(
     }
   }
 
+  /** For a node that takes its host's GPU of this number, modulo their count; see bin/launch. */
+  Bootstrap withCard(int number) {
+    ImmutableMap<String, String> variables =
+        ImmutableMap.<String, String>builder()
+            .putAll(environment)
+            .put("GARRISON_CARD", Integer.toString(number))
+            .buildKeepingLast();
+    return new Bootstrap(platform, distribution, base, java, variables);
+  }
+
   /**
    * Builds the script that starts one node. {@code %h} in the base folder is replaced by the host.
    */

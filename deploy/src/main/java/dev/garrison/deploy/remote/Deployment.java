@@ -5,6 +5,7 @@ import static com.google.common.collect.ImmutableSet.toImmutableSet;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import com.google.common.collect.ImmutableSortedMap;
+import com.google.common.collect.Multimaps;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.core.process.Daemons;
@@ -47,19 +48,14 @@ public final class Deployment implements AutoCloseable {
       boolean restarts,
       Duration inOrder) {
     this.inOrder = inOrder;
+    // A host's nodes get consecutive numbers, and so do containers, which may share a machine
+    List<Node> byHost = Multimaps.index(nodes, node -> node.address().getHost()).values().asList();
     NodeSupervisor.Common common =
         new NodeSupervisor.Common(
-            launcher,
-            bootstrap,
-            distribution,
-            progress,
-            clock,
-            new ConnectionLimiter(),
-            patience,
-            restarts);
+            launcher, distribution, progress, clock, new ConnectionLimiter(), patience, restarts);
     this.keepers =
         nodes.stream()
-            .map(node -> new NodeSupervisor(node, common))
+            .map(node -> new NodeSupervisor(node, bootstrap.withCard(byHost.indexOf(node)), common))
             .collect(ImmutableList.toImmutableList());
   }
 

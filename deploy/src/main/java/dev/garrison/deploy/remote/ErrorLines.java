@@ -35,6 +35,7 @@ final class ErrorLines {
           "WARNING: Using incubator modules.*|WARNING: All log messages before absl.*"
               + "|I0000 .*mlir_graph_optimization_pass.*"
               + "|.*Unable to register cu(FFT|DNN|BLAS) factory: .*already been registered"
+              + "|.*failed call to cuInit: .*(\\(303\\)|CUDA_ERROR_NO_DEVICE).*"
               + "|Error: Could not create the Java Virtual Machine\\."
               + "|Error: A fatal exception has occurred\\. Program will exit\\.");
 

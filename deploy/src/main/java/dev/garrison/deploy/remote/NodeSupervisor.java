@@ -20,7 +20,6 @@ final class NodeSupervisor implements Runnable, NodeConnection.Listener {
   /** What all nodes of a deployment share. */
   record Common(
       Launcher launcher,
-      Bootstrap bootstrap,
       Distribution distribution,
       Progress progress,
       ScheduledExecutorService clock,
@@ -29,6 +28,7 @@ final class NodeSupervisor implements Runnable, NodeConnection.Listener {
       boolean restarts) {}
 
   private final Node node;
+  private final Bootstrap bootstrap;
   private final Common common;
   private final CompletableFuture<Boolean> settled = new CompletableFuture<>();
   private final CompletableFuture<Void> gone = new CompletableFuture<>();
@@ -41,8 +41,9 @@ final class NodeSupervisor implements Runnable, NodeConnection.Listener {
   private volatile Optional<String> result = Optional.empty();
   private String told = "";
 
-  NodeSupervisor(Node node, Common common) {
+  NodeSupervisor(Node node, Bootstrap bootstrap, Common common) {
     this.node = node;
+    this.bootstrap = bootstrap;
     this.common = common;
   }
 
@@ -176,7 +177,7 @@ final class NodeSupervisor implements Runnable, NodeConnection.Listener {
                 node, common.launcher(), common.distribution(), this, common.clock());
         session = Optional.of(opened);
       }
-      return opened.run(common.bootstrap());
+      return opened.run(bootstrap);
     } catch (IOException e) {
       return Diagnosis.lasting(String.valueOf(e.getMessage()));
     } finally {

@@ -34,7 +34,7 @@ spec:
           env: ${env}
           resources:
             requests: {cpu: "1", memory: 2Gi, ephemeral-storage: 2Gi}
-            limits: {memory: 4Gi}
+            limits: ${limits}
           securityContext:
             allowPrivilegeEscalation: false
             capabilities: {drop: [ALL]}

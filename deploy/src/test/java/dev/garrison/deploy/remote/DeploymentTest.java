@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.cluster.dial.AddressBook;
+import dev.garrison.cluster.tls.TaskId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -44,6 +45,14 @@ class DeploymentTest extends ScriptedHosts {
     assertTrue(Files.exists(folder.resolve("ended-workers:1")), lines.all().toString());
     assertNoProcessIsLeft();
     assertNothingElseIsInstalled();
+  }
+
+  @Test
+  void theNodesOfAHostGetConsecutiveCards() throws Exception {
+    TaskId third = new TaskId("workers", 2);
+    start(node(FIRST, "a"), node(SECOND, "b"), node(third, "a"));
+    assertEquals(List.of("0"), Files.readAllLines(folder.resolve("card-" + FIRST)));
+    assertEquals(List.of("1"), Files.readAllLines(folder.resolve("card-" + third)));
   }
 
   @Test

@@ -42,6 +42,7 @@ abstract class ScriptedHosts {
       echo "$$" >"$GARRISON_TEST/pid-$4"
       echo "$JAVA_HOME" >"$GARRISON_TEST/home-$4"
       echo "${id:-}" >"$GARRISON_TEST/id-$4"
+      echo "$GARRISON_CARD" >"$GARRISON_TEST/card-$4"
       echo @garrison credentials $GARRISON_KEY
       read -r header
       printf '%s\\n' "$header" "$@" >"$GARRISON_TEST/told-$4"

@@ -3,6 +3,7 @@ package dev.garrison.experiments.datasets;
 import dev.garrison.core.Reason;
 import dev.garrison.core.files.Durable;
 import dev.garrison.core.net.HttpProxy;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
@@ -12,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodySubscribers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -30,7 +32,7 @@ import org.apache.logging.log4j.Logger;
  * one go once its checksum is right, so no reader ever sees a partial file. Where a connection
  * breaks, another one brings the rest, if the server can. Any thread.
  */
-final class Download {
+public final class Download {
   static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private static final Logger logger = LogManager.getLogger(Download.class);
@@ -38,6 +40,11 @@ final class Download {
   private final HttpClient client;
   private final Proxies proxies;
   private final Duration patience;
+
+  /** Heeds the proxies of this process's environment. */
+  public Download() {
+    this(PATIENCE);
+  }
 
   /**
    * @param patience how long to wait for a connection, and for the next byte
@@ -66,22 +73,40 @@ final class Download {
    * @throws IOException if it did not come whole and right; then the target is as it was
    */
   void fetch(URI source, Path target, Checksum checksum) throws IOException {
-    Optional<HttpProxy> proxy = proxies.of(source);
     Path part = createPart(target);
     try {
       logger.info("downloading {}", source);
       try (OutputStream out = Files.newOutputStream(part)) {
-        receive(source, new Received(source, out));
-      } catch (IOException e) {
-        throw proxy
-            .map(some -> new IOException("through the proxy " + some + ": " + Reason.of(e), e))
-            .orElse(e);
+        copy(source, new Received(source, out));
       }
       checksum.check(part);
       Durable.publish(part, target);
       logger.info("downloaded {}", target);
     } finally {
       Files.deleteIfExists(part);
+    }
+  }
+
+  /** The same for a file with this SHA-256, in hexadecimal. */
+  public void fetch(URI source, Path target, String sha256) throws IOException {
+    fetch(source, target, Checksum.ofFile(sha256));
+  }
+
+  /** Fetches a short text in UTF-8, which nothing vouches for. */
+  public String page(URI source) throws IOException {
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    copy(source, new Received(source, out).withoutProgress());
+    return out.toString(StandardCharsets.UTF_8);
+  }
+
+  private void copy(URI source, Received received) throws IOException {
+    Optional<HttpProxy> proxy = proxies.of(source);
+    try {
+      receive(source, received);
+    } catch (IOException e) {
+      throw proxy
+          .map(used -> new IOException("through the proxy " + used + ": " + Reason.of(e), e))
+          .orElse(e);
     }
   }
 

@@ -30,6 +30,12 @@ final class Received {
     this.out = out;
   }
 
+  /** Logs nothing from now on; returns this. */
+  synchronized Received withoutProgress() {
+    said = Long.MAX_VALUE;
+    return this;
+  }
+
   /** Number of bytes. */
   synchronized long bytes() {
     return bytes;

@@ -7,8 +7,10 @@ import dev.garrison.core.UserException;
 import dev.garrison.experiments.Dataset;
 import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.GradientComputer;
+import dev.garrison.experiments.OneDnn;
 import dev.garrison.experiments.Parameters;
 import dev.garrison.experiments.Replica;
+import dev.garrison.experiments.ReplicaOptions;
 import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.tensorflow.exceptions.TFInvalidArgumentException;
@@ -28,6 +30,17 @@ public final class FirstResults {
    * @throws UserException if this fails, a result is not finite, or the two gradients differ
    */
   public static void check(Replica replica, Experiment experiment) {
+    ReplicaOptions options = replica.options();
+    if (options.gpu()) {
+      // On a GPU, the gradient of a sound model may vary in its last bits
+      var withoutGpu =
+          new ReplicaOptions(options.workerThreads(), false, options.l1(), options.l2());
+      try (Replica onProcessor =
+          new Replica(experiment.model(), experiment.train().shape(), withoutGpu, OneDnn.AUTO)) {
+        check(onProcessor, experiment);
+      }
+      return;
+    }
     float[] first = replica.initialParameters(SEED);
     requireFinite("initial parameters", first);
     try (Parameters parameters = replica.initialModel(first)) {

@@ -18,11 +18,9 @@ final class EqualBits {
     }
   }
 
-  /** Nodes get the server's library, and may have GPUs where the server has none. */
+  /** Nodes may have GPUs where the server has none. */
   private static boolean mayHaveGpu(RunConfig config) {
-    return (config.cluster().isPresent()
-            && System.getProperty("java.class.path").contains("linux-x86_64-gpu"))
-        || Devices.gpuCount(config.numerics().workerThreads()) > 0;
+    return config.cluster().isPresent() || Devices.gpuCount(config.numerics().workerThreads()) > 0;
   }
 
   /** Refuses a run that needs equal bits. */

@@ -347,9 +347,8 @@ class RunTest {
                     + " --no-progress --use-gpu --use-tpu --reuse-tpu"));
 
     assertEquals(0, outcome.status(), outcome.err());
-    assertTrue(
-        outcome.err().contains("--use-gpu: computing on the CPU: this is a build for CPUs"),
-        outcome.err());
+    assertTrue(outcome.err().contains("device: the processor ("), outcome.err());
+    assertTrue(outcome.err().contains("--use-gpu: computing on the CPU: "), outcome.err());
     assertTrue(outcome.err().contains("--use-tpu: ignored"), outcome.err());
     assertTrue(outcome.err().contains("--reuse-tpu: ignored"), outcome.err());
     assertTrue(

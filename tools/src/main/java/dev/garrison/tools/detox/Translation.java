@@ -160,11 +160,16 @@ final class Translation {
           "DIR",
           "folder of the data's files; default: as for garrison train, in $GARRISON_DATA_DIR");
 
+  private static final Option<Boolean> USE_GPU =
+      SYNTAX.flag("use-gpu", "compute on a GPU if there is one");
+  private static final Option<Boolean> NO_CUDA =
+      SYNTAX.flag("no-cuda", "ignored: the CPU computes unless --use-gpu is given");
+
   /** Published options that change nothing, there or here. */
   private static final ImmutableList<Option<?>> WITHOUT_EFFECT =
       ImmutableList.of(
           SYNTAX.one("test-batch-size", "X", "ignored"),
-          SYNTAX.flag("no-cuda", "ignored: TensorFlow computes on the CPU"),
+          NO_CUDA,
           SYNTAX.one("log-interval", "X", "ignored"),
           SYNTAX.one("comm-type", "X", "ignored"),
           SYNTAX.one("num-aggregate", "X", "ignored"),
@@ -259,6 +264,10 @@ final class Translation {
       attack(run);
     }
     keep(run, steps(dataset, batchSize));
+    USE_GPU.refuseBeside(NO_CUDA, arguments);
+    if (USE_GPU.isGiven(arguments)) {
+      run.option(HostFlags.USE_GPU.name());
+    }
     hosts.ifPresent(cluster -> run.option(HostFlags.SERVER.name(), cluster.source()));
     return run.build();
   }

@@ -21,8 +21,7 @@ final class PeerOptions {
   /** Published options that change nothing here, with what holds instead. */
   static final ImmutableMap<String, String> WITHOUT_EFFECT =
       ImmutableMap.<String, String>builder()
-          .put("cuda_device_no", "no GPU is used")
-          .put("cpu", "no GPU is used")
+          .put("cpu", "it is the default")
           .put("drop_rate", "resnet32 has 0.1")
           .put("last_drop_rate", "resnet32 has 0.5")
           .put("group_channels", "resnet32 has 32")
@@ -137,6 +136,13 @@ final class PeerOptions {
           .alsoCalled("swap_timeout");
   static final Option<Boolean> OVERWRITE =
       SYNTAX.flag("overwrite", "start over in OUTPUT_DIR, replacing the existing run");
+  static final Option<Boolean> USE_GPU = SYNTAX.flag("use-gpu", "compute on a GPU if there is one");
+
+  /** bin/peer acts on it, since CUDA reads its choice from the environment. */
+  static final Option<Integer> CUDA_DEVICE_NO =
+      SYNTAX
+          .integer("cuda_device_no", "N", 0, "with --use-gpu: the card's number, from 0")
+          .orElse(0);
 
   static {
     WITHOUT_EFFECT.forEach((name, reason) -> {

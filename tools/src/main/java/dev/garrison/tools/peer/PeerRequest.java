@@ -83,6 +83,8 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
     } else if (Set.of("step_size", "gamma").contains(option)
         && !PeerOptions.SCHEDULER.get(arguments)) {
       return Optional.of("needs --scheduler StepLR");
+    } else if (option.equals("cuda_device_no") && !PeerOptions.USE_GPU.isGiven(arguments)) {
+      return Optional.of("needs --use-gpu");
     }
     return Optional.ofNullable(PeerOptions.WITHOUT_EFFECT.get(option));
   }
@@ -130,6 +132,14 @@ record PeerRequest(RunConfig run, ImmutableList<String> notices) {
         .option(HostFlags.PREDICTIONS.name(), dir.resolve("predictions.csv").toString());
     if (PeerOptions.OVERWRITE.isGiven(arguments)) {
       run.overwrite();
+    }
+    if (PeerOptions.USE_GPU.isGiven(arguments)) {
+      if (arguments.given().contains("cpu")) {
+        throw PeerOptions.USE_GPU.refusal("does not go with --cpu; give one of the two");
+      }
+      // Reading the number checks it
+      PeerOptions.CUDA_DEVICE_NO.get(arguments);
+      run.option(HostFlags.USE_GPU.name());
     }
     return run.build();
   }

@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param checkpointPeriod seconds between checkpoints
  * @param keep whether to accept an existing run instead of making it again
  * @param overwrite whether to replace an existing run
+ * @param gpu whether a GPU computes, if there is one
  * @param unused warnings about options that have no effect
  */
 record SignSgdRequest(
@@ -35,6 +36,7 @@ record SignSgdRequest(
     double checkpointPeriod,
     boolean keep,
     boolean overwrite,
+    boolean gpu,
     ImmutableList<String> unused) {
   private static final String USAGE =
       "give the number of workers and a data set, like bin/signsgd 10 logreg -net logregnet";
@@ -153,6 +155,8 @@ record SignSgdRequest(
       SYNTAX.flag("keep", "reuse an existing run and print its result");
   private static final Option<Boolean> OVERWRITE =
       SYNTAX.flag("overwrite", "replace an existing run, finished or not");
+  private static final Option<Boolean> USE_GPU =
+      SYNTAX.flag("use-gpu", "compute on a GPU if there is one");
 
   /** The absolute path of the data's files; empty if the data are generated. */
   Optional<Path> data() {
@@ -216,6 +220,7 @@ record SignSgdRequest(
         CHECKPOINT_PERIOD.get(arguments),
         KEEP.isGiven(arguments),
         OVERWRITE.isGiven(arguments),
+        USE_GPU.isGiven(arguments),
         unused(arguments, study));
   }
 

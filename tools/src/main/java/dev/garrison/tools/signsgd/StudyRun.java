@@ -12,7 +12,9 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.config.RunConfigBuilder;
 import dev.garrison.runner.options.Flags;
+import dev.garrison.runner.options.HostFlags;
 import dev.garrison.runner.process.FolderLock;
+import dev.garrison.runner.provenance.RunDevice;
 import dev.garrison.runner.state.CheckpointStore;
 import dev.garrison.runner.stored.SavedRun;
 import dev.garrison.runner.trainers.StopSignal;
@@ -115,6 +117,7 @@ final class StudyRun {
       if (request.overwrite() && before.isPresent()) {
         clear(folder);
       }
+      RunDevice.announce(config());
       warn();
       mark(Optional.empty());
       inWordsOfTheStudy(training::run);
@@ -215,6 +218,9 @@ final class StudyRun {
             .checkpointEvery(request.checkpointPeriod())
             .option(Flags.SUMMARY_PERIOD.name(), "-1")
             .evaluateEveryEpochs(1);
+    if (request.gpu()) {
+      run.option(HostFlags.USE_GPU.name());
+    }
     return (request.overwrite() ? run.overwrite() : run).build().withEpochsInAll();
   }
 

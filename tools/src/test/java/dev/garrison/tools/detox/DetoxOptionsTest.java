@@ -45,6 +45,7 @@ class DetoxOptionsTest {
             --eval-freq 5
             --checkpoint-step 5
             --overwrite
+            --use-gpu
             --data-dir here
             --test-batch-size 7
             --no-cuda

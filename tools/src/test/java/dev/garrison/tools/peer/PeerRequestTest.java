@@ -130,7 +130,7 @@ class PeerRequestTest {
     assertEquals(
         List.of(
             "ignored, since nothing depends on it here: --piw (not for sgd), --dampening (needs"
-                + " --momentum), --gamma (needs --scheduler StepLR), --cpu (no GPU is used)"),
+                + " --momentum), --gamma (needs --scheduler StepLR), --cpu (it is the default)"),
         request.notices().subList(0, 1));
   }
 
@@ -202,6 +202,7 @@ class PeerRequestTest {
             --credentials here
             --swap-timeout 3
             --overwrite
+            --use-gpu
             --cuda_device_no 3
             --drop_rate 3
             --last_drop_rate 3

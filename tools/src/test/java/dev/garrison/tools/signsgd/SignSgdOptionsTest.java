@@ -36,6 +36,7 @@ class SignSgdOptionsTest {
             --checkpoint-period 5
             --keep
             --overwrite
+            --use-gpu
             """);
   }
 

@@ -36,6 +36,7 @@ class SignSgdRequestTest {
             120,
             false,
             false,
+            false,
             ImmutableList.of()),
         parse("10 mnist"));
   }

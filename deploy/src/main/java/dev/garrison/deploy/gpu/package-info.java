@@ -1,0 +1,2 @@
+/** Installs the libraries with which TensorFlow computes on NVIDIA's GPUs. */
+package dev.garrison.deploy.gpu;
