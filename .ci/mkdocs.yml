@@ -34,6 +34,7 @@ nav:
           - docs/simulation.md
           - docs/plugins.md
           - docs/graphs.md
+          - docs/rows.md
           - docs/embedding.md
       - Your machines:
           - docs/clusters.md

@@ -25,7 +25,7 @@ final class GroupMeans {
       averageOnHeap(RowGroups.rows(proposals.rows(), groups), Row.valuesOf(means));
     } else {
       for (int g = 0; g < groups.length; g++) {
-        Row[] members = Arrays.stream(groups[g]).mapToObj(i -> rows[i]).toArray(Row[]::new);
+        Row[] members = members(rows, groups[g]);
         proposals
             .space()
             .evaluate(ColumnFormulas.finiteMean(members.length), new double[0], members, means[g]);
@@ -47,18 +47,17 @@ final class GroupMeans {
   }
 
   /**
-   * Averages groups of finite rows, which are valid until the next call. Each mean weighs all rows,
-   * so that a device compiles one sum for groups of every size.
+   * Averages groups of finite rows, each in its own order. The means are valid until the next call.
    */
   Row[] ofFiniteRows(Row[] rows, int[][] groups) {
     Row[] means = own.first(groups.length, rows[0]);
     for (int g = 0; g < groups.length; g++) {
-      double[] weights = new double[rows.length];
-      for (int member : groups[g]) {
-        weights[member] = 1.0 / groups[g].length;
-      }
-      rows[0].space().sum(weights, rows, means[g]);
+      rows[0].space().mean(members(rows, groups[g]), means[g]);
     }
     return means;
+  }
+
+  private static Row[] members(Row[] rows, int[] group) {
+    return Arrays.stream(group).mapToObj(i -> rows[i]).toArray(Row[]::new);
   }
 }

@@ -141,12 +141,19 @@ public abstract class AggregatorContract {
   }
 
   final float[] aggregate(Cohort cohort, float[]... rows) {
-    float[] out = Rows.filled(rows[0].length, Float.NaN);
+    return aggregate(build(cohort), rows);
+  }
+
+  final float[] aggregate(Aggregator built, float[]... rows) {
+    return aggregate(built, Proposals.of(rows));
+  }
+
+  final float[] aggregate(Aggregator built, Proposals proposals) {
+    float[] out = Rows.filled(proposals.dimension(), Float.NaN);
     if (space.isHeap()) {
-      build(cohort).aggregate(Proposals.of(rows), out);
+      built.aggregate(proposals, out);
     } else {
-      space.scoped(() ->
-          RuleCalls.aggregate(build(cohort), Rows.in(space, Proposals.of(rows)), Row.of(out)));
+      space.scoped(() -> RuleCalls.aggregate(built, Rows.in(space, proposals), Row.of(out)));
     }
     return out;
   }

@@ -30,9 +30,7 @@ interface WeightedContract {
   }
 
   private float[] aggregate(Weights weights, float[]... rows) {
-    float[] out = Rows.filled(rows[0].length, Float.NaN);
-    build(new Cohort(rows.length, F), weights).aggregate(Proposals.of(rows), out);
-    return out;
+    return suite().aggregate(build(new Cohort(rows.length, F), weights), rows);
   }
 
   /** Weights from 1 to {@code most} of which any F are less than half. */
@@ -104,8 +102,9 @@ interface WeightedContract {
     long[] weights = draw(2, n, 5);
     int[] came = IntStream.range(0, n).filter(i -> i != 0 && i != 4).toArray();
     float[][] rows = Rows.random(2, came.length, 500);
-    float[] out = new float[500];
-    build(new Cohort(n, F), Weights.of(weights)).aggregate(new Proposals(3, came, rows), out);
+    float[] out =
+        suite()
+            .aggregate(build(new Cohort(n, F), Weights.of(weights)), new Proposals(3, came, rows));
     long[] theirs = Arrays.stream(came).mapToLong(i -> weights[i]).toArray();
     assertArrayEquals(aggregate(Weights.of(theirs), rows), out);
   }

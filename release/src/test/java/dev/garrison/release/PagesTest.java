@@ -99,6 +99,7 @@ class PagesTest {
   @ParameterizedTest
   @CsvSource({
     "plugins, plugin, my-src/org/example/ClippedMean.java",
+    "rows, plugin, my-src/org/example/ShrunkMean.java",
     "graphs, plugin, my-src/org/example/Echoes.java",
     "graphs, plugin, my-src/org/example/DilatedNet.java",
     "graphs, plugin, my-src/org/example/GraphMedian.java",

@@ -73,6 +73,7 @@ public final class SortingNetwork {
     }
   }
 
+  /** Returns the pairs of wires that sort n values, one after the other, the lower wire first. */
   public static int[] mergeSort(int n) {
     int[] pairs = new int[16];
     int count = 0;

@@ -315,7 +315,7 @@ public final class DeviceSpace<T> implements RowSpace, AutoCloseable {
     String name = plugin == null ? part.getClass().getName() : plugin.name();
     if (askedFor.get() > before && reported.add(name)) {
       log.accept(
-          "%s reads rows as arrays, so they are copied from the device at each step; docs/gpus.md says how to avoid that"
+          "%s reads rows as arrays, so they are copied from the device at each step; docs/rows.md says how to avoid that"
               .formatted(name));
     }
   }

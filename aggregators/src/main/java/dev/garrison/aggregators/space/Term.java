@@ -58,18 +58,22 @@ public final class Term {
     return terms.stream().reduce(Term::plus).orElseThrow();
   }
 
+  /** Returns the sum. */
   public Term plus(Term other) {
     return binary(Operation.ADD, other);
   }
 
+  /** Returns the difference. */
   public Term minus(Term other) {
     return binary(Operation.SUBTRACT, other);
   }
 
+  /** Returns the product. */
   public Term times(Term other) {
     return binary(Operation.MULTIPLY, other);
   }
 
+  /** Returns the quotient. */
   public Term over(Term other) {
     return binary(Operation.DIVIDE, other);
   }
@@ -84,14 +88,17 @@ public final class Term {
     return binary(Operation.MAX, other);
   }
 
+  /** Returns the magnitude. */
   public Term abs() {
     return new Term(Operation.ABS, numeric(), 0, this);
   }
 
+  /** Returns the square root. */
   public Term sqrt() {
     return new Term(Operation.SQRT, numeric(), 0, this);
   }
 
+  /** Returns the square. */
   public Term squared() {
     return times(this);
   }
