@@ -40,6 +40,9 @@ final class Contests {
   /** The factor on that decay, which suits noisy labels. */
   private static final double NOISY_DECAY = 30;
 
+  /** The factor on that decay for a regression that its inputs give almost exactly. */
+  private static final double EXACT_DECAY = 0.01;
+
   /** A table with items tries decays that differ by at most this factor, if so few cover them. */
   private static final double DECAY_RATIO = 6;
 
@@ -107,6 +110,14 @@ final class Contests {
 
   private static Stream<Recipe> linearRecipes(DataSummary data) {
     Recipe usual = Recipe.linear(data);
+    if (data.shape().isClassification() || !data.textColumns().isEmpty()) {
+      return forNoisyLabels(data, usual);
+    }
+    // The usual decay takes the noise to be as large as the label's whole variance
+    return Stream.concat(forNoisyLabels(data, usual), Stream.of(usual.withDecayTimes(EXACT_DECAY)));
+  }
+
+  private static Stream<Recipe> forNoisyLabels(DataSummary data, Recipe usual) {
     if (data.items() < data.examples()) {
       return decaysForItems(data).mapToObj(usual::withDecayTimes);
     } else if (!data.textColumns().isEmpty()) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.math.Stats;
+import com.google.common.primitives.Doubles;
 import dev.garrison.runner.scenarios.RunFiles;
 import dev.garrison.runner.scenarios.Runs;
 import dev.garrison.testing.Outcome;
@@ -11,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntFunction;
@@ -67,6 +70,26 @@ class ShortFormChoicesTest {
     Outcome again = train("--checkpoint-dir", dir);
     assertEquals(first.result("step"), again.result("step"));
     assertEquals(first.result("loss"), again.result("loss"));
+  }
+
+  @Test
+  void aNearlyExactRegressionIsNotShrunk() throws IOException {
+    // The label is what the other months, which are much alike, leave of the year's mean
+    write(
+        "a,b,c,d,e,f,g,h,i,j,k,mean,y",
+        100,
+        _ -> {
+          double level = random.nextDouble(15);
+          double[] months = random.doubles(12, level, level + 10).toArray();
+          return Doubles.join(",", Arrays.copyOf(months, 11))
+              + ","
+              + Stats.meanOf(months)
+              + ","
+              + months[11];
+        });
+    Outcome outcome = train();
+    assertTrue(outcome.result("r2") > 0.98, outcome.out());
+    assertHas(command(outcome), "--model linear-regression");
   }
 
   @Test
