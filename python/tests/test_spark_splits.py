@@ -7,6 +7,7 @@ import pytest
 from pyspark.ml.feature import VectorAssembler
 from spark_support import local_session
 
+from garrison import GarrisonError
 from garrison.spark import GarrisonClassifier, GarrisonRegressor
 
 # A patient has five visits and one label. The column "code" tells whose row it is
@@ -133,3 +134,14 @@ def test_a_run_that_holds_out_patients_resumes_on_other_partitions(spark, tmp_pa
     estimator = GarrisonRegressor(labelCol="code", until_step=5, checkpoint_dir=tmp_path)
     estimator.fit(table)
     assert estimator.setParams(until_step=9).fit(table.repartition(5)).outcome.step == 9
+
+
+@pytest.mark.long
+def test_a_labels_recurring_maximum_is_the_users_decision(spark):
+    table = spark.sql(
+        "SELECT sin(id) AS x, if(id % 10 = 3, 20000, pmod(hash(id), 4000)) AS payout FROM range(400)"
+    )
+    given = {"labelCol": "payout", "numWorkers": 3, "max_step": 2}
+    with pytest.raises(GarrisonError, match=r"filter such rows out.*list payout in accept"):
+        GarrisonRegressor(**given).fit(table)
+    assert GarrisonRegressor(accept=["payout"], **given).fit(table).transform(table).count() == 400

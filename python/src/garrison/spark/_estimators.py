@@ -38,6 +38,7 @@ class _Estimator(
     )
     testFile = param("testFile", "a table of test rows on the driver", TypeConverters.toString)
     badFiles = param("badFiles", "warn, drop or ignore", TypeConverters.toString)
+    accept = param("accept", "doubtful columns that are right", TypeConverters.toListString)
     options = param("options", "further options of the run, by name", to_options)
 
     def __init__(self, given: dict[str, Any]) -> None:
@@ -122,7 +123,8 @@ class GarrisonClassifier(_Estimator, ClassOutputs):
         f: The number of Byzantine workers to tolerate; default 1.
         numNodes: The number of tasks that run the workers; default one per executor.
         seed: The seed of every random choice; default 0.
-        others: `testFile`, `badFiles`, `thresholds`, the names of the model's columns, and any
+        others: `testFile`, `badFiles`, `accept`, `thresholds`, the names of the model's columns,
+            and any
             option of `garrison train`, like `max_step=500`. The parameter `options` has these as
             a dict.
     """

@@ -243,7 +243,8 @@ final class Fit {
         // The sources are judged in place of the files, unless the user asks for both
         estimator.getSourceCol().isEmpty() || estimator.isSet(estimator.badFiles())
             ? estimator.getBadFiles()
-            : "ignore");
+            : "ignore",
+        List.of(estimator.getAccept()));
   }
 
   private Dataset<Row> select(

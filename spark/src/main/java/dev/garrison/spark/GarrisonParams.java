@@ -30,6 +30,7 @@ public abstract class GarrisonParams<E extends GarrisonParams<E>> extends Estima
     setDefault(seed(), 0L);
     setDefault(testFile(), "");
     setDefault(badFiles(), "warn");
+    setDefault(accept(), new String[0]);
     setDefault(options(), new String[0]);
   }
 
@@ -232,6 +233,22 @@ public abstract class GarrisonParams<E extends GarrisonParams<E>> extends Estima
   /** Sets {@link #badFiles}. */
   public final E setBadFiles(String value) {
     set(badFiles(), value);
+    return self();
+  }
+
+  /** The columns that are right, although a fit refuses them as doubtful. The default is none. */
+  public final StringArrayParam accept() {
+    return new StringArrayParam(this, "accept", "the doubtful columns that are right as they are");
+  }
+
+  /** Returns {@link #accept}. */
+  public final String[] getAccept() {
+    return getOrDefault(accept()).clone();
+  }
+
+  /** Sets {@link #accept}. */
+  public final E setAccept(String... value) {
+    set(accept(), value.clone());
     return self();
   }
 

@@ -53,8 +53,12 @@ interface Library {
   /** Returns the function that gives a string as a table's reader sees it. */
   UnaryOperator<String> normalizer();
 
-  /** Learns a schema from a sample. Keys stay out of it, unless the user has named the columns. */
-  String schema(String data, boolean named);
+  /**
+   * Learns a schema from a sample. Keys stay out of it, unless the user has named the columns.
+   *
+   * @param accepted the columns that are right, although they look wrong
+   */
+  String schema(String data, boolean named, List<String> accepted);
 
   /** Returns whether a column is named like a person's key. */
   boolean namesPersons(String column);

@@ -76,7 +76,8 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
   }
 
   /** Learns the schema from a sample, whose strings are categories unless dates or identifiers. */
-  Made<String> schema(Columns columns, Iterator<byte[]> sample, String task, boolean lossy)
+  Made<String> schema(
+      Columns columns, Iterator<byte[]> sample, String task, List<String> accepted, boolean lossy)
       throws IOException {
     Columns.Seen seen = columns.new Seen();
     write(
@@ -91,7 +92,10 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
             .filter(k -> programs.library().areDates(seen.texts(k)))
             .toList();
     String table = table(columns, seen, task, true, dates) + source(columns) + (lossy ? LOSSY : "");
-    Made<String> schema = make(library -> library.schema(table, columns.named()));
+    Made<String> schema =
+        make(library ->
+            library.schema(
+                table, columns.named(), accepted.stream().map(library.normalizer()).toList()));
     Stream<String> dropped =
         columns.strings().stream()
             .filter(k -> seen.identifies(k) && !columns.unused().contains(k) && !dates.contains(k))
@@ -214,7 +218,10 @@ record ShardFolder(Path path, Installation programs) implements AutoCloseable {
   private String anonymous(String line) {
     return line.replace("csv: " + path + ": ", "")
         .replace("csv: " + path + "/", "")
-        .replace("say date-order:day-first or date-order:month-first", "cast the column to a date");
+        .replace("say date-order:day-first or date-order:month-first", "cast the column to a date")
+        .replace(
+            " in accept if ",
+            programs.embedded() ? " in accept if " : " in spark.garrison.accept if ");
   }
 
   /** Tells a node where its shards are. */

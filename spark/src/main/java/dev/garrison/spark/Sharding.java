@@ -129,6 +129,7 @@ record Sharding(
                 sampleRows,
                 sources.isPresent() ? sources.get().sample(sampleRows) : row -> true,
                 settings.task(),
+                accepted(columns),
                 lossy,
                 programs)
             .orRefuse(say);
@@ -180,6 +181,19 @@ record Sharding(
     return new SparkTable(columns, stored, shards, packing, here, schema, dataset, warnings);
   }
 
+  /** Beside a test file, no key can flatter the scores, so only the label needs a decision. */
+  private List<String> accepted(Columns columns) {
+    List<String> accepted = new ArrayList<>();
+    for (String name : columns.names()) {
+      if (settings.accept().stream().anyMatch(name::equalsIgnoreCase)
+          || (settings.testFile().isPresent()
+              && !name.equals(columns.names().get(columns.label())))) {
+        accepted.add(name);
+      }
+    }
+    return accepted;
+  }
+
   private Optional<SourceRanking> sources(Columns columns, JavaRDD<byte[]> training, double share) {
     return bySource.map(request -> new SourceRanking(columns, training, share, request));
   }
@@ -198,6 +212,7 @@ record Sharding(
       int sampleRows,
       Function<byte[], Boolean> eligible,
       String task,
+      List<String> accepted,
       boolean lossy,
       Installation programs) {
     int each = 1 + sampleRows / all.getNumPartitions();
@@ -206,7 +221,7 @@ record Sharding(
             new ShardRow.ByWorker(1))
         .mapPartitions(rows -> {
           try (ShardFolder folder = ShardFolder.create(programs)) {
-            return List.of(folder.schema(columns, rows, task, lossy)).iterator();
+            return List.of(folder.schema(columns, rows, task, accepted, lossy)).iterator();
           }
         })
         .collect()

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
  * @param task classification, regression or auto
  * @param testFile on the driver; empty to hold rows out
  * @param badFiles warn, drop or ignore
+ * @param accept the columns that are right, although they look wrong
  */
 record TableSettings(
     List<String> statements,
@@ -22,7 +23,8 @@ record TableSettings(
     String task,
     Optional<String> testFile,
     int workers,
-    String badFiles) {
+    String badFiles,
+    List<String> accept) {
   private static final String PREFIX = "spark.garrison.";
   private static final Pattern WORKERS = Pattern.compile("--nb-workers[= ](\\d{1,6})\\b");
   private static final Pattern CONFIGURED =
@@ -35,7 +37,7 @@ record TableSettings(
    */
   static Optional<TableSettings> of(BinaryOperator<String> conf, List<String> words, int nodes) {
     UnaryOperator<String> get = key -> conf.apply(PREFIX + key, "");
-    if (Stream.of("table", "sql", "label", "task", "testFile", "badFiles")
+    if (Stream.of("table", "sql", "label", "task", "testFile", "badFiles", "accept")
         .map(get)
         .allMatch(String::isEmpty)) {
       return Optional.empty();
@@ -73,7 +75,8 @@ record TableSettings(
             task,
             Optional.of(get.apply("testFile")).filter(file -> !file.isEmpty()),
             workers(words, nodes),
-            badFiles));
+            badFiles,
+            List.of(get.apply("accept").split(" *, *"))));
   }
 
   TableSettings {

@@ -96,9 +96,12 @@ record NumberedCodes(List<String> named, List<TableNote> warnings) {
         closest = Optional.of(input);
       }
     }
+    double[] codes = Series.distinct(values);
     return closest.isPresent()
+        && codes[0] >= 0
+        && codes.length <= rows.length / ROWS_PER_CODE
         && commonValues(values) >= LEAST_VALUES
-        && actAsCategories(values, Series.distinct(values), closest.get());
+        && actAsCategories(values, codes, closest.get());
   }
 
   /** The number of equally common values with the same chance that two rows agree. */

@@ -54,7 +54,7 @@ final class Cleaning {
   /** The findings that have yet to be told. */
   private final ListMultimap<Field, String> untold = LinkedListMultimap.create();
 
-  private boolean mayAsk = true;
+  private final Questions questions;
   private Fields fields;
   private Rows rows;
   private int[] kept;
@@ -63,9 +63,11 @@ final class Cleaning {
       TableFile file,
       TableRequest request,
       TableOptions options,
+      Questions questions,
       Treatment recorded,
       Fields fields,
       Rows rows) {
+    this.questions = questions;
     this.file = file;
     this.request = request;
     this.options = options;
@@ -100,12 +102,6 @@ final class Cleaning {
               + ", which distorts the model and its scores; delete such totals and subtotals");
       found.stream().forEach(row -> staying.add(rows.lines().get(row)));
     }
-    return this;
-  }
-
-  /** Keeps a label's unusual values, since the caller's user has no argument to decide with. */
-  Cleaning withoutQuestions() {
-    mayAsk = false;
     return this;
   }
 
@@ -160,14 +156,13 @@ final class Cleaning {
         || (canMark(field) && field.placeholders().size() < MAX_MARKS)) {
       return true;
     }
-    if (field.equals(fields.label()) && field.learns() && mayAsk) {
-      throw file.notes()
-          .refusal(
-              "%s; say %s if it is a real value, or %s and missing:mean if it stands for a missing one"
-                  .formatted(
-                      found.evidence(),
-                      field.argument(field.kind()),
-                      fields.missingValuesWith(found.listed())));
+    if (field.equals(fields.label()) && field.learns()) {
+      questions.ask(
+          field.name(),
+          found.evidence(),
+          "say %s if it is a real value, or %s and missing:mean if it stands for a missing one"
+              .formatted(field.argument(field.kind()), fields.missingValuesWith(found.listed())),
+          "filter such rows out if it stands for a missing value");
     }
     return false;
   }
@@ -187,10 +182,13 @@ final class Cleaning {
     for (Outliers found : Outliers.find(fields, rows)) {
       Field field = found.field();
       if (field.isGuessed() && field.equals(fields.label())) {
-        throw file.notes()
-            .refusal(
-                "%s; correct it if it is mistyped, or say %s if it is a real value"
-                    .formatted(found.evidence(), field.argument(field.kind())));
+        String correction = "correct it if it is mistyped";
+        questions.ask(
+            field.name(),
+            found.evidence(),
+            "%s, or say %s if it is a real value"
+                .formatted(correction, field.argument(field.kind())),
+            correction);
       } else if (field.isGuessed()
           && canMark(field)
           && found.values().size() <= MAX_MARKS

@@ -164,7 +164,8 @@ public final class PrivateTable {
       Rows usable = read.usable(read.all());
       fields.compareUnits(annotations);
       TableReview.ofFixedRows(fields, usable, own, annotations.treatment());
-      new TableReview(request, options, own).ofOutliers(fields, usable);
+      new TableReview(request, options, new Questions(own, Optional.empty()))
+          .ofOutliers(fields, usable);
       file.warnOfUnusedValues();
       misfits.add(schema, annotations, fields, usable, own);
       return read;

@@ -4,6 +4,7 @@ import com.google.common.primitives.ImmutableDoubleArray;
 import com.google.common.primitives.ImmutableLongArray;
 import dev.garrison.data.sparse.SparseCell;
 import dev.garrison.data.tables.inference.Inference;
+import dev.garrison.data.tables.inference.KeyColumn;
 import dev.garrison.data.tables.inference.KindVote;
 import dev.garrison.data.tables.inference.SchemaFit;
 import dev.garrison.data.tables.inference.ShardOrigin;
@@ -11,6 +12,7 @@ import dev.garrison.data.tables.inference.Summarizer;
 import dev.garrison.data.tables.inference.TableSummary;
 import dev.garrison.data.tables.reading.Fields;
 import dev.garrison.data.tables.reading.ImposedSchema;
+import dev.garrison.data.tables.reading.KeyName;
 import dev.garrison.data.tables.reading.Mapping;
 import dev.garrison.data.tables.reading.Matching;
 import dev.garrison.data.tables.reading.Mistake;
@@ -43,6 +45,7 @@ public final class SampledSchema {
   private final Path root;
   private final List<Path> files;
   private final Map<Path, Set<Long>> totals = new HashMap<>();
+  private Optional<Set<String>> accepted = Optional.empty();
 
   /** Takes at least one file below the root. */
   public SampledSchema(TableRequest request, TableOptions options, Path root, List<Path> files) {
@@ -50,6 +53,12 @@ public final class SampledSchema {
     this.options = options;
     this.root = root;
     this.files = files;
+  }
+
+  /** Takes the columns that a program's user has confirmed. See {@link Questions}. */
+  public SampledSchema accepting(Optional<Set<String>> columns) {
+    accepted = columns;
+    return this;
   }
 
   /** Finds the files' lines of totals, which the sample then lacks. */
@@ -134,12 +143,12 @@ public final class SampledSchema {
     boolean byShard = options.readsBySource() && vote.f(files.size()) > 0;
     RowSample sample = sample(files, byShard, Optional.of(kinds));
     TableRequest settled = kinds.decide();
-    List<Path> accepted = files.stream().filter(kinds::accepts).toList();
-    if (accepted.isEmpty()) {
+    List<Path> agreeing = files.stream().filter(kinds::accepts).toList();
+    if (agreeing.isEmpty()) {
       throw notes.refusal(
           "every file disagrees with the others in some column; correct them, or give --f 0");
-    } else if (accepted.size() < files.size()) {
-      sample = sample(accepted, byShard, Optional.empty());
+    } else if (agreeing.size() < files.size()) {
+      sample = sample(agreeing, byShard, Optional.empty());
     }
     if (origin != ShardOrigin.FILES) {
       sample.takeCategoriesForStrings();
@@ -152,21 +161,30 @@ public final class SampledSchema {
       }
       Inference inference = new Inference(surveyed, settled, options).ofShards(origin);
       Fields fields = (summarizes ? inference.ofSummary() : inference).fields();
-      TableReview review = new TableReview(request, options, notes);
+      Questions questions = new Questions(notes, accepted);
+      for (KeyColumn key : inference.ignoredKeys()) {
+        if (origin == ShardOrigin.TYPED_TABLE
+            && options.isLossless()
+            && key.name() == KeyName.NONE
+            && key.looksPersonal()
+            && key.repeats()) {
+          questions.askAboutKey(key.column(), key.groups());
+        }
+      }
+      TableReview review = new TableReview(request, options, questions);
       review.ofKeys(inference.ignoredKeys(), true);
       fields.checkConversions(file);
       Rows rows = readable(file, fields, SourceColumn.of(file, options, row -> false));
       PlaceholderVote placeholders =
-          new PlaceholderVote(accepted, this::open, vote.f(files.size()));
+          new PlaceholderVote(agreeing, this::open, vote.f(files.size()));
       // Totals that span several shards stay
       Cleaning cleaned = review.clean(file, fields, rows, Treatment.NONE, false);
-      if (origin == ShardOrigin.FILES) {
-        review.ofClasses(file, fields.label());
-      } else {
-        cleaned.withoutQuestions();
-      }
+      review.ofClasses(file, fields.label());
       cleaned.ofPlaceholders(request.missing(), placeholders::confirm);
       review.ofLabel(cleaned.fields(), cleaned.rows(), inference);
+      if (origin != ShardOrigin.FILES) {
+        cleaned.ofOutliers();
+      }
       review.ofColumns(cleaned.fields(), cleaned.rows());
       review.ofOutliers(cleaned.fields(), cleaned.rows());
       return fit.apply(file, cleaned);

@@ -73,20 +73,12 @@ final class SplitChoice {
     return read(split.options()).withSplit(split.options().argumentsBeyond(given), split.reasons());
   }
 
-  /** By their cells alone, keys like P-1000 cannot be told from codes like E108. */
+  /** Asks about a key that stays an input. */
   private void refuseUnclearKey(SplitOutline table) {
     for (TableFindings.Key key : table.findings().keys()) {
       if (key.looksPersonal() && !isNamed(key) && table.hasInput(key.column())) {
-        throw table
-            .findings()
-            .notes()
-            .refusal(
-                "column %s looks like the key of a person or device, whose label a model would learn by heart; say %s if new rows will have other values than these %d, or %s if they are ordinary codes"
-                    .formatted(
-                        Escape.excerpt(key.column()),
-                        ReaderArgument.of("split-by", key.column()),
-                        key.groups(),
-                        ReaderArgument.of("category", key.column())));
+        new Questions(table.findings().notes(), Optional.empty())
+            .askAboutKey(key.column(), key.groups());
       }
     }
   }

@@ -80,7 +80,7 @@ final class TableLoader {
     this.request = request;
     notes = new Notes(request.file(), heldBack::add);
     testNotes = new Notes(request.testFile().orElse(request.file()), heldBack::add);
-    review = new TableReview(request, options, notes);
+    review = new TableReview(request, options, new Questions(notes, Optional.empty()));
     notes.hold();
     testNotes.hold();
   }

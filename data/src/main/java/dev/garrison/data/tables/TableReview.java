@@ -46,16 +46,18 @@ final class TableReview {
   private final TableRequest request;
   private final TableOptions options;
   private final Notes notes;
+  private final Questions questions;
   private final LeakReview leaks = new LeakReview();
   private List<KeyColumn> keys = List.of();
 
   /** The lines of totals that stay among the rows. */
   private final Set<Long> totals = new HashSet<>();
 
-  TableReview(TableRequest request, TableOptions options, Notes notes) {
+  TableReview(TableRequest request, TableOptions options, Questions questions) {
+    this.questions = questions;
     this.request = request;
     this.options = options;
-    this.notes = notes;
+    notes = questions.notes();
   }
 
   /** Returns the lines of totals that a reading has to pass over. See {@link TotalLines#find}. */
@@ -97,26 +99,32 @@ final class TableReview {
 
   /** Starts on a file's rows with their totals, which stay unless they are droppable. */
   Cleaning clean(TableFile file, Fields fields, Rows rows, Treatment recorded, boolean droppable) {
-    return new Cleaning(file, request, options, recorded, fields, rows).ofTotals(droppable, totals);
+    return new Cleaning(file, request, options, questions, recorded, fields, rows)
+        .ofTotals(droppable, totals);
   }
 
   /** Asks whether classes that differ only in letter case are one. */
   void ofClasses(TableFile file, Field label) {
-    if (!options.isLossless()
-        || request.listed(Kind.CATEGORY, file.names()).contains(label.position())) {
+    // A program lists every column of strings
+    boolean listed =
+        questions.accepted().isEmpty()
+            && request.listed(Kind.CATEGORY, file.names()).contains(label.position());
+    if (!options.isLossless() || listed) {
       return;
     }
     Map<String, String> first = new HashMap<>();
     for (String name : label.vocabulary().words()) {
       String other = first.putIfAbsent(name.toLowerCase(Locale.ROOT), name);
       if (other != null) {
-        throw notes.refusal(
-            "%s: %s and %s differ only in case; say %s if they are different classes, or ignore-case:true if they are one"
-                .formatted(
-                    label,
-                    Escape.quoted(other),
-                    Escape.quoted(name),
-                    label.argument(Kind.CATEGORY)));
+        questions.ask(
+            label.name(),
+            "%s: %s and %s differ only in case"
+                .formatted(label, Escape.quoted(other), Escape.quoted(name)),
+            label
+                .argument(Kind.CATEGORY)
+                .within("say %s if they are different classes, or ignore-case:true if they are one")
+                .toString(),
+            "spell them alike if they are one class");
       }
     }
   }

@@ -184,6 +184,8 @@ final class TableSplit {
       division = blocks.get().division();
     } else if (rowKeys.isPresent()) {
       division = HeldOut.inBothParts(rowKeys.get().of(rows, seen), request.testShare(), seed);
+    } else if (options.groupedBy().isPresent() && options.isLossless() && !options.isolated()) {
+      division = HeldOut.inBothParts(rows.keys().toArray(), request.testShare(), seed);
     } else if (options.hashes() || options.is(Treatment.Method.INPUTS)) {
       division = HeldOut.byKey(size, rows.keys()::get, request.testShare(), seed);
     } else if (rows.sources().isPresent()) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.Floats;
 import dev.garrison.experiments.Dataset;
@@ -15,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
+import java.time.YearMonth;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
@@ -172,6 +174,28 @@ class LosslessGuessesTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"trend,true", "classes,true", "sorted,false"})
+  void aCounterStaysUnlessTheFileIsSortedByItsLabel(String label, boolean stays) {
+    Path file =
+        Tables.write(
+            folder,
+            "episode,x,y",
+            100,
+            k ->
+                (k + 1)
+                    + ","
+                    + noise()
+                    + ","
+                    + switch (label) {
+                      case "trend" -> k + 5 * noise();
+                      case "classes" -> noise() < 0.5;
+                      default -> 100 - k - noise();
+                    });
+
+    assertEquals(stays, hasInput(Tables.read(file, "identifiers:drop"), "episode"));
+  }
+
+  @ParameterizedTest
   @CsvSource({"%s%%,%s,1", "%s,%s%%,1", "$%s,€%s,1", "%s,%s000,30"})
   void newRowsInAnotherUnitAreRefusedUnlessAccepted(String trained, String given, int rows) {
     CsvTable table =
@@ -207,7 +231,10 @@ class LosslessGuessesTest {
             96,
             k -> LocalTime.MIDNIGHT.plusMinutes(15L * k).format(format) + "," + noise());
 
-    Dataset rows = Tables.read(file, "identifiers:drop").split().train();
+    CsvTable table = Tables.read(file, "identifiers:drop");
+
+    Tables.assertSays("are read as shares of a day", table.notes());
+    Dataset rows = table.split().train();
 
     for (int row = 0; row < rows.size(); row++) {
       // Only the division rounds
@@ -265,5 +292,112 @@ class LosslessGuessesTest {
             .train()
             .cells(50)
             .orElseThrow()[0]);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "M/yy,1986",
+    "M/yy,2005",
+    "MM/yyyy,2005",
+    "MMM-yy,2005",
+    "MMMM yyyy,1986",
+    "yyyy'M'MM,1986"
+  })
+  void monthsAreYearsInAnyCommonForm(String pattern, int year) {
+    DateTimeFormatter format = DateTimeFormatter.ofPattern(pattern, Locale.US);
+    Path file =
+        Tables.write(
+            folder,
+            "sold,x,y",
+            60,
+            k ->
+                YearMonth.of(year, 1).plusMonths(k).format(format) + "," + noise() + "," + noise());
+
+    CsvTable table = Tables.read(file, "identifiers:drop,split:latest");
+
+    assertEquals(year + 1.25, table.split().train().cells(15).orElseThrow()[0]);
+  }
+
+  @Test
+  void daysOfAMonthAreNoYears() {
+    Path file =
+        Tables.write(
+            folder, "sold,y", 56, k -> "%d/%d,%s".formatted(1 + k / 14, 10 + k % 14, noise()));
+
+    assertEquals(ImmutableMap.of(), Tables.read(file, "").split().train().annotations().units());
+  }
+
+  @Test
+  void aClockOfMinutesAndSecondsIsANumber() {
+    Path file =
+        Tables.write(
+            folder,
+            "left,y",
+            60,
+            k -> (k == 3 ? "00:34.5" : k % 12 + ":" + (10 + k / 2)) + "," + noise());
+
+    CsvTable table = Tables.read(file, "split:latest");
+
+    assertEquals(34.5, table.split().train().cells(3).orElseThrow()[0]);
+    assertEquals(4 * 60 + 12, table.split().train().cells(4).orElseThrow()[0]);
+    Tables.assertSays("are read as seconds", table.notes());
+  }
+
+  @Test
+  void aRareLevelAmongGradesIsACategory() {
+    Path file =
+        Tables.write(
+            folder, "grade,y", 1000, k -> (k % 100 == 7 ? "other" : 9 + k % 4) + "," + noise());
+
+    assertEquals(5, Tables.read(file, "").schema().shape().features());
+  }
+
+  @Test
+  void amountsThatAreEachReportedTwiceAreNoCodes() {
+    int[] amounts = random.ints(150, 0, 500_000).toArray();
+    Path file =
+        Tables.write(
+            folder,
+            "account,x,value",
+            300,
+            k ->
+                "item"
+                    + (char) ('a' + k / 2 % 26)
+                    + (char) ('a' + k / 52)
+                    + ","
+                    + noise()
+                    + ","
+                    + amounts[k / 2]);
+
+    assertFalse(Tables.read(file, "category:account").schema().shape().isClassification());
+  }
+
+  @Test
+  void aFewPersonsAreSplitEvenIfNoHashFallsAmongTheTestRows() {
+    int[] subjects = {
+      308, 309, 310, 330, 331, 332, 333, 334, 335, 337, 349, 350, 351, 352, 369, 370, 371, 372
+    };
+    Path file =
+        Tables.write(
+            folder, "day,Subject,y", 180, k -> k % 10 + "," + subjects[k / 10] + "," + noise());
+
+    CsvTable table = Tables.read(file, "");
+
+    Tables.assertSays("a split by the column Subject", table.notes());
+    assertEquals(10, table.split().test().size());
+  }
+
+  @Test
+  void aMarkedPlaceholderIsNoMissingCell() {
+    Path file =
+        Tables.write(folder, "x,y", 100, k -> (k % 10 == 3 ? -999 : noise()) + "," + noise());
+    CsvTable table = Tables.read(file, "");
+
+    try (TableReader reader =
+        TableReader.open(
+            file, table.schema(), table.split().train().annotations(), "", Optional.empty())) {
+      assertEquals(100, reader.read(new float[400], 200));
+      assertEquals(List.of(), reader.notes());
+    }
   }
 }

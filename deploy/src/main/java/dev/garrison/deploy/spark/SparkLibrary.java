@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -124,9 +125,11 @@ public final class SparkLibrary {
     return BinaryCells::normalize;
   }
 
-  public String schema(String data, boolean named) {
+  public String schema(String data, boolean named, List<String> accepted) {
     return ManifestMaker.schemaOfTyped(
-        PluginSpec.parse(data), named ? ShardOrigin.NAMED_COLUMNS : ShardOrigin.TYPED_TABLE);
+        PluginSpec.parse(data),
+        named ? ShardOrigin.NAMED_COLUMNS : ShardOrigin.TYPED_TABLE,
+        Set.copyOf(accepted));
   }
 
   public boolean namesPersons(String column) {

@@ -108,20 +108,27 @@ public final class ManifestMaker {
    * Returns the schema of a sample of a typed table, such as Spark's. The inputs that {@code
    * category} lists held strings, and only empty cells are their nulls. Sources vote on the
    * scaling. Columns of sparse vectors are listed in {@code text}.
+   *
+   * @param accepted the columns that the user has confirmed, in spite of a finding with two
+   *     remedies
    */
-  public static String schemaOfTyped(PluginSpec data, ShardOrigin origin) {
+  public static String schemaOfTyped(PluginSpec data, ShardOrigin origin, Set<String> accepted) {
     TableArguments given = data.bind(TableArguments.class);
-    return VectorFit.applyTo(sampledSchema(data, given, origin), given.files().get(0));
+    return VectorFit.applyTo(
+        sampledSchema(data, given, origin, Optional.of(accepted)), given.files().get(0));
   }
 
-  private static String sampledSchema(PluginSpec data, TableArguments given, ShardOrigin origin) {
+  private static String sampledSchema(
+      PluginSpec data, TableArguments given, ShardOrigin origin, Optional<Set<String>> accepted) {
     if (given.further().source().isPresent()) {
       // A survey would correct the sources' scaling by the file's pooled cells
       return given
           .sampled(given.files())
+          .accepting(accepted)
           .of(SchemaAnnotations.NONE, new Vote(OptionalInt.empty()), origin);
     }
-    return logging(data, OptionalInt.empty(), vote -> table(data, vote, origin)).schemaJson();
+    return logging(data, OptionalInt.empty(), vote -> table(data, vote, origin, accepted))
+        .schemaJson();
   }
 
   private static <T> T logging(PluginSpec data, OptionalInt f, Function<Vote, T> maker) {
@@ -140,7 +147,7 @@ public final class ManifestMaker {
   public static Manifest of(PluginSpec data, Vote vote) {
     checkArguments("write-manifest", data);
     return switch (data.name()) {
-      case "csv" -> table(data, vote, ShardOrigin.FILES);
+      case "csv" -> table(data, vote, ShardOrigin.FILES, Optional.empty());
       case "imagenet" -> records(data.bind(RecordArguments.class), vote);
       default ->
           throw UserException.option(
@@ -192,13 +199,14 @@ public final class ManifestMaker {
     }
   }
 
-  private static Manifest table(PluginSpec data, Vote vote, ShardOrigin origin) {
+  private static Manifest table(
+      PluginSpec data, Vote vote, ShardOrigin origin, Optional<Set<String>> accepted) {
     TableArguments given = data.bind(TableArguments.class);
     Path folder = given.folder();
     List<Path> files = given.files();
     SchemaAnnotations annotations =
         given.reading().schema().map(SchemaAnnotations::read).orElse(SchemaAnnotations.NONE);
-    SampledSchema sampled = given.sampled(files);
+    SampledSchema sampled = given.sampled(files).accepting(accepted);
     Map<Path, Set<Long>> totals =
         origin == ShardOrigin.FILES ? sampled.findTotals(annotations) : Map.of();
     String schema = sampled.of(annotations, vote, origin);

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -66,7 +67,8 @@ class BinaryFormatTest {
     String json =
         ManifestMaker.schemaOfTyped(
             PluginSpec.parse("csv,label:y,text:v").set("file", write(table()).toString()),
-            ShardOrigin.TYPED_TABLE);
+            ShardOrigin.TYPED_TABLE,
+            Set.of());
     return new StreamedTable(
         Schema.parse(json, "schema"), SchemaAnnotations.NONE, TableFormat.AUTO);
   }

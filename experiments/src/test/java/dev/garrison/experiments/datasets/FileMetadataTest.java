@@ -261,7 +261,8 @@ class FileMetadataTest {
     assertEquals(
         Set.of("EMEA", "APAC", "NA"),
         categories(
-            Schema.parse(ManifestMaker.schemaOfTyped(data, ShardOrigin.TYPED_TABLE), "typed")));
+            Schema.parse(
+                ManifestMaker.schemaOfTyped(data, ShardOrigin.TYPED_TABLE, Set.of()), "typed")));
     assertEquals(Set.of("EMEA", "APAC"), categories(ManifestMaker.of(data).schema()));
   }
 

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,7 +52,8 @@ class HeldOutSourcesTest {
     String schema =
         ManifestMaker.schemaOfTyped(
             PluginSpec.parse("csv,label:y").set("file", rows("sample.rows", 1).toString()),
-            ShardOrigin.TYPED_TABLE);
+            ShardOrigin.TYPED_TABLE,
+            Set.of());
     StreamedTable table =
         new StreamedTable(Schema.parse(schema, "schema"), SchemaAnnotations.NONE, TableFormat.AUTO);
     Path test = rows("test.rows", 1000);

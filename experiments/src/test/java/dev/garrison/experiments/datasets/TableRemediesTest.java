@@ -123,7 +123,8 @@ class TableRemediesTest {
     follow(column("id", 60, k -> 7 * k), "identifiers:drop", "or free text", 1);
     follow(column("id", 60, k -> k), "", "is a row index", 1);
     follow(column("", 60, k -> k), "", "is a row index", 1);
-    follow(column(k -> k), "", "is a row index", 1);
+    Path sorted = Tables.write(folder, "c,x,y", 60, k -> k + "," + k % 7 + "," + (k < 30));
+    follow(sorted, "", "is a row index", 1);
     follow(column("y", 60, k -> k % 2), "", "occurs twice", 1);
   }
 

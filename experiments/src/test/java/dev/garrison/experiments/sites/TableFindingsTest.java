@@ -10,6 +10,7 @@ import dev.garrison.core.PluginSpec;
 import dev.garrison.data.tables.LoggedWarnings;
 import dev.garrison.data.tables.TableCache;
 import dev.garrison.data.tables.TableReader;
+import dev.garrison.data.tables.inference.ShardOrigin;
 import dev.garrison.data.tables.inference.SummaryMerge;
 import dev.garrison.data.tables.inference.TableSummary;
 import dev.garrison.experiments.Dataset;
@@ -38,6 +39,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The reader acts on what it establishes about a table, whichever way the table is read. */
@@ -333,7 +335,61 @@ class TableFindingsTest extends SiteTables {
     Map<String, TableSummary> sites = new HashMap<>();
     sites.put("a", data(file, "label:risk", "ignore-case:true").summary(5));
     sites.put("b", data(risks("b.csv", k -> k % 2 == 0 ? "LOW" : "HIGH"), "label:risk").summary(5));
+    assertRefused(
+        "to one spelling if they are one class, or to different names",
+        () -> new SummaryMerge(sites, 0, 0));
+    // A site that can be outvoted neither stops the merge nor names the classes
+    sites.put("c", sites.get("a"));
+    assertEquals(
+        List.of("High", "low"),
+        classes(Schema.parse(new SummaryMerge(sites, 0, 1).toJson(), "merged")));
+  }
+
+  @Test
+  void sitesSpellYesAndNoAsTheyLike() throws IOException {
+    Map<String, TableSummary> sites =
+        Map.of(
+            "a", data(risks("a.csv", k -> k % 2 == 0 ? "yes" : "no"), "label:risk").summary(5),
+            "b", data(risks("b.csv", k -> k % 2 == 0 ? "YES" : "NO"), "label:risk").summary(5));
     assertEquals(2, classes(Schema.parse(new SummaryMerge(sites, 0, 0).toJson(), "merged")).size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cap,regression,y,filter such rows out",
+    "typo,regression,y,correct it if it is mistyped",
+    "cases,classification,y,spell them alike",
+    "keys,regression,ref,end its name with _id"
+  })
+  void aProgramsTableIsRefusedUntilItsUserDecides(
+      String finding, String task, String column, String remedy) throws IOException {
+    IntFunction<Object> label =
+        k ->
+            switch (finding) {
+              case "cap" -> k % 10 == 3 ? 20000 : random.nextInt(4000);
+              case "typo" -> k == 3 ? 1234567 : random.nextInt(4000);
+              case "cases" -> "CcDd".charAt(k % 4);
+              default -> random.nextInt(4000);
+            };
+    Path file =
+        table(
+            "typed.csv",
+            "ref,x,y",
+            240,
+            k ->
+                "P-%d,%d,%s"
+                    .formatted(
+                        1000 + k % (finding.equals("keys") ? 40 : 3),
+                        random.nextInt(900),
+                        label.apply(k)));
+    PluginSpec data =
+        PluginSpec.parse("csv,label:y,missing:mean,category:ref,task:" + task + ",file:" + file);
+
+    assertRefused(
+        remedy, () -> ManifestMaker.schemaOfTyped(data, ShardOrigin.TYPED_TABLE, Set.of()));
+    String accepted = ManifestMaker.schemaOfTyped(data, ShardOrigin.TYPED_TABLE, Set.of(column));
+    assertEquals(
+        SchemaAnnotations.parse(accepted, "typed").treatment().placeholdersOf(column), List.of());
   }
 
   private Path tickets(String label, IntFunction<Integer> number) throws IOException {

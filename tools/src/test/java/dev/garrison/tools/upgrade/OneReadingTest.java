@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -162,7 +163,7 @@ class OneReadingTest {
   @CsvSource({"TYPED_TABLE,false", "NAMED_COLUMNS,true"})
   void aTypedTableKeepsAKeyOnlyIfItsInputsAreNamed(ShardOrigin origin, boolean kept) {
     PluginSpec data = PluginSpec.parse(table + ",category:contact+patient_id");
-    assertEquals(kept, ManifestMaker.schemaOfTyped(data, origin).contains(DOMAIN));
+    assertEquals(kept, ManifestMaker.schemaOfTyped(data, origin, Set.of()).contains(DOMAIN));
   }
 
   @ParameterizedTest

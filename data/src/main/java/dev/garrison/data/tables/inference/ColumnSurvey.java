@@ -193,10 +193,7 @@ public final class ColumnSurvey {
 
   /** Returns whether it mixes a few whole numbers with a recurring word, like 1, 2 and 3+. */
   boolean holdsMixedLevels() {
-    return kind() == Kind.NUMBER
-        && holdsFewIntegers()
-        && !units
-        && words >= Math.max(MIN_LEVEL_ROWS, filled / 20);
+    return kind() == Kind.NUMBER && holdsFewIntegers() && !units && words >= MIN_LEVEL_ROWS;
   }
 
   /** The number of cells that are not missing. */

@@ -56,7 +56,7 @@ public final class Inference {
       Pattern.compile(
           "(?i)index|idx|id|level_0|row[ _.]?(id|num|number|names?)?|#|no\\.?|nr\\.?|\\.\\.\\.1");
 
-  private static final ImmutableSet<String> ANSWERS =
+  static final ImmutableSet<String> ANSWERS =
       ImmutableSet.of("yes", "no", "ja", "nein", "oui", "non", "si", "sí");
 
   private static final int FIRST_YEAR = 1500;
@@ -95,6 +95,10 @@ public final class Inference {
   private final Map<Integer, Set<Integer>> categories = new HashMap<>();
 
   private List<KeyColumn> ignoredKeys = List.of();
+
+  /** Whether a column that counts the rows would give the label away, or mean nothing elsewhere. */
+  private boolean dropsCounters;
+
   private long rows;
   private boolean summarizes;
   private boolean sharded;
@@ -154,6 +158,13 @@ public final class Inference {
     vote.ifPresent(votes -> follow(votes, label));
     floods.remove(label);
     floods.forEach(this::outvoteFlood);
+    dropsCounters =
+        options.isLossless()
+            && rows >= ENOUGH
+            && surveys.stream().anyMatch(ColumnSurvey::countsRows)
+            && (summarizes
+                || options.isolated()
+                || search.isSortedByLabel(surveys.get(label).holdsClasses()));
     findProse(label);
     treatKeys(search, label);
     file.checkFlat(
@@ -723,8 +734,7 @@ public final class Inference {
                     other -> declared.get(other) != Kind.DROP && !surveys.get(other).countsRows())
                 .count()
             > 1;
-    return options.isLossless()
-        && rows >= ENOUGH
+    return dropsCounters
         && hasOthers
         && !years
         && !TimeNames.countsTime(names.get(k))
@@ -793,7 +803,10 @@ public final class Inference {
       }
     }
     boolean ignoresCase =
-        isLabel && options.acts() && !request.listed(Kind.CATEGORY, names).contains(k);
+        isLabel
+            && options.acts()
+            && (!request.listed(Kind.CATEGORY, names).contains(k)
+                || (origin != ShardOrigin.FILES && options.isLossless()));
     Vocabulary vocabulary =
         ignoresCase
             ? Vocabulary.ignoringCase(caseless(k))

@@ -1,6 +1,7 @@
 package dev.garrison.data.tables.inference;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Ordering;
 import com.google.common.primitives.ImmutableDoubleArray;
 import dev.garrison.data.statistics.Dependence;
 import dev.garrison.data.tables.reading.Fields;
@@ -20,6 +21,9 @@ import java.util.stream.IntStream;
 public final class KeySearch {
   private static final int MOST_COLUMNS = 30;
   private static final int MOST_ROWS = 100_000;
+
+  /** The share of the classes' variation that the places of the rows give away in a sorted file. */
+  private static final double SORTED = 0.5;
 
   private final int label;
   private final List<KeyColumn> columns;
@@ -52,7 +56,7 @@ public final class KeySearch {
   }
 
   public void add(Row row) {
-    if (rows < MOST_ROWS && !columns.isEmpty()) {
+    if (rows < MOST_ROWS) {
       rows++;
       Readings number = Numbers.read(row.cell(label));
       labels.add(number.isValid() ? number.any() : row.cell(label).hashCode());
@@ -68,5 +72,17 @@ public final class KeySearch {
         .filter(column -> column.isKey(dependence))
         .sorted(Comparator.comparing(KeyColumn::name).thenComparingInt(KeyColumn::groups))
         .toList();
+  }
+
+  /** Returns whether the file is sorted by its label. A real one that only has a trend is not. */
+  boolean isSortedByLabel(boolean classes) {
+    ImmutableDoubleArray all = labels.build();
+    if (classes) {
+      // A longer file may begin with one class only
+      return all.stream().distinct().count() == 1
+          || new Dependence(rows, all::get, true, rows).onNumbers(row -> row) >= SORTED;
+    }
+    return Ordering.natural().isOrdered(all.asList())
+        || Ordering.natural().reverse().isOrdered(all.asList());
   }
 }

@@ -37,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /**
  * The schema of n sites' summaries, of which f may be false. Every site has one vote, whatever
@@ -239,21 +240,33 @@ public final class SummaryMerge {
             .formatted(String.join("; ", labels)));
   }
 
-  /** Keeps one of the classes that differ only in case, unless over f sites tell them apart. */
+  /**
+   * Keeps the commonest of the classes that differ only in case, unless over f sites tell them
+   * apart. If over f sites write each, only they can say whether these are one.
+   */
   private Column inOneCase(Column.Categorical label, List<ColumnSummary> reports) {
-    Map<String, String> first = new HashMap<>();
-    ImmutableList.Builder<String> classes = ImmutableList.builder();
-    for (String name : label.categories()) {
-      String other = first.putIfAbsent(name.toLowerCase(Locale.ROOT), name);
-      if (other == null
-          || reports.stream()
-                  .filter(site -> site.categories().keySet().containsAll(List.of(name, other)))
-                  .count()
-              > f) {
-        classes.add(name);
+    ToLongFunction<List<String>> votes =
+        names ->
+            reports.stream().filter(site -> site.categories().keySet().containsAll(names)).count();
+    Map<String, String> commonest = new HashMap<>();
+    List<String> classes = new ArrayList<>(label.categories());
+    for (String name :
+        ImmutableList.sortedCopyOf(
+            Comparator.comparingLong(word -> -votes.applyAsLong(List.of(word))), classes)) {
+      String key = name.toLowerCase(Locale.ROOT);
+      String other = commonest.putIfAbsent(key, name);
+      if (other != null && votes.applyAsLong(List.of(name, other)) <= f) {
+        if (votes.applyAsLong(List.of(name)) > f
+            && !Inference.ANSWERS.contains(key)
+            && !key.matches("[yn]")) {
+          throw new UserException(
+              "merge: the sites' classes %s and %s differ only in case; have the sites map them to one spelling if they are one class, or to different names if they are not"
+                  .formatted(Escape.quoted(other), Escape.quoted(name)));
+        }
+        classes.remove(name);
       }
     }
-    return new Column.Categorical(label.name(), classes.build());
+    return new Column.Categorical(label.name(), ImmutableList.copyOf(classes));
   }
 
   /** The text of the schema's file. */

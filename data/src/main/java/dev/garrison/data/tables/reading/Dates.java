@@ -112,12 +112,17 @@ public final class Dates {
     if (year.length() % 2 != 0 || day.length() > 2) {
       return Double.NaN;
     }
-    int written = Integer.parseInt(year);
-    int y = year.length() == 4 ? written : written + (written < PIVOT ? 2000 : 1900);
+    int y = year(year);
     int m = month(month);
     int d = Integer.parseInt(day);
     boolean exists = m >= 1 && m <= 12 && d >= 1 && d <= Month.of(m).length(Year.isLeap(y));
     return exists ? (double) LocalDate.of(y, m, d).toEpochDay() : Double.NaN;
+  }
+
+  /** Reads a year of two or four digits. */
+  static int year(String digits) {
+    int written = Integer.parseInt(digits);
+    return digits.length() == 4 ? written : written + (written < PIVOT ? 2000 : 1900);
   }
 
   /** 0 if it is none. */

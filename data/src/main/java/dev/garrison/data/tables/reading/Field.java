@@ -195,8 +195,9 @@ public final class Field {
     guessed = byCells;
   }
 
-  void countPlaceholder(double value) {
-    gaps++;
+  /** One with a mark of its own still reaches the model, so it is no gap. */
+  void countPlaceholder(double value, boolean hasMark) {
+    gaps += hasMark ? 0 : 1;
     placeholderCounts.add(value);
   }
 

@@ -33,13 +33,14 @@ public final class PlaceholderCells {
       Field field = fields.get(k);
       if (field.placeholders().contains(raw[k])) {
         double value = raw[k];
-        field.countPlaceholder(value);
+
         raw[k] = Double.NaN;
         boolean marked = false;
         for (int other : computed.get(field.position())) {
           raw[other] = fields.get(other).ofPlaceholder(value);
           marked |= fields.get(other).marks(value);
         }
+        field.countPlaceholder(value, marked);
         any |= !marked;
       }
     }

@@ -40,6 +40,7 @@ public final class ValueParser {
   private String usualUnit = "";
   private String ownerOfUnit = "";
   private String measure = "";
+  private Optional<TimeForm> timeForm = Optional.empty();
   private Convention proven = Convention.OPEN;
   private Convention suggested = Convention.OPEN;
 
@@ -115,6 +116,7 @@ public final class ValueParser {
   public void allowUnit(String allowed) {
     Optional<DurationUnit> time = DurationUnit.named(allowed);
     measure = date || time.isPresent() ? "" : allowed;
+    timeForm = TimeForm.named(measure);
     time.filter(known -> !date && conversion.isEmpty()).ifPresent(durations::expect);
   }
 
@@ -138,8 +140,8 @@ public final class ValueParser {
     } else if (readings.isValid() || measure.isEmpty()) {
       return readings;
     }
-    if (Measures.isTime(measure)) {
-      double time = Measures.readTime(cell, measure);
+    if (timeForm.isPresent()) {
+      double time = timeForm.get().read(cell);
       return new Readings(time, time, measure);
     }
     Readings measured = Measures.read(cell);
@@ -341,7 +343,10 @@ public final class ValueParser {
     file.notes()
         .infoOnColumn(
             column,
-            "column %s: cells like %s are read as " + (unit.equals("%") ? "hundredths" : "numbers"),
+            "column %s: cells like %s are read as "
+                + timeForm
+                    .map(form -> form.values)
+                    .orElse(unit.equals("%") ? "hundredths" : "numbers"),
             column,
             Escape.quoted(cell));
   }
@@ -358,7 +363,7 @@ public final class ValueParser {
   String expected() {
     if (durations.unit().isPresent()) {
       return "a duration like 2 days 03:04:05";
-    } else if (Measures.isTime(measure)) {
+    } else if (timeForm.isPresent()) {
       return "a " + measure;
     }
     return date
@@ -417,7 +422,10 @@ public final class ValueParser {
   }
 
   private void checkYear(String cell) {
-    if (date && !warnedOfYear && Dates.hasShortYear(cell)) {
+    if (!warnedOfYear
+        && (date
+            ? Dates.hasShortYear(cell)
+            : timeForm.isPresent() && TimeForm.hasShortYear(cell))) {
       warnedOfYear = true;
       file.notes()
           .warnOfColumn(
