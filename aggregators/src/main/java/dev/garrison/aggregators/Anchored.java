@@ -65,7 +65,7 @@ public final class Anchored implements RowRule, ForwardingStateful {
    */
   private static final Formula BOOKING =
       Formula.of(Term.row(0).plus(Term.row(1).minus(Term.row(2))))
-          .withLoop((_, in, out, from, to) -> book(in[1], in[2], out[0], from, to));
+          .withLoop((_, in, out, from, to) -> book(in[0], in[1], in[2], out[0], from, to));
 
   private final Cohort cohort;
   private final boolean clamp;
@@ -151,9 +151,10 @@ public final class Anchored implements RowRule, ForwardingStateful {
         .toArray();
   }
 
-  private static void book(float[] row, float[] mean, float[] balance, int from, int to) {
+  private static void book(
+      float[] balance, float[] row, float[] mean, float[] out, int from, int to) {
     for (int c = from; c < to; c++) {
-      balance[c] += row[c] - mean[c];
+      out[c] = balance[c] + (row[c] - mean[c]);
     }
   }
 

@@ -13,4 +13,9 @@ public final class Silent implements LocalAttack {
   public boolean tamper(long step, float[] proposal) {
     return false;
   }
+
+  @Override
+  public boolean usesVectors() {
+    return false;
+  }
 }

@@ -7,8 +7,12 @@ import com.google.common.primitives.ImmutableIntArray;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.aggregators.kernels.Helpers;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.codec.Payload;
+import dev.garrison.cluster.update.Custody;
+import dev.garrison.cluster.update.UpdateSpec;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.Reason;
 import dev.garrison.core.UserException;
@@ -51,6 +55,10 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
    */
   private static final int VALUES_AHEAD = 1 << 20;
 
+  /** The same beside a device, which would idle while the batches of a large model are read. */
+  private static final int VALUES_AHEAD_OF_DEVICE = 1 << 25;
+
+  private final RowSpace space;
   private final ImmutableList<LogicalWorker> workers;
   private final ImmutableIntArray batches;
   private final RowBuffers<Payload> rows;
@@ -114,10 +122,71 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
       int parallelism,
       StepTimeout timeout,
       Supplier<Computing> slots) {
+    this(
+        registry,
+        experiment,
+        replica,
+        settings,
+        codec,
+        parallelism,
+        timeout,
+        slots,
+        RowSpace.heap());
+  }
+
+  /**
+   * Opens a pool whose proposals and momenta stay on the replica's device. It has no codec and no
+   * deadline, and serves no audits. Each worker must have a batch of its own, and stages that
+   * {@linkplain UpdateSpec#worksOnRows work on rows}.
+   *
+   * @param parallelism number of threads that read batches
+   */
+  @Internal
+  public static InProcessPool onDevice(
+      PluginRegistry registry,
+      Experiment experiment,
+      Replica replica,
+      WorkerSettings settings,
+      int parallelism) {
+    Codec codec = new Float32();
+    Supplier<Computing> slots = () -> new ComputeSlots(1, replica, experiment, codec);
+    InProcessPool pool =
+        new InProcessPool(
+            registry,
+            experiment,
+            replica,
+            settings,
+            codec,
+            parallelism,
+            FixedTimeout.none(),
+            slots,
+            replica.space());
+    pool.allowJointGradients();
+    return pool;
+  }
+
+  private InProcessPool(
+      PluginRegistry registry,
+      Experiment experiment,
+      Replica replica,
+      WorkerSettings settings,
+      Codec codec,
+      int parallelism,
+      StepTimeout timeout,
+      Supplier<Computing> slots,
+      RowSpace space) {
+    this.space = space;
     this.workers =
-        LogicalWorkers.build(registry, experiment, settings, replica.dimension(), id -> true);
+        LogicalWorkers.build(
+            registry,
+            experiment,
+            settings,
+            replica.dimension(),
+            id -> true,
+            Custody.SIMULATED,
+            space);
     this.batches = settings.batches();
-    this.rows = new RowBuffers<>(() -> codec.payload(codec.length(replica.dimension())));
+    this.rows = RowBuffers.ofProposals(space, codec, codec.length(replica.dimension()));
     this.coded =
         codec.codesParameters()
             ? Optional.of(new CodedParameters(codec, replica.dimension()))
@@ -132,7 +201,7 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
         Executors.newSingleThreadScheduledExecutor(
             new ThreadFactoryBuilder().setNameFormat("late-answers").build());
     this.slots = slots.get();
-    this.joining = () -> JointGradients.of(replica, experiment, codec);
+    this.joining = () -> JointGradients.of(replica, experiment, codec, space);
   }
 
   /**
@@ -189,8 +258,10 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
       }
     }
     joint.ifPresent(gradients -> gradients.compute(computing, parameters));
-    boolean here = computesHere();
-    if (here) {
+    boolean here = !space.isHeap() || computesHere();
+    if (!space.isHeap()) {
+      answerFromDevice(computing, request);
+    } else if (here) {
       computeHere(computing);
     }
     for (WorkerStep task : computing) {
@@ -225,6 +296,16 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
         && slots.isOneMachine()
         && ForkJoinTask.inForkJoinPool()
         && Helpers.threads() >= parallelism;
+  }
+
+  /** Has tasks with finished proposals answer, and reads their next batches beside the rule. */
+  private void answerFromDevice(List<WorkerStep> tasks, StepRequest request) {
+    tasks.forEach(WorkerStep::run);
+    // A sampled worker seldom takes part in the next step
+    if (request.participants().isEmpty()) {
+      int maximum = VALUES_AHEAD_OF_DEVICE / Math.max(1, workers.size());
+      tasks.forEach(task -> threads.execute(() -> task.logicalWorker().readAhead(maximum)));
+    }
   }
 
   private void computeHere(List<WorkerStep> tasks) {

@@ -2,6 +2,7 @@ package dev.garrison.cluster;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.attacks.ProtocolFault;
 import dev.garrison.cluster.update.ClientRounds;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * One of the n workers: its share of the data, the stages of its update and its local attacks. Its
@@ -34,9 +36,9 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     }
   }
 
-  /** What came with a gradient that was computed together with those of others. */
+  /** What came with an update. */
   @SuppressWarnings("ArrayRecordComponent") // Never compared
-  private record Joint(float loss, float[] averages) {}
+  private record Report(float loss, float[] averages) {}
 
   /** Faults in an audit are drawn apart from those at the same step. */
   private static final int AUDIT_BITS = 40;
@@ -47,12 +49,13 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
   private final ImmutableList<Part> own;
   private final Transforms transforms;
   private final List<LocalAttack> attacks;
+  private final RowHooks hooks;
   private final SparseSender sparse;
   private final double stateDecay;
   private boolean closed;
 
-  /** Null except between {@link #accept} and {@link #compute}. */
-  private Joint joint;
+  /** Null except between a gradient that is computed ahead and the end of its step. */
+  private Report ahead;
 
   /**
    * @param workers their number n
@@ -76,6 +79,7 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
     this.own = sources.apply(id);
     this.transforms = transforms;
     this.attacks = List.copyOf(attacks);
+    this.hooks = new RowHooks(attacks);
   }
 
   /**
@@ -106,19 +110,44 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
 
   /**
    * Begins a step whose gradient the caller computes. It then calls {@link #accept}, and {@link
-   * #compute} with the same row.
+   * #compute} with the same row. On a device, {@link #steer}, the {@link #transforms} and {@link
+   * #finish} take the place of the latter.
+   *
+   * @param bench with a batch that no other worker of the step uses
    */
   synchronized BatchGradient prepare(
-      long step, LocalWork work, Parameters parameters, ComputeSlot bench, float[] row) {
+      long step, LocalWork work, Parameters parameters, ComputeSlot bench, Row row) {
     begin(own, step, work, parameters, bench);
     float[] averages = new float[bench.lane().stateSize()];
     return own.getFirst()
         .gradients()
-        .prepare(bench.withNewBatch().request(step, parameters, attacks, row, averages));
+        .prepare(bench.request(step, parameters, attacks, new float[0], averages), row);
   }
 
   synchronized void accept(float loss, float[] averages) {
-    joint = new Joint(loss, averages);
+    ahead = new Report(loss, averages);
+  }
+
+  /** Has the attacks steer an accepted gradient on a device. The scratch array has length d. */
+  synchronized void steer(Row gradient, Supplier<float[]> scratch) {
+    hooks.steer(gradient, scratch);
+  }
+
+  /** In place of {@link #prepare}, {@link #accept} and {@link #steer}, for work of any kind. */
+  synchronized void computeAhead(
+      long step, LocalWork work, Parameters parameters, ComputeSlot bench, float[] row) {
+    ahead = update(step, work, parameters, bench, row);
+  }
+
+  Transforms transforms() {
+    return transforms;
+  }
+
+  /** Ends a step whose transformed update lies on a device, and returns how to answer with it. */
+  synchronized WorkerOutcome finish(long step, Row proposal, Supplier<float[]> scratch) {
+    Report report = ahead;
+    ahead = null;
+    return hooks.tamper(proposal, scratch, values -> outcome(step, report, values));
   }
 
   /**
@@ -133,16 +162,28 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
    */
   public synchronized WorkerOutcome compute(
       long step, LocalWork work, Parameters parameters, ComputeSlot bench, float[] row) {
+    Report report = ahead;
+    ahead = null;
+    if (report == null) {
+      report = update(step, work, parameters, bench, row);
+    } else {
+      attacks.forEach(attack -> attack.steer(row));
+    }
+    transforms.apply(step, row);
+    return outcome(number(step, work), report, row);
+  }
+
+  private static long number(long step, LocalWork work) {
+    return step + ((long) work.shift() << AUDIT_BITS);
+  }
+
+  /** Computes the update, as it is before the transforms. */
+  private Report update(
+      long step, LocalWork work, Parameters parameters, ComputeSlot bench, float[] row) {
     float[] averages = new float[bench.lane().stateSize()];
-    long number = step + ((long) work.shift() << AUDIT_BITS);
     float loss;
-    try (Parameters seen = seen(number, parameters)) {
-      if (joint != null) {
-        loss = joint.loss();
-        averages = joint.averages();
-        joint = null;
-        attacks.forEach(attack -> attack.steer(row));
-      } else if (work.isAudit()) {
+    try (Parameters seen = seen(number(step, work), parameters)) {
+      if (work.isAudit()) {
         ImmutableList<Part> others = sources.apply((id + work.shift()) % workers);
         loss = compute(others, step, work, seen, bench, row, averages);
         others.forEach(Part::close);
@@ -150,19 +191,23 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
         loss = compute(own, step, work, seen, bench, row, averages);
       }
     }
-    transforms.apply(step, row);
+    return new Report(loss, averages);
+  }
+
+  /** Lets the attacks change the proposal, its report and the way in which they are sent. */
+  private WorkerOutcome outcome(long number, Report report, float[] row) {
     boolean sent = true;
     Duration delay = Duration.ZERO;
     Optional<ProtocolFault> misbehaviour = Optional.empty();
     for (LocalAttack attack : attacks) {
       sent &= attack.tamper(number, row);
-      attack.distort(number, averages);
+      attack.distort(number, report.averages());
       delay = delay.plus(attack.delay(number));
       if (misbehaviour.isEmpty()) {
         misbehaviour = attack.protocolFault(number);
       }
     }
-    return new WorkerOutcome(loss, averages, sent, delay, misbehaviour);
+    return new WorkerOutcome(report.loss(), report.averages(), sent, delay, misbehaviour);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.garrison.cluster;
 
 import com.google.common.collect.ImmutableList;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.attacks.Attacker;
 import dev.garrison.attacks.LocalAttack;
 import dev.garrison.cluster.attack.LocalAttacks;
@@ -59,6 +60,18 @@ public final class LogicalWorkers {
       int dimension,
       IntPredicate here,
       Custody custody) {
+    return build(registry, experiment, settings, dimension, here, custody, RowSpace.heap());
+  }
+
+  /** The same for workers whose updates and memories lie in a space. */
+  static ImmutableList<LogicalWorker> build(
+      PluginRegistry registry,
+      Experiment experiment,
+      WorkerSettings settings,
+      int dimension,
+      IntPredicate here,
+      Custody custody,
+      RowSpace space) {
     ImmutableList.Builder<LogicalWorker> workers = ImmutableList.builder();
     Assignments assignments = Assignments.of(experiment, settings);
     UpdateSpec update =
@@ -82,7 +95,7 @@ public final class LogicalWorkers {
                 id,
                 settings.count(),
                 sources,
-                new Transforms(update, custody, id, dimension, settings.seed()),
+                new Transforms(update, custody, id, dimension, settings.seed(), space),
                 attacks(registry, experiment, settings, id),
                 experiment.model().stateDecay(),
                 settings.seed()));

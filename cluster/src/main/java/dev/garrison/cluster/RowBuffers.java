@@ -1,9 +1,13 @@
 package dev.garrison.cluster;
 
 import com.google.common.collect.Sets;
+import dev.garrison.aggregators.space.RowSpace;
+import dev.garrison.cluster.codec.Codec;
+import dev.garrison.cluster.codec.Payload;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -15,6 +19,7 @@ import java.util.function.Supplier;
  */
 public final class RowBuffers<T> {
   private final Supplier<T> make;
+  private final Consumer<T> release;
   private final Deque<T> free = new ArrayDeque<>();
   private final Set<T> shared = Sets.newIdentityHashSet();
 
@@ -22,7 +27,21 @@ public final class RowBuffers<T> {
    * @param make creates a vector
    */
   public RowBuffers(Supplier<T> make) {
+    this(make, _ -> {});
+  }
+
+  private RowBuffers(Supplier<T> make, Consumer<T> release) {
     this.make = make;
+    this.release = release;
+  }
+
+  /** Proposals as a codec has them, or rows of a device, which take no memory while unused. */
+  public static RowBuffers<Payload> ofProposals(RowSpace space, Codec codec, int length) {
+    if (space.isHeap()) {
+      return new RowBuffers<>(() -> codec.payload(length));
+    }
+    return new RowBuffers<>(
+        () -> new Payload.Resident(space.take(length)), unused -> space.give(unused.handle()));
   }
 
   /** Arrays of floats. */
@@ -44,6 +63,7 @@ public final class RowBuffers<T> {
   /** Gives a vector back; the caller must no longer use it. It is reused once it has no owner. */
   public synchronized void give(T row) {
     if (shared.isEmpty() || !shared.remove(row)) {
+      release.accept(row);
       free.push(row);
     }
   }

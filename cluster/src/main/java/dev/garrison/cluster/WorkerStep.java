@@ -1,6 +1,7 @@
 package dev.garrison.cluster;
 
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.ProtocolFault;
 import dev.garrison.cluster.codec.Payload;
 import dev.garrison.experiments.BatchGradient;
@@ -13,6 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
 
@@ -39,6 +41,9 @@ final class WorkerStep implements Runnable {
 
   /** Null unless {@link #prepare} has taken the row. */
   private Payload prepared;
+
+  /** Null unless {@link #finishOnDevice} has left nothing to compute. */
+  private WorkerOutcome known;
 
   /**
    * @param parameters closed by this task when it is done
@@ -87,8 +92,30 @@ final class WorkerStep implements Runnable {
 
   /** See {@link LogicalWorker#prepare}. Before this runs, and only for proposals of floats. */
   BatchGradient prepare(ComputeSlot bench) {
-    prepared = rows.take();
-    return worker.prepare(step, work, parameters, bench, ((Payload.Floats) prepared).values());
+    return worker.prepare(step, work, parameters, bench, row());
+  }
+
+  /** Returns the row of its proposal, which consists of floats. Before this runs. */
+  Row row() {
+    if (prepared == null) {
+      prepared = rows.take();
+    }
+    return prepared.handle();
+  }
+
+  /** Leaves the steered update in a device's row. The scratch array has length d. */
+  void steerOnDevice(ComputeSlot bench, Supplier<float[]> scratch) {
+    if (needsOneGradient()) {
+      worker.steer(row(), scratch);
+    } else {
+      worker.computeAhead(step, work, parameters, bench, scratch.get());
+      Row.of(scratch.get()).copyTo(row());
+    }
+  }
+
+  /** See {@link LogicalWorker#finish}. Running this task then only answers. */
+  void finishOnDevice(Supplier<float[]> scratch) {
+    known = worker.finish(step, row(), scratch);
   }
 
   /** In place of running. */
@@ -153,7 +180,7 @@ final class WorkerStep implements Runnable {
     WorkerOutcome outcome;
     try (parameters) {
       row = prepared == null ? rows.take() : prepared;
-      outcome = slots.compute(worker, step, work, parameters, row);
+      outcome = known == null ? slots.compute(worker, step, work, parameters, row) : known;
     } finally {
       computed.countDown();
     }

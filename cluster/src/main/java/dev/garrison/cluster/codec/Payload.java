@@ -1,6 +1,8 @@
 package dev.garrison.cluster.codec;
 
 import dev.garrison.aggregators.SignRow;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.core.marks.Internal;
 import java.util.Arrays;
 
 /**
@@ -13,6 +15,12 @@ public sealed interface Payload {
 
   /** The values as floats: the payload's own array if it has one, otherwise a new one. */
   float[] toFloats();
+
+  /** Returns the values where they lie; signs are unpacked into a new array. */
+  @Internal
+  default Row handle() {
+    return this instanceof Resident(Row row) ? row : Row.of(toFloats());
+  }
 
   /**
    * Copies coordinates from another payload of the same kind and length.
@@ -63,6 +71,40 @@ public sealed interface Payload {
     @Override
     public void zero(int from, int to) {
       Arrays.fill(values, from, to, 0);
+    }
+  }
+
+  /**
+   * A vector in a device's memory. It is never sent, so it comes and goes as a whole.
+   *
+   * @param row of length d
+   */
+  @Internal
+  record Resident(Row row) implements Payload {
+    @Override
+    public int dimension() {
+      return row.dimension();
+    }
+
+    /** Returns a copy, which nobody may write to. */
+    @Override
+    public float[] toFloats() {
+      return row.values();
+    }
+
+    @Override
+    public void copy(Payload other, int from, int to) {
+      throw new IllegalStateException("a device's row is not copied in pieces");
+    }
+
+    @Override
+    public void lose(int from, int to) {
+      throw new IllegalStateException("a device's row is not lost in pieces");
+    }
+
+    @Override
+    public void zero(int from, int to) {
+      lose(from, to);
     }
   }
 

@@ -1,5 +1,6 @@
 package dev.garrison.cluster.update;
 
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchGradient;
 import java.util.ArrayList;
@@ -30,14 +31,13 @@ record BatchComputation(float[] offsets) implements GradientStage.Computation {
   }
 
   /** Reads the batch, and leaves its gradient to the caller. The samples must be single batches. */
-  BatchGradient prepare(GradientRequest request, Samples samples, RandomSource random) {
+  BatchGradient prepare(GradientRequest request, Row out, Samples samples, RandomSource random) {
     Seed dropout = dropout(request, random);
     List<BatchGradient> read = new ArrayList<>(1);
     samples.read(
         request,
         (batch, count) ->
-            read.add(
-                new BatchGradient(batch, offsets, dropout, request.row(), request.averages())));
+            read.add(new BatchGradient(batch, offsets, dropout, out, request.averages())));
     return read.getFirst();
   }
 

@@ -1,5 +1,6 @@
 package dev.garrison.cluster.update;
 
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.BatchGradient;
 import dev.garrison.experiments.ComputedInPython;
@@ -71,9 +72,12 @@ public final class GradientSource implements AutoCloseable {
         && spec.privacy().isEmpty();
   }
 
-  /** In place of {@link #compute}, reads the batch and leaves its gradient to the caller. */
-  public BatchGradient prepare(GradientRequest request) {
-    return ((BatchComputation) gradient).prepare(request, samples, random);
+  /**
+   * In place of {@link #compute}, reads the batch and leaves its gradient to the caller. It goes to
+   * {@code out}, and not to the request's row.
+   */
+  public BatchGradient prepare(GradientRequest request, Row out) {
+    return ((BatchComputation) gradient).prepare(request, out, samples, random);
   }
 
   /** May read the next sample now, if it has at most this many values. */

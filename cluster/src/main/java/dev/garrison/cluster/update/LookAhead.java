@@ -1,6 +1,7 @@
 package dev.garrison.cluster.update;
 
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 
 /**
  * Nesterov's look-ahead: a worker keeps v ← βv + (1 − β)g, and sends βv + (1 − β)g with the new v.
@@ -17,6 +18,11 @@ public record LookAhead(float beta, float floor) {
   void apply(float[] update, float[] momentum) {
     Vectors.mix(beta * beta, momentum, update, floor, update);
     advance(momentum, update, momentum);
+  }
+
+  /** The same for the rows of a device. */
+  void apply(Row update, Row momentum) {
+    Mixtures.twice(beta * beta, beta / (1 + beta), floor, momentum, update);
   }
 
   /** Computes the momentum that follows a row. {@code next} may be either input. */

@@ -166,6 +166,12 @@ public final class UpdateSpec {
         && Iterables.getLast(transforms().values()) instanceof WorkerMomentum;
   }
 
+  /** Whether all stages can leave the update on a device. */
+  public boolean worksOnRows() {
+    return privacy().isEmpty()
+        && transforms().values().stream().allMatch(RowTransform.class::isInstance);
+  }
+
   /** The settings of DP-SGD; empty for plain gradients. */
   public Optional<Privacy> privacy() {
     return sample() instanceof PoissonSample sample

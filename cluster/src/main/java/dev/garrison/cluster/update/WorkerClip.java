@@ -3,6 +3,8 @@ package dev.garrison.cluster.update;
 import com.google.common.base.Preconditions;
 import dev.garrison.aggregators.kernels.RowNorms;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.function.Supplier;
@@ -15,7 +17,7 @@ import java.util.random.RandomGenerator;
  */
 @Plugin(name = WorkerClip.NAME, summary = "bounds the update's norm")
 public record WorkerClip(@Arg(name = "norm", help = "maximum norm") float norm)
-    implements Transform {
+    implements RowTransform {
   static final String NAME = "clip";
 
   /** Checks the range. */
@@ -35,7 +37,21 @@ public record WorkerClip(@Arg(name = "norm", help = "maximum norm") float norm)
 
   @Override
   public void apply(float[] update, float[] memory, Supplier<RandomGenerator> random) {
-    float factor = (float) Math.min(1, norm / RowNorms.of(update));
-    Vectors.scale(factor, update, update, 0, update.length);
+    Vectors.scale(factor(RowNorms.of(update)), update, update, 0, update.length);
+  }
+
+  @Override
+  public void apply(RowSpace space, Row[] updates, Row[] memories) {
+    double[] squared = space.squaredNorms(updates);
+    for (int k = 0; k < updates.length; k++) {
+      float factor = factor(Math.sqrt(squared[k]));
+      if (factor != 1) {
+        space.scale(factor, updates[k], updates[k]);
+      }
+    }
+  }
+
+  private float factor(double length) {
+    return (float) Math.min(1, norm / length);
   }
 }

@@ -2,6 +2,8 @@ package dev.garrison.cluster.update;
 
 import com.google.common.base.Preconditions;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.Arg;
 import dev.garrison.core.Plugin;
 import java.util.Optional;
@@ -30,7 +32,7 @@ public record WorkerMomentum(
             value = "false",
             help = "whether to send Nesterov's look-ahead")
         boolean looksAhead)
-    implements Transform {
+    implements RowTransform {
   static final String NAME = "momentum";
   static final String LOOK_AHEAD = "look-ahead";
 
@@ -50,7 +52,11 @@ public record WorkerMomentum(
   }
 
   private LookAhead newLookAhead() {
-    return new LookAhead(beta, flush ? MIN_MAGNITUDE : 0);
+    return new LookAhead(beta, floor());
+  }
+
+  private float floor() {
+    return flush ? MIN_MAGNITUDE : 0;
   }
 
   @Override
@@ -81,6 +87,18 @@ public record WorkerMomentum(
       float value = beta * velocity[i] + add * update[i];
       velocity[i] = value;
       update[i] = value;
+    }
+  }
+
+  @Override
+  public void apply(RowSpace space, Row[] updates, Row[] velocities) {
+    boolean[] finite = space.finite(updates);
+    for (int k = 0; k < updates.length; k++) {
+      if (finite[k] && looksAhead) {
+        newLookAhead().apply(updates[k], velocities[k]);
+      } else if (finite[k]) {
+        Mixtures.once(beta, floor(), velocities[k], updates[k]);
+      }
     }
   }
 }

@@ -2,6 +2,7 @@ package dev.garrison.runner.trainers;
 
 import com.google.common.collect.ImmutableList;
 import dev.garrison.aggregators.Ledger;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.WaitTimes;
 import dev.garrison.cluster.WorkerCounts;
@@ -112,6 +113,12 @@ public interface Trainer extends AutoCloseable {
    */
   default Map<String, float[]> state() {
     return Map.of();
+  }
+
+  /** Returns where its rows and its model lie. */
+  @Internal
+  default RowSpace space() {
+    return RowSpace.heap();
   }
 
   /** Least time between two calls of {@link #state} that are not for a checkpoint. */

@@ -270,7 +270,7 @@ final class RunRecorder implements AutoCloseable {
         report.skipped(),
         report.traffic().sent(),
         report.traffic().received(),
-        metrics.isPresent() ? checksums.next(trainer.parameters()) : "");
+        metrics.isPresent() ? checksums.next(trainer.parameters(), trainer.space()) : "");
   }
 
   private static double now() {

@@ -4,6 +4,7 @@ import dev.garrison.cluster.InProcessPool;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.core.Plugin;
 import dev.garrison.core.UserException;
+import dev.garrison.core.marks.Internal;
 import dev.garrison.runner.config.RunConfig;
 import dev.garrison.runner.options.Feature;
 import dev.garrison.runner.options.Supports;
@@ -44,6 +45,13 @@ public final class InProcess implements Transport {
       pool.allowJointGradients();
     }
     return pool;
+  }
+
+  /** Opens a pool whose rows stay on the replica's device; see {@link InProcessPool#onDevice}. */
+  @Internal
+  public WorkerPool openOnDevice(TransportRun run) {
+    return InProcessPool.onDevice(
+        run.registry(), run.experiment(), run.replica(), run.setup().workers(), lanes());
   }
 
   @Override

@@ -189,7 +189,7 @@ record Verification(PluginRegistry registry, Path dir, OptionValues options) {
     try (Checkpoint checkpoint = saved.get()) {
       ChecksumChain chain = new ChecksumChain();
       chain.resume(claimed.containsKey(step - 1) ? claimed.get(step - 1).checksum() : "");
-      return chain.next(checkpoint.parameters()).equals(claimed.get(step).checksum());
+      return chain.leadsTo(claimed.get(step).checksum(), checkpoint.parameters());
     }
   }
 

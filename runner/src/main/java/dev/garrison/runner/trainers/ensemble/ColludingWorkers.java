@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedSet;
 import dev.garrison.aggregators.Average;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.cluster.codec.Float32;
 import dev.garrison.experiments.Parameters;
@@ -67,7 +68,7 @@ final class ColludingWorkers {
                   ids,
                   () -> {
                     adversary.forge(step, others, rows);
-                    return rows[first.get()];
+                    return Row.of(rows[first.get()]);
                   }));
     }
     ids.forEach(id -> models.get(id).descend(rate, rows[id]));

@@ -7,6 +7,7 @@ import com.google.common.collect.Sets;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.NoteSink;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.attacks.AdversaryView;
 import dev.garrison.attacks.AggregateWatcher;
 import dev.garrison.attacks.AttackCalls;
@@ -96,7 +97,7 @@ public final class Adversary implements TypedStateful {
    * @param honest the honest proposals, at least one
    * @param computed these, and what the colluders computed themselves
    * @param averages what the forged answers report of their batches: that of an honest one
-   * @param buffers supplies the arrays for the forged rows
+   * @param buffers supplies the forged rows
    */
   public ImmutableList<WorkerResult> forge(
       Optional<ImmutableSet<Integer>> participants,
@@ -114,14 +115,13 @@ public final class Adversary implements TypedStateful {
     }
     honest.notingTo(notes);
     computed.notingTo(notes);
-    float[][] rows = new float[present.size()][];
+    Row[] rows = new Row[present.size()];
     ImmutableList.Builder<WorkerResult> answers = ImmutableList.builder();
     int next = 0;
     for (int id : present) {
       Payload proposal = buffers.proposals().take();
       answers.add(new WorkerResult(id, proposal, Float.NaN, averages));
-      rows[next] =
-          proposal instanceof Payload.Floats floats ? floats.values() : buffers.vectors().take();
+      rows[next] = proposal instanceof Payload.Signs ? buffers.take() : proposal.handle();
       next++;
     }
     AttackCalls.forge(attack, new AdversaryView(honest, present, cohort, defence, computed), rows);
@@ -149,10 +149,12 @@ public final class Adversary implements TypedStateful {
   }
 
   /** Encodes a forged row, as every worker encodes its own. */
-  private void send(float[] row, Payload proposal, StepBuffers buffers) {
-    codec.code(row, proposal);
-    if (!(proposal instanceof Payload.Floats)) {
-      buffers.vectors().give(row);
+  private void send(Row row, Payload proposal, StepBuffers buffers) {
+    if (!(proposal instanceof Payload.Resident)) {
+      codec.code(row.values(), proposal);
+    }
+    if (proposal instanceof Payload.Signs) {
+      buffers.give(row);
     }
   }
 
@@ -175,7 +177,7 @@ public final class Adversary implements TypedStateful {
   }
 
   /** Shows the attack an update, which it could work out from the parameters. */
-  public void applied(float[] aggregate) {
+  public void applied(Row aggregate) {
     if (attack instanceof AggregateWatcher watcher) {
       AttackCalls.applied(watcher, aggregate);
     }

@@ -1,6 +1,7 @@
 package dev.garrison.runner.trainers.server;
 
 import com.google.common.collect.ImmutableMap;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.cluster.RunSetup;
 import dev.garrison.cluster.SharedSetup;
 import dev.garrison.cluster.WorkerPool;
@@ -12,6 +13,7 @@ import dev.garrison.experiments.Experiment;
 import dev.garrison.experiments.Replica;
 import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
+import dev.garrison.runner.transport.InProcess;
 import dev.garrison.runner.transport.TransportRun;
 
 /**
@@ -22,9 +24,13 @@ import dev.garrison.runner.transport.TransportRun;
  */
 record ConnectedServer(TransportRun run, WorkerPool pool) {
 
-  /** Opens the transport, which starts the workers or connects to them. */
+  /**
+   * Opens the transport, which starts the workers or connects to them.
+   *
+   * @param space as {@link RowPlacement} chose it
+   */
   static ConnectedServer connect(
-      TrainerParts parts, ChosenCodec codec, WorkerPlan plan, Defence defence) {
+      TrainerParts parts, ChosenCodec codec, WorkerPlan plan, Defence defence, RowSpace space) {
     RunSetup setup = setup(parts, codec, plan.settings());
     TransportRun run =
         new TransportRun(
@@ -35,7 +41,10 @@ record ConnectedServer(TransportRun run, WorkerPool pool) {
             setup,
             defence.minimum(),
             parts.stop()::isAsked);
-    WorkerPool pool = parts.transport().open(run);
+    WorkerPool pool =
+        parts.transport() instanceof InProcess here && !space.isHeap()
+            ? here.openOnDevice(run)
+            : parts.transport().open(run);
     if (pool instanceof RestoringPool remote) {
       remote.declareByzantine(parts.sending().population().declared());
       declareAttacks(remote, parts, plan.settings());

@@ -12,6 +12,8 @@ import dev.garrison.aggregators.RuleCalls;
 import dev.garrison.aggregators.SignAggregator;
 import dev.garrison.aggregators.SignRow;
 import dev.garrison.aggregators.kernels.RowNorms;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.cluster.StepRequest;
 import dev.garrison.cluster.StepResults;
 import dev.garrison.cluster.TrafficCounts;
@@ -81,6 +83,7 @@ final class ParameterServer implements AutoCloseable {
    * @param adversary forges the rows of the colluding workers; empty if there are none
    * @param ownGradient the server's own gradient, computed at every step for a rule that needs it
    * @param model closed with this
+   * @param space holds the pool's proposals
    * @param codec encodes the proposals
    * @param sparse empty unless the codec sends only some coordinates
    * @param honestLoss computes the mean honest loss
@@ -98,6 +101,7 @@ final class ParameterServer implements AutoCloseable {
       Optional<Adversary> adversary,
       Optional<ServerGradient> ownGradient,
       ServerModel model,
+      RowSpace space,
       Codec codec,
       Optional<SparseRows> sparse,
       HonestLoss honestLoss,
@@ -115,7 +119,7 @@ final class ParameterServer implements AutoCloseable {
     this.rollCall = new RollCall(pool.counts());
     this.buffers =
         StepBuffers.of(
-            codec, sparse.map(SparseRows::length).orElse(model.parameters().dimension()));
+            space, codec, sparse.map(SparseRows::length).orElse(model.parameters().dimension()));
     this.sparse = sparse;
     this.step = step;
     this.stop = stop;
@@ -247,8 +251,10 @@ final class ParameterServer implements AutoCloseable {
       skipped++;
       model.skip();
     } else {
-      float[] update =
-          sparse.map(rows -> rows.whole(step, now.aggregate())).orElse(now.aggregate());
+      Row update =
+          sparse
+              .map(rows -> Row.of(rows.whole(step, now.aggregate().values())))
+              .orElse(now.aggregate());
       model.apply(step, update, voted, now.answers());
       adversary.ifPresent(all -> all.applied(update));
     }
@@ -259,7 +265,7 @@ final class ParameterServer implements AutoCloseable {
   }
 
   private StepReport report(Round round, Step now, Defended defended, float rate) {
-    double norm = defended.skipped() ? Double.NaN : RowNorms.of(now.aggregate());
+    double norm = defended.skipped() ? Double.NaN : norm(now.aggregate());
     PhaseTimes times = clock.finish(adversary.isPresent());
     return new StepReport(
         step,
@@ -274,6 +280,11 @@ final class ParameterServer implements AutoCloseable {
         ImmutableList.copyOf(
             Iterables.concat(round.checked().disagreements(), defended.outvoted())),
         travelled());
+  }
+
+  private static double norm(Row row) {
+    RowSpace space = row.space();
+    return space.isHeap() ? RowNorms.of(row.values()) : Math.sqrt(space.squaredNorms(row)[0]);
   }
 
   private StepRequest withoutLeftOut(StepRequest all) {
@@ -351,14 +362,14 @@ final class ParameterServer implements AutoCloseable {
     }
   }
 
-  private void aggregate(Proposals proposals, float[] out) {
+  private void aggregate(Proposals proposals, Row out) {
     voted = Optional.empty();
     Aggregator now = rule.get();
     if (proposals.signs().isPresent() && now instanceof SignAggregator voting) {
       // Never reused: the server may still be sending it while the rule computes the next one
-      SignRow vote = new SignRow(out.length);
+      SignRow vote = new SignRow(out.dimension());
       voting.vote(proposals, vote);
-      vote.unpack(out);
+      vote.unpack(out.values());
       voted = Optional.of(vote);
     } else {
       RuleCalls.aggregate(now, proposals, out);

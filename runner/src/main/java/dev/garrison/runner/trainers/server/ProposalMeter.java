@@ -1,5 +1,6 @@
 package dev.garrison.runner.trainers.server;
 
+import com.google.common.collect.ObjectArrays;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.SignRow;
@@ -7,11 +8,16 @@ import dev.garrison.aggregators.Weights;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.ReferenceProducts;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Formula;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.Term;
 import dev.garrison.results.records.ProposalStats;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.IntToDoubleFunction;
 import java.util.stream.IntStream;
 
@@ -27,6 +33,9 @@ final class ProposalMeter {
   /** Rows of this length repay the compilation of vector code within a few steps. */
   static final int LONG_ROW = 1 << 21;
 
+  /** By the number of rows. */
+  private static final Map<Integer, Formula> FORMULAS = new ConcurrentHashMap<>();
+
   private record Sums(double squared, double product) {}
 
   private ProposalMeter() {}
@@ -40,15 +49,12 @@ final class ProposalMeter {
    */
   static List<ProposalStats> measure(
       Proposals proposals,
-      float[] aggregate,
+      Row aggregate,
       boolean applied,
       IntToDoubleFunction influence,
       int workers) {
     Sums[] sums = new Sums[proposals.count()];
-    double squaredAggregate =
-        aggregate.length >= LONG_ROW && proposals.signs().isEmpty()
-            ? sumInOnePass(proposals, aggregate, sums)
-            : sumRowByRow(proposals, aggregate, sums);
+    double squaredAggregate = sum(proposals, aggregate, sums);
     double ofAggregate = applied ? squaredAggregate : Double.NaN;
     double[] finite =
         Arrays.stream(sums).mapToDouble(Sums::squared).filter(Double::isFinite).toArray();
@@ -102,6 +108,39 @@ final class ProposalMeter {
   }
 
   /** Fills in each row's sums, and returns the aggregate's squared norm. */
+  private static double sum(Proposals proposals, Row aggregate, Sums[] sums) {
+    if (!aggregate.space().isHeap()) {
+      return sumOnDevice(proposals, aggregate, sums);
+    }
+    return aggregate.dimension() >= LONG_ROW && proposals.signs().isEmpty()
+        ? sumInOnePass(proposals, aggregate.values(), sums)
+        : sumRowByRow(proposals, aggregate.values(), sums);
+  }
+
+  private static double sumOnDevice(Proposals proposals, Row aggregate, Sums[] sums) {
+    Formula formula = FORMULAS.computeIfAbsent(sums.length, ProposalMeter::formula);
+    double[] totals =
+        aggregate
+            .space()
+            .totals(formula, new double[0], ObjectArrays.concat(proposals.handles(), aggregate));
+    Arrays.setAll(sums, i -> new Sums(totals[2 * i], totals[2 * i + 1]));
+    return totals[2 * sums.length];
+  }
+
+  /**
+   * For some rows and then the aggregate: the terms of each row's sums, and the aggregate's square.
+   */
+  private static Formula formula(int rows) {
+    Term aggregate = Term.row(rows).wide();
+    List<Term> results = new ArrayList<>();
+    for (Term row : Term.rows(rows)) {
+      results.add(row.wide().squared());
+      results.add(row.wide().times(aggregate));
+    }
+    results.add(aggregate.squared());
+    return Formula.of(results);
+  }
+
   private static double sumRowByRow(Proposals proposals, float[] aggregate, Sums[] sums) {
     Optional<SignRow[]> signs = proposals.signs();
     ColumnBlocks.forEach(

@@ -4,8 +4,10 @@ import com.google.common.collect.ImmutableMap;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.kernels.ColumnBlocks;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.results.records.ProposalStats;
+import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Set;
@@ -26,20 +28,9 @@ record RowDistances(Set<Integer> local) {
   ImmutableMap<String, Float> of(Step step, List<ProposalStats> measured) {
     DoubleSummaryStatistics honest = new DoubleSummaryStatistics();
     DoubleSummaryStatistics attacked = new DoubleSummaryStatistics();
-    Proposals all = step.proposals();
     List<WorkerResult> answers = step.answers();
-    double[] distances = new double[answers.size()];
-    ColumnBlocks.forEach(
-        distances.length,
-        // Packed rows are unpacked one at a time, which bounds the memory
-        all.signs().isPresent()
-            ? distances.length
-            : 1 + ProposalMeter.VALUES_PER_THREAD / (step.aggregate().length + 1),
-        (from, to, block) -> {
-          for (int i = from; i < to; i++) {
-            distances[i] = distance(answers.get(i).row(), all, step.aggregate(), measured);
-          }
-        });
+    double[] distances =
+        step.aggregate().space().isHeap() ? onHeap(step, measured) : onDevice(step);
     for (int i = 0; i < distances.length; i++) {
       WorkerResult answer = answers.get(i);
       (step.honest().contains(answer) && !local.contains(answer.worker()) ? honest : attacked)
@@ -49,6 +40,30 @@ record RowDistances(Set<Integer> local) {
     add(values, "honest", honest);
     add(values, "byzantine", attacked);
     return values.buildOrThrow();
+  }
+
+  private static double[] onDevice(Step step) {
+    Row aggregate = step.aggregate();
+    double[] squared = aggregate.space().squaredDistances(step.proposals().handles(), aggregate);
+    return Arrays.stream(squared).map(Math::sqrt).toArray();
+  }
+
+  private static double[] onHeap(Step step, List<ProposalStats> measured) {
+    Proposals all = step.proposals();
+    float[] aggregate = step.aggregate().values();
+    double[] distances = new double[all.count()];
+    ColumnBlocks.forEach(
+        distances.length,
+        // Packed rows are unpacked one at a time, which bounds the memory
+        all.signs().isPresent()
+            ? distances.length
+            : 1 + ProposalMeter.VALUES_PER_THREAD / (aggregate.length + 1),
+        (from, to, block) -> {
+          for (int i = from; i < to; i++) {
+            distances[i] = distance(step.answers().get(i).row(), all, aggregate, measured);
+          }
+        });
+    return distances;
   }
 
   /** A long row is not read from memory again if it has been measured. */

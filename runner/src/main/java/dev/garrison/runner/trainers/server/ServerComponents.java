@@ -3,6 +3,7 @@ package dev.garrison.runner.trainers.server;
 import com.google.common.collect.ImmutableSet;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.cluster.WorkerPool;
 import dev.garrison.cluster.WorkerSettings;
@@ -53,6 +54,10 @@ final class ServerComponents implements AutoCloseable {
   final Participation participation;
   final WorkerSettings settings;
   final Replica replica;
+
+  /** Holds the proposals, the momenta, the aggregate and the optimizer's vectors. */
+  final RowSpace space;
+
   final Optional<ServerGradient> serverGradient;
   final ServerView view;
   final WorkerPool pool;
@@ -116,6 +121,7 @@ final class ServerComponents implements AutoCloseable {
 
     // The model, and what is as large as the model
     replica = parts.replica();
+    space = RowPlacement.choose(parts, plan, codec.codec());
     plan.showModelToColluders();
     adversary.ifPresent(colluders -> colluders.know(parts.colludersModel()));
     sparse =
@@ -127,7 +133,7 @@ final class ServerComponents implements AutoCloseable {
     serverGradient = ServerGradient.of(parts);
 
     // The workers
-    ConnectedServer connected = ConnectedServer.connect(parts, codec, plan, defence);
+    ConnectedServer connected = ConnectedServer.connect(parts, codec, plan, defence, space);
     run = connected.run();
 
     pool = StaleWorkers.around(connected.pool(), config);
@@ -144,7 +150,8 @@ final class ServerComponents implements AutoCloseable {
       follow(seats, parts, cohort);
     }
     graph =
-        new ServerGraph(plan.optimizer(), replica.dimension(), config.numerics().workerThreads());
+        new ServerGraph(
+            plan.optimizer(), replica.dimension(), config.numerics().workerThreads(), space);
     view.attach(graph, plan.learningRate(), serverGradient);
   }
 

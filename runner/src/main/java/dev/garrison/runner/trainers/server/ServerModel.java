@@ -1,6 +1,7 @@
 package dev.garrison.runner.trainers.server;
 
 import dev.garrison.aggregators.SignRow;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.cluster.Change;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.experiments.Parameters;
@@ -85,7 +86,7 @@ final class ServerModel implements AutoCloseable {
    * @param voted the aggregate as packed signs, if the rule voted
    * @param answers what was aggregated
    */
-  void apply(long step, float[] aggregate, Optional<SignRow> voted, List<WorkerResult> answers) {
+  void apply(long step, Row aggregate, Optional<SignRow> voted, List<WorkerResult> answers) {
     float rate = rate(step) * optimizer.rateFactor(answers.size());
     change =
         voted.flatMap(vote ->

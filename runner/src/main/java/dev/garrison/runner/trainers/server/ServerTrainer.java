@@ -5,6 +5,7 @@ import com.google.common.collect.Sets;
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Ledger;
 import dev.garrison.aggregators.Proposals;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.cluster.Assignments;
 import dev.garrison.cluster.WaitTimes;
 import dev.garrison.cluster.WorkerCounts;
@@ -39,6 +40,9 @@ import java.util.stream.Collectors;
 abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   /** Least time between two fetches of the state of workers on other machines: it costs them. */
   private static final Duration FETCHED_EVERY = Duration.ofSeconds(30);
+
+  /** The same for a device, whose state is n vectors that would have to be copied. */
+  private static final Duration ONLY_FOR_CHECKPOINTS = Duration.ofDays(10_000);
 
   private final TrainerParts run;
   private final ServerComponents parts;
@@ -122,6 +126,7 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
             parts.serverGradient,
             new ServerModel(
                 parts.plan.optimizer(), parts.plan.learningRate(), parts.graph, parts.state),
+            parts.space,
             parts.codec.codec(),
             parts.sparse,
             HonestLoss.of(config),
@@ -211,7 +216,15 @@ abstract class ServerTrainer implements Trainer, MeasuringTrainer {
   }
 
   @Override
+  public RowSpace space() {
+    return parts.space;
+  }
+
+  @Override
   public Duration stateEvery() {
+    if (!parts.space.isHeap()) {
+      return ONLY_FOR_CHECKPOINTS;
+    }
     return parts.pool.isRemote() ? FETCHED_EVERY : Duration.ZERO;
   }
 

@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Iterables;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.SignRow;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.cluster.StepResults;
 import dev.garrison.cluster.WorkerResult;
 import dev.garrison.cluster.codec.Payload;
@@ -12,9 +13,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 
-/**
- * All proposals of one step and their aggregate. Closing it returns the arrays to their buffers.
- */
+/** All proposals of one step and their aggregate. Closing it returns the rows to their buffers. */
 final class Step implements AutoCloseable {
   private static final Comparator<WorkerResult> BY_WORKER =
       (a, b) -> Integer.compare(a.worker(), b.worker());
@@ -25,7 +24,7 @@ final class Step implements AutoCloseable {
   private final ImmutableList<WorkerResult> forged;
   private final StepBuffers buffers;
   private final UnpackedRows unpacked;
-  private final float[] aggregate;
+  private final Row aggregate;
   private final ImmutableList<WorkerResult> all;
   private Proposals proposals;
 
@@ -33,7 +32,7 @@ final class Step implements AutoCloseable {
    * @param round closed with this
    * @param honest those of its answers that were sent
    * @param forged the adversary's rows, from {@code buffers}
-   * @param buffers supplies the array for the aggregate, and supplied the forged rows
+   * @param buffers supplies the row for the aggregate, and supplied the forged rows
    * @param unpacked the packed rows as floats; closed with this
    */
   Step(
@@ -49,7 +48,7 @@ final class Step implements AutoCloseable {
     this.forged = ImmutableList.copyOf(forged);
     this.buffers = buffers;
     this.unpacked = unpacked;
-    this.aggregate = buffers.vectors().take();
+    this.aggregate = buffers.take();
     this.all = ImmutableList.sortedCopyOf(BY_WORKER, Iterables.concat(honest, forged));
   }
 
@@ -64,7 +63,7 @@ final class Step implements AutoCloseable {
   }
 
   /** The aggregate, length d; undefined until the rule has run. */
-  float[] aggregate() {
+  Row aggregate() {
     return aggregate;
   }
 
@@ -86,9 +85,9 @@ final class Step implements AutoCloseable {
               .toArray(SignRow[]::new),
           unpacked::of);
     }
-    float[][] rows = new float[workers.length][];
-    Arrays.setAll(rows, i -> answers.get(i).row());
-    return new Proposals(number, workers, rows);
+    Row[] rows = new Row[workers.length];
+    Arrays.setAll(rows, i -> answers.get(i).proposal().handle());
+    return Proposals.ofRows(number, workers, rows);
   }
 
   /**
@@ -106,7 +105,7 @@ final class Step implements AutoCloseable {
   public void close() {
     round.close();
     forged.forEach(answer -> buffers.proposals().give(answer.proposal()));
-    buffers.vectors().give(aggregate);
+    buffers.give(aggregate);
     unpacked.close();
   }
 }

@@ -10,6 +10,7 @@ import dev.garrison.aggregators.Median;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.SignRow;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.attacks.ColludingAttack;
 import dev.garrison.attacks.KnownDefence;
 import dev.garrison.cluster.WorkerResult;
@@ -42,7 +43,11 @@ class AdversaryTest {
     Proposals honest = new Proposals(0, new int[] {0, 2, 3}, new float[3][1]);
     ImmutableList<WorkerResult> answers =
         adversary.forge(
-            Optional.empty(), honest, honest, new float[] {7}, StepBuffers.of(new Float32(), 1));
+            Optional.empty(),
+            honest,
+            honest,
+            new float[] {7},
+            StepBuffers.of(RowSpace.heap(), new Float32(), 1));
     assertEquals(2, answers.size());
     assertEquals(1, answers.get(0).worker());
     assertArrayEquals(new float[] {101}, answers.get(0).row());
@@ -64,7 +69,12 @@ class AdversaryTest {
     Proposals honest = new Proposals(0, new int[] {0}, new float[1][3]);
     WorkerResult forged =
         adversary
-            .forge(Optional.empty(), honest, honest, new float[] {7}, StepBuffers.of(sign, 3))
+            .forge(
+                Optional.empty(),
+                honest,
+                honest,
+                new float[] {7},
+                StepBuffers.of(RowSpace.heap(), sign, 3))
             .get(0);
     assertArrayEquals(new float[] {-1, -1, -1}, forged.row());
   }
@@ -83,12 +93,20 @@ class AdversaryTest {
         new Proposals(0, new int[] {1, 2, 3, 4, 5}, new float[][] {{1}, {2}, {7}, {8}, {9}});
     assertEquals(0, adversary.defenceRuns());
     adversary.forge(
-        Optional.empty(), honest, honest, new float[] {7}, StepBuffers.of(new Float32(), 1));
+        Optional.empty(),
+        honest,
+        honest,
+        new float[] {7},
+        StepBuffers.of(RowSpace.heap(), new Float32(), 1));
     assertArrayEquals(
         new float[] {7},
         adversary
             .forge(
-                Optional.empty(), honest, honest, new float[] {7}, StepBuffers.of(new Float32(), 1))
+                Optional.empty(),
+                honest,
+                honest,
+                new float[] {7},
+                StepBuffers.of(RowSpace.heap(), new Float32(), 1))
             .get(0)
             .row());
     assertEquals(2, adversary.defenceRuns());

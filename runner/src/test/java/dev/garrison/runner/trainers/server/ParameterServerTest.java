@@ -12,6 +12,7 @@ import dev.garrison.aggregators.Average;
 import dev.garrison.aggregators.Cohort;
 import dev.garrison.aggregators.Median;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.cluster.Change;
 import dev.garrison.cluster.LocalWork;
 import dev.garrison.cluster.WorkerCounts;
@@ -57,6 +58,7 @@ class ParameterServerTest {
         Optional.empty(),
         Optional.empty(),
         new ServerModel(new Sgd(), new Fixed(0.5f), graph, Optional.empty()),
+        RowSpace.heap(),
         new Float32(),
         Optional.empty(),
         new HonestLoss(ImmutableSet.of(), 0),

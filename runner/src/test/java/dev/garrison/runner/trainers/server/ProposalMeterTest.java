@@ -11,6 +11,7 @@ import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.SignRow;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.results.records.ProposalStats;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class ProposalMeterTest {
   private static List<ProposalStats> measure(Proposals rows, float... aggregate) {
-    return ProposalMeter.measure(rows, aggregate, true, i -> 1, rows.count());
+    return ProposalMeter.measure(rows, Row.of(aggregate), true, i -> 1, rows.count());
   }
 
   @Test
