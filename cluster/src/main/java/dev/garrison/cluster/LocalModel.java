@@ -1,5 +1,6 @@
 package dev.garrison.cluster;
 
+import dev.garrison.cluster.update.LocalMomentum;
 import dev.garrison.experiments.ParameterBuffers;
 import dev.garrison.experiments.Parameters;
 
@@ -18,33 +19,45 @@ final class LocalModel implements AutoCloseable {
     this.buffers = new ParameterBuffers(dimension);
   }
 
-  /** Starts from the server's parameters. */
-  void start(Parameters parameters) {
+  /**
+   * Begins a round at the server's parameters, which outlive it.
+   *
+   * @param row length d
+   */
+  Descent start(Parameters start, LocalWork work, float[] row) {
     if (values.length == 0) {
-      values = new float[parameters.dimension()];
+      values = new float[start.dimension()];
     }
-    parameters.copyTo(values);
-  }
+    start.copyTo(values);
+    LocalMomentum momentum = new LocalMomentum(work.momentum(), row.length);
+    return new Descent() {
+      @Override
+      public Parameters now() {
+        return buffers.copyOf(values);
+      }
 
-  /** The current parameters; closed by the caller. */
-  Parameters now() {
-    return buffers.copyOf(values);
+      @Override
+      public void follow() {
+        momentum.applyTo(row);
+        descend(row, work.rate());
+      }
+
+      @Override
+      public void finish() {
+        difference(start, row);
+      }
+    };
   }
 
   /** θ ← θ − rate · gradient, rounded after each of the two operations. */
-  void descend(float[] gradient, float rate) {
+  private void descend(float[] gradient, float rate) {
     for (int j = 0; j < values.length; j++) {
       values[j] -= rate * gradient[j];
     }
   }
 
-  /**
-   * Computes the difference between the server's parameters and the current ones.
-   *
-   * @param start as in {@link #start}
-   * @param out receives start − θ, length d
-   */
-  void difference(Parameters start, float[] out) {
+  /** Writes start − θ. */
+  private void difference(Parameters start, float[] out) {
     start.copyTo(out);
     for (int j = 0; j < values.length; j++) {
       out[j] -= values[j];

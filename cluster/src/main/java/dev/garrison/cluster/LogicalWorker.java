@@ -8,7 +8,6 @@ import dev.garrison.attacks.ProtocolFault;
 import dev.garrison.cluster.update.ClientRounds;
 import dev.garrison.cluster.update.GradientRequest;
 import dev.garrison.cluster.update.GradientSource;
-import dev.garrison.cluster.update.LocalMomentum;
 import dev.garrison.cluster.update.Transforms;
 import dev.garrison.core.Seed;
 import dev.garrison.core.state.State;
@@ -101,8 +100,12 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
 
   /** Whether the work is one gradient at the given parameters, so that {@link #prepare} serves. */
   boolean needsOneGradient(LocalWork work) {
-    return work.steps() == 0
-        && !work.isAudit()
+    return work.steps() == 0 && readsPlainBatches(work);
+  }
+
+  /** Whether each gradient is that of one batch of its own, at the parameters as they are. */
+  private boolean readsPlainBatches(LocalWork work) {
+    return !work.isAudit()
         && own.size() == 1
         && own.getFirst().gradients().isOneBatch()
         && !Iterables.any(attacks, LocalAttack::corruptsParameters);
@@ -118,10 +121,13 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
   synchronized BatchGradient prepare(
       long step, LocalWork work, Parameters parameters, ComputeSlot bench, Row row) {
     begin(own, step, work, parameters, bench);
-    float[] averages = new float[bench.lane().stateSize()];
-    return own.getFirst()
-        .gradients()
-        .prepare(bench.request(step, parameters, attacks, new float[0], averages), row);
+    return read(step, parameters, bench, row, new float[bench.lane().stateSize()]);
+  }
+
+  private BatchGradient read(
+      long number, Parameters parameters, ComputeSlot bench, Row row, float[] averages) {
+    GradientRequest request = bench.request(number, parameters, attacks, new float[0], averages);
+    return own.getFirst().gradients().prepare(request, row);
   }
 
   synchronized void accept(float loss, float[] averages) {
@@ -134,9 +140,31 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
   }
 
   /** In place of {@link #prepare}, {@link #accept} and {@link #steer}, for work of any kind. */
-  synchronized void computeAhead(
-      long step, LocalWork work, Parameters parameters, ComputeSlot bench, float[] row) {
-    ahead = update(step, work, parameters, bench, row);
+  synchronized void computeOnDevice(
+      long step,
+      LocalWork work,
+      Parameters parameters,
+      ComputeSlot bench,
+      Row row,
+      Supplier<float[]> scratch) {
+    if (work.steps() == 0 || !readsPlainBatches(work)) {
+      ahead = update(step, work, parameters, bench, scratch.get());
+      Row.of(scratch.get()).copyTo(row);
+      return;
+    }
+    begin(own, step, work, parameters, bench);
+    Descent.Gradient gradient =
+        (number, now, ofBatch) -> {
+          BatchGradient wanted = read(number, now, bench, row, ofBatch);
+          float loss = bench.lane().gradients(now, List.of(wanted))[0];
+          hooks.steer(row, scratch);
+          return loss;
+        };
+    float[] averages = new float[bench.lane().stateSize()];
+    try (DeviceDescent descent = new DeviceDescent(parameters, work, row)) {
+      float loss = descent.run(step, work.steps(), parameters, gradient, stateDecay, averages);
+      ahead = new Report(loss, averages);
+    }
   }
 
   Transforms transforms() {
@@ -270,45 +298,15 @@ public final class LogicalWorker implements TypedStateful, AutoCloseable {
       attacks.forEach(attack -> attack.steer(row));
       return loss;
     }
-    return work.steps() == 0
-        ? gradient(batch, step, parameters, bench, row, averages)
-        : descend(batch, step, work, parameters, bench, row, averages);
-  }
-
-  /**
-   * Makes local SGD steps.
-   *
-   * @param row receives the difference that they make
-   * @param averages receives the batches' statistics, weighted as a running average weights them
-   * @return the mean of the batches' losses
-   */
-  private float descend(
-      Part source,
-      long step,
-      LocalWork work,
-      Parameters parameters,
-      ComputeSlot bench,
-      float[] row,
-      float[] averages) {
-    bench.model().start(parameters);
-    LocalMomentum momentum = new LocalMomentum(work.momentum(), row.length);
-    double weight = 0;
-    double losses = 0;
-    float[] ofBatch = new float[averages.length];
-    for (int k = 0; k < work.steps(); k++) {
-      try (Parameters now =
-          k == 0 ? parameters.retain() : bench.model().now().inRoundFrom(parameters)) {
-        losses += gradient(source, step * work.steps() + k, now, bench, row, ofBatch);
-      }
-      weight = stateDecay * weight + 1;
-      for (int i = 0; i < averages.length; i++) {
-        averages[i] += (float) ((ofBatch[i] - (double) averages[i]) / weight);
-      }
-      momentum.applyTo(row);
-      bench.model().descend(row, work.rate());
+    if (work.steps() == 0) {
+      return gradient(batch, step, parameters, bench, row, averages);
     }
-    bench.model().difference(parameters, row);
-    return (float) (losses / work.steps());
+    Descent.Gradient gradient =
+        (number, now, ofBatch) -> gradient(batch, number, now, bench, row, ofBatch);
+    return bench
+        .model()
+        .start(parameters, work, row)
+        .run(step, work.steps(), parameters, gradient, stateDecay, averages);
   }
 
   /**

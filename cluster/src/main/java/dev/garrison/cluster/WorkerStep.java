@@ -108,8 +108,7 @@ final class WorkerStep implements Runnable {
     if (needsOneGradient()) {
       worker.steer(row(), scratch);
     } else {
-      worker.computeAhead(step, work, parameters, bench, scratch.get());
-      Row.of(scratch.get()).copyTo(row());
+      worker.computeOnDevice(step, work, parameters, bench, row(), scratch);
     }
   }
 

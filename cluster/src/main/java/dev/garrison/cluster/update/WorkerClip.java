@@ -44,7 +44,8 @@ public record WorkerClip(@Arg(name = "norm", help = "maximum norm") float norm)
   public void apply(RowSpace space, Row[] updates, Row[] memories) {
     double[] squared = space.squaredNorms(updates);
     for (int k = 0; k < updates.length; k++) {
-      float factor = factor(Math.sqrt(squared[k]));
+      // As on the heap, an infinite value spoils the whole update
+      float factor = factor(Double.isFinite(squared[k]) ? Math.sqrt(squared[k]) : Double.NaN);
       if (factor != 1) {
         space.scale(factor, updates[k], updates[k]);
       }

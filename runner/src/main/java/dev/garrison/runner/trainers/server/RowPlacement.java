@@ -49,9 +49,8 @@ final class RowPlacement {
       return Optional.of("audits");
     } else if (!settings.batches().isEmpty() || !settings.code().isEmpty()) {
       return Optional.of("--assignment");
-    } else if (config.rounds().localSteps() > 0
-        || ComputedInPython.hasClient(parts.experiment().model())) {
-      return Optional.of("local steps");
+    } else if (ComputedInPython.hasClient(parts.experiment().model())) {
+      return Optional.of("the program's own client");
     } else if (!plan.update().worksOnRows()) {
       return Optional.of("the workers' stages");
     }
