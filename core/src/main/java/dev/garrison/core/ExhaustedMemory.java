@@ -1,10 +1,22 @@
 package dev.garrison.core;
 
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** What to say when memory ran out: in which part of the machine, and what can be done about it. */
 final class ExhaustedMemory {
   private static final long MIB = 1 << 20;
+
+  private static final String OF_GPU =
+      "memory ran out on the GPU: take fewer workers, a smaller model or a smaller batch-size, or keep the rows on the Java heap with GARRISON_ROWS=heap";
+
+  /** How TensorFlow's allocator, its copies to a GPU and XLA say it, behind an operation's name. */
+  private static final Pattern OF_TENSORFLOW =
+      Pattern.compile(
+          "OOM when allocating|Out of memory|failed to allocate memory|Dst tensor is not initialized");
+
+  private static final Pattern OF_PROCESSOR =
+      Pattern.compile("allocator (mkl)?cpu|memory allocating");
 
   private ExhaustedMemory() {}
 
@@ -16,8 +28,10 @@ final class ExhaustedMemory {
       if (e instanceof OutOfMemoryError) {
         found = Optional.of(remedy(words));
       } else if (words.startsWith("OOM when allocating")) {
-        // TensorFlow's words, on whatever device
-        found = Optional.of(remedy("TensorFlow"));
+        found = Optional.of(words.contains("GPU") ? OF_GPU : remedy("TensorFlow"));
+      } else if (e.getClass().getName().startsWith("org.tensorflow.")
+          && OF_TENSORFLOW.matcher(words).find()) {
+        found = Optional.of(OF_PROCESSOR.matcher(words).find() ? remedy("TensorFlow") : OF_GPU);
       }
     }
     return found;

@@ -2,6 +2,7 @@ package dev.garrison.aggregators.space;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * What a library must offer so that a {@link DeviceSpace} can keep rows in its memory. A vector is
@@ -46,6 +47,11 @@ public interface Device<T> extends AutoCloseable {
   default T columns(ColumnStatistic statistic, List<T> vectors, int f) {
     return evaluate(ColumnFormulas.of(statistic, vectors.size(), f), new double[0], vectors)
         .getFirst();
+  }
+
+  /** Returns the bytes that its library may take; empty if it shares the machine's memory. */
+  default OptionalLong memory() {
+    return OptionalLong.empty();
   }
 
   @Override

@@ -6,8 +6,13 @@ import com.google.common.math.IntMath;
 import com.google.common.primitives.Floats;
 import com.google.common.primitives.Ints;
 import dev.garrison.aggregators.kernels.Vectors;
+import dev.garrison.aggregators.space.Formula;
+import dev.garrison.aggregators.space.Row;
+import dev.garrison.aggregators.space.RowSpace;
+import dev.garrison.aggregators.space.Term;
 import dev.garrison.core.Batch;
 import dev.garrison.core.Seed;
+import dev.garrison.experiments.BatchGradient;
 import dev.garrison.experiments.BatchOrder;
 import dev.garrison.experiments.BatchSampler;
 import dev.garrison.experiments.Dataset;
@@ -52,6 +57,12 @@ final class GradientProbe implements AutoCloseable {
   /** The seed is fixed, so that runs on the same examples get the same options. */
   private static final Seed SEED = new Seed(0);
 
+  /** The terms of {@link #sumsOfGradient}. */
+  private static final Formula SUMS =
+      Formula.of(
+          Term.row(0).wide().squared(),
+          Term.constant(0).isBelow(Term.row(0).abs()).choose(Term.constant(1), Term.constant(0)));
+
   /**
    * The medians over the shares.
    *
@@ -66,7 +77,9 @@ final class GradientProbe implements AutoCloseable {
   private final List<BatchSampler> heldOut;
   private final TrialData training;
   private final Batch batch;
-  private final float[] gradient;
+  private final Row gradient;
+
+  /** Zeros; empty on a device. */
   private final float[] origin;
 
   private GradientProbe(Choices run, StartingPoint start, int count) {
@@ -93,8 +106,9 @@ final class GradientProbe implements AutoCloseable {
     training = new TrialData(start.experiment(), data, kept, soft ? BatchOrder.SHUFFLED : order);
     batch = new Batch(data.shape(), start.experiment().batchSize());
     computer = start.replica().lane(batch.size());
-    gradient = new float[start.replica().dimension()];
-    origin = new float[gradient.length];
+    RowSpace space = start.replica().space();
+    gradient = space.take(start.replica().dimension());
+    origin = new float[space.isHeap() ? gradient.dimension() : 0];
   }
 
   /** Ends the trials whose gradients explode, before a user's code sees an overflow. */
@@ -170,7 +184,7 @@ final class GradientProbe implements AutoCloseable {
 
   /** Returns a trial with no more workers than this process can keep the vectors of. */
   TrialRun affordable(TrialRun trial) {
-    return trial.withAtMost((int) (MAX_VALUES / gradient.length));
+    return trial.withAtMost((int) (MAX_VALUES / gradient.dimension()));
   }
 
   /**
@@ -221,7 +235,8 @@ final class GradientProbe implements AutoCloseable {
     samplers.get(worker).fill(step, batch);
     Floats.rotate(batch.targets(), labelShift * batch.targets().length / batch.size());
     Seed seed = SEED.derive("step", step).derive("worker", worker);
-    return computer.gradient(model, batch, seed, gradient);
+    BatchGradient wanted = new BatchGradient(batch, new float[0], seed, gradient, new float[0]);
+    return computer.gradients(model, List.of(wanted))[0];
   }
 
   private Measurement measure(
@@ -233,10 +248,21 @@ final class GradientProbe implements AutoCloseable {
       for (int step = 0; step < batches; step++) {
         losses[k] += compute(model, samplers, k, step, labelShift) / batches;
       }
-      norms[k] = Math.sqrt(Vectors.squaredDistance(gradient, origin));
-      active[k] = IntStream.range(0, gradient.length).filter(j -> gradient[j] != 0).count();
+      double[] sums = sumsOfGradient();
+      norms[k] = Math.sqrt(sums[0]);
+      active[k] = sums[1];
     }
     return new Measurement(median(norms), median(losses), median(active));
+  }
+
+  /** Returns the gradient's squared norm, and its number of nonzero values. */
+  private double[] sumsOfGradient() {
+    if (!gradient.space().isHeap()) {
+      return gradient.space().totals(SUMS, new double[0], gradient);
+    }
+    float[] values = gradient.values();
+    long active = IntStream.range(0, values.length).filter(j -> values[j] != 0).count();
+    return new double[] {Vectors.squaredDistance(values, origin), (double) active};
   }
 
   /** NaN counts as infinite, so it is one outlier and does not spoil the median. */
@@ -250,5 +276,6 @@ final class GradientProbe implements AutoCloseable {
   public void close() {
     Iterables.concat(whole, heldOut).forEach(BatchSampler::close);
     computer.close();
+    gradient.space().give(gradient);
   }
 }

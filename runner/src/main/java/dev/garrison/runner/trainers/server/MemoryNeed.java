@@ -2,6 +2,9 @@ package dev.garrison.runner.trainers.server;
 
 import dev.garrison.aggregators.Aggregator;
 import dev.garrison.aggregators.Pipeline;
+import dev.garrison.aggregators.RowRule;
+import dev.garrison.aggregators.space.DeviceSpace;
+import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.cluster.WorkerSettings;
 import dev.garrison.cluster.codec.Codec;
 import dev.garrison.cluster.codec.Float32;
@@ -20,6 +23,7 @@ import dev.garrison.runner.trainers.TrainerParts;
 import dev.garrison.runner.trainers.parts.WorkerPlan;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * The memory that a run needs on this machine in bytes, estimated before the first step.
@@ -54,11 +58,71 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
   private static final double USABLE = 0.85;
 
   /**
-   * Estimates the need of a parameter server.
+   * Compares a parameter server's need with the memory of its device, and of this machine.
    *
-   * @throws UserException if a batch does not fit into one array
+   * @param space of its rows, as {@link RowPlacement} chose it
+   * @return a warning if memory will be tight
+   * @throws UserException if it cannot fit, or if a batch does not fit into one array
    */
-  static MemoryNeed of(TrainerParts parts, WorkerPlan plan, Codec codec, Aggregator defence) {
+  static Optional<String> check(
+      TrainerParts parts, WorkerPlan plan, Codec codec, Aggregator defence, RowSpace space) {
+    checkBatches(parts.experiment());
+    MemoryNeed here =
+        space.isHeap() ? of(parts, plan, codec, defence) : besideDevice(parts, plan, defence);
+    if (!(parts.replica().space() instanceof DeviceSpace<?> device)) {
+      return here.check();
+    }
+    DeviceNeed there = DeviceNeed.of(parts, plan, defence, space);
+    OptionalLong own = device.device().memory();
+    Optional<String> ofDevice = there.check(own.orElseGet(MemoryNeed::machine));
+    long tensors = here.tensors + (own.isPresent() ? 0 : there.total());
+    Optional<String> ofMachine =
+        new MemoryNeed(here.rows, here.batches, here.others, tensors).check();
+    return ofDevice.or(() -> ofMachine);
+  }
+
+  /** Estimates this machine's part of a run whose rows lie on a device. */
+  private static MemoryNeed besideDevice(TrainerParts parts, WorkerPlan plan, Aggregator defence) {
+    RunConfig config = parts.sending();
+    Experiment experiment = parts.experiment();
+    Replica replica = parts.replica();
+    WorkerSettings settings = plan.settings();
+    long vector = (long) Float.BYTES * replica.dimension();
+    long computing = settings.count() - settings.silent().size();
+    long heard = Math.min(computing, config.rounds().participants());
+    long example = Float.BYTES * (experiment.train().shape().features() + 1L);
+    long batches = heard * experiment.batchSize() * example;
+    long evaluated = Math.min(experiment.evalBatchSize(), experiment.test().size());
+    long averages = (long) Float.BYTES * replica.stateSize();
+    // The state comes here only for a checkpoint, which stays while the next one is taken
+    boolean saving = config.checkpoint().isEnabled();
+    long momenta = saving ? plan.update().memories().size() * computing * vector : 0;
+    long history = saving ? keptVectors(defence, settings.count()) * vector : 0;
+    long ofAttacks = WorkerAttacks.keptByAll(parts, settings) * vector;
+    Aggregator rule = defence instanceof Pipeline all ? all.rule() : defence;
+    long copies = rule instanceof RowRule ? 0 : config.rounds().participants() * vector;
+    long slots = plan.optimizer().slots().size();
+    return new MemoryNeed(
+        momenta + (heard + 2) * averages,
+        batches,
+        // The next step's batches are read ahead
+        batches
+            + evaluated * example
+            + momenta
+            + 2 * (history + ofAttacks)
+            + copies
+            + SERVER_AVERAGES * averages
+            + SERVER_VECTORS * vector,
+        vector
+            + (saving ? slots * vector + momenta + history + ofAttacks : 0)
+            + SERVER_AVERAGES * averages
+            + batches
+            + evaluated * (example + Float.BYTES * replica.forwardValues()));
+  }
+
+  /** Estimates the need of a parameter server whose rows lie on the heap. */
+  private static MemoryNeed of(
+      TrainerParts parts, WorkerPlan plan, Codec codec, Aggregator defence) {
     RunConfig config = parts.sending();
     Experiment experiment = parts.experiment();
     Replica replica = parts.replica();
@@ -70,7 +134,6 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
     DataShape shape = experiment.train().shape();
     int evaluated = Math.min(experiment.evalBatchSize(), experiment.test().size());
     long example = shape.features() + 1L;
-    checkBatches(experiment);
     long vector = (long) Float.BYTES * replica.dimension();
     // Packed signs: two bits for each coordinate
     long row = codec.packsSigns() ? vector / 16 : vector;
@@ -133,7 +196,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
                     + evaluated * replica.forwardValues()));
   }
 
-  private static long keptVectors(Aggregator defence, int workers) {
+  static long keptVectors(Aggregator defence, int workers) {
     return Pipeline.statefulParts(defence).stream()
         .mapToLong(part -> part.keptVectors(workers))
         .sum();
@@ -212,7 +275,7 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
             .formatted((wanted >> 20) + 1, smaller);
   }
 
-  private static String gib(long bytes) {
+  static String gib(long bytes) {
     return String.format(Locale.ROOT, "%.2f GiB", bytes / GIB);
   }
 
@@ -225,7 +288,11 @@ record MemoryNeed(long rows, long batches, long others, long tensors) {
       // The used heap may be garbage, which must not cause a refusal
       used = GarbageCollection.inOwnJvm() ? used(runtime) : 0;
     }
-    return check(used, most, Machine.availableMemory() + Machine.memory().orElse(0L));
+    return check(used, most, machine());
+  }
+
+  private static long machine() {
+    return Machine.availableMemory() + Machine.memory().orElse(0L);
   }
 
   private static long used(Runtime runtime) {

@@ -129,7 +129,7 @@ final class ServerComponents implements AutoCloseable {
             ? Optional.of(new SparseRows(some, parts, defence))
             : Optional.empty();
     state = ModelState.of(parts, cohort, parts.config().isFederated() ? Weights.equal() : weights);
-    memoryWarning = MemoryNeed.of(parts, plan, codec.codec(), defence.pipeline()).check();
+    memoryWarning = MemoryNeed.check(parts, plan, codec.codec(), defence.pipeline(), space);
     serverGradient = ServerGradient.of(parts);
 
     // The workers

@@ -11,6 +11,8 @@ import dev.garrison.aggregators.Pipeline;
 import dev.garrison.aggregators.Proposals;
 import dev.garrison.aggregators.SignRow;
 import dev.garrison.aggregators.Weights;
+import dev.garrison.aggregators.space.DeviceSpace;
+import dev.garrison.aggregators.space.LoopDevice;
 import dev.garrison.aggregators.space.Row;
 import dev.garrison.results.records.ProposalStats;
 import java.util.List;
@@ -20,6 +22,25 @@ import org.junit.jupiter.api.Test;
 class ProposalMeterTest {
   private static List<ProposalStats> measure(Proposals rows, float... aggregate) {
     return ProposalMeter.measure(rows, Row.of(aggregate), true, i -> 1, rows.count());
+  }
+
+  @Test
+  void aDeviceMeasuresAsTheHeapDoes() {
+    float[][] values = {{1, 2}, {3e38f, -3e38f}, {Float.NaN, 0}, {0, 0}, {0.5f, -1}};
+    try (DeviceSpace<?> device = LoopDevice.space()) {
+      Row[] rows = new Row[values.length];
+      for (int i = 0; i < rows.length; i++) {
+        rows[i] = device.take(2);
+        Row.of(values[i]).copyTo(rows[i]);
+      }
+      Proposals resident = Proposals.of(values).withHandles(rows);
+      long before = device.traffic();
+
+      assertEquals(
+          ProposalMeter.measure(Proposals.of(values), Row.of(values[4]), true, i -> 1, rows.length),
+          ProposalMeter.measure(resident, rows[4], true, i -> 1, rows.length));
+      assertEquals(before, device.traffic());
+    }
   }
 
   @Test
