@@ -91,7 +91,7 @@ def test_a_restart_changes_nothing_with_dropout_in_each_rank(kind, launched):
     server, *restarted = launched[f"{kind}-restart"]
     torch.testing.assert_close(restarted, list(launched[f"{kind}-whole"][1:]), atol=0, rtol=0)
     assert len(server.got("joined")) == 2
-    assert torch.load(server.home / f"{kind}-progress.pt")["format"] == 2
+    assert torch.load(server.home / f"{kind}-progress.pt")["format"] == 3
 
 
 def test_only_ranks_that_train_apart_get_a_warning(launched):

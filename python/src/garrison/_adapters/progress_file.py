@@ -16,8 +16,8 @@ from garrison._errors import GarrisonError
 from garrison._sites.storage.files import accessing, write_private
 
 LOG = logging.getLogger("garrison")
-# Only a file with the generators of further processes has format 2
-_FORMAT = 2
+# Format 2 added the generators of further processes, and 3 those of all devices
+_FORMAT = 3
 
 
 class ProgressFile:
@@ -37,7 +37,7 @@ class ProgressFile:
             saved: dict[str, Any] = torch.load(contents, "cpu", weights_only=True)
             _formats.check_format(self._file, saved["format"], _FORMAT)
             return saved if saved["run"] == run else None
-        except (EOFError, LookupError, RuntimeError, TypeError, ValueError, pickle.PickleError):
+        except EOFError, LookupError, RuntimeError, TypeError, ValueError, pickle.PickleError:
             raise GarrisonError(
                 f"{self._file}: damaged; delete it, and the optimizer and the data begin anew"
             ) from None

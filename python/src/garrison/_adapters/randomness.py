@@ -8,6 +8,8 @@ from typing import Any
 import numpy as np
 import torch
 
+from garrison._accelerator import generator_states, set_generator_states
+
 
 def random_state(generators: Sequence[torch.Generator] = ()) -> dict[str, Any]:
     numpys: Any = np.random.get_state()
@@ -15,7 +17,7 @@ def random_state(generators: Sequence[torch.Generator] = ()) -> dict[str, Any]:
         "python": random.getstate(),
         "numpy": (numpys[0], numpys[1].tolist(), *numpys[2:]),
         "torch": [one.get_state() for one in (torch.default_generator, *generators)],
-        "cuda": torch.cuda.get_rng_state() if torch.cuda.is_initialized() else None,
+        "devices": generator_states(),
     }
 
 
@@ -24,7 +26,9 @@ def set_random_state(state: dict[str, Any], generators: Sequence[torch.Generator
     np.random.set_state(state["numpy"])
     for one, saved in zip((torch.default_generator, *generators), state["torch"], strict=False):
         one.set_state(saved)
-    if state["cuda"] is not None and torch.cuda.is_initialized():
+    set_generator_states(state.get("devices", {}))
+    # Files of progress up to format 2 have only the current card's generator
+    if state.get("cuda") is not None and torch.cuda.is_initialized():
         torch.cuda.set_rng_state(state["cuda"])
 
 

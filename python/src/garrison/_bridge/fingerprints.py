@@ -149,6 +149,8 @@ def _sample(array: Any) -> bytes:
     flat = array.detach().to_dense().reshape(-1) if is_tensor(array) else array.flat
     some = flat[:: 1 + len(flat) // _VALUES]
     if is_tensor(some):
+        # Apple's mps has no float64
+        some = some.cpu()
         some = (some.double() if some.is_floating_point() else some).numpy(force=True)
     return repr(array.shape).encode() + (b"" if some.dtype == object else bytes(some.tobytes()))
 

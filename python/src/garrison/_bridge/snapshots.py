@@ -163,7 +163,10 @@ def _closure(code: Any, scope: Any, defaults: Any, keywords: Any, cells: list[An
 def _tensor(array: Any, kind: str, device: str, trains: bool, is_parameter: bool, grad: Any) -> Any:
     import torch
 
-    tensor = torch.from_numpy(array).to(device, getattr(torch, kind))
+    from garrison._accelerator import nearest_device
+
+    dtype = getattr(torch, kind)
+    tensor = torch.from_numpy(array).to(nearest_device(device, dtype), dtype)
     tensor = torch.nn.Parameter(tensor, trains) if is_parameter else tensor.requires_grad_(trains)
     tensor.grad = grad
     return tensor

@@ -1,6 +1,6 @@
 """Makes the examples that the JVM asks for, with the changes that its attacks want."""
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from functools import partial
 from operator import itemgetter
 from typing import Any, NamedTuple
@@ -68,6 +68,24 @@ class AttackedExamples:
             chosen = torch.from_numpy(asked.triggers == number)
             inputs = stamp_chosen(own or trigger, inputs, chosen, self._tuples_as)
         return self._poisoned(asked.poison, inputs, targets) if asked.poison else (inputs, targets)
+
+    def stacked(self, asked: Sequence[Asked]) -> tuple[Any, Any] | None:
+        """Several batches along a new first axis; None unless they lie in tensors as they are.
+
+        Only their targets may be changed.
+        """
+        indices, triggers, targets, factors, poisons = map(np.array, zip(*asked, strict=True))
+        if triggers.any() or poisons.any() or (factors != 1).any():
+            return None
+        if (found := self._examples.gather(indices.reshape(-1))) is None:
+            return None
+        inputs, labels = (part.unflatten(0, indices.shape) for part in found)
+        for k in np.flatnonzero((targets != self._targets[indices]).any(1)):
+            labels[k] = torch.from_numpy(targets[k]).to(labels).reshape(labels.shape[1:])
+        return inputs, labels
+
+    def untouched(self, indices: NDArray[np.int64]) -> Asked:
+        return Asked(indices, np.zeros_like(indices), self._targets[indices], 1, 0)
 
     def data_set(self, asked: Asked) -> Any:
         """Returns the examples in the order and the form that they have in the user's data set."""

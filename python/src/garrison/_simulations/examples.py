@@ -44,10 +44,19 @@ class Examples:
             part = {"test": "test", "trusted_examples": "trusted"}.get(name, "train")
             self.parts.setdefault(part, []).append(number)
         self._sets = list(named.values())
-        self._tensors = [None if collate else _tensors_behind(data) for data in self._sets]
         self._collate = collate or _stack
         self.starts = [0, *itertools.accumulate(map(len, self._sets))]
         self._starts = np.array(self.starts)
+        # For each example, the number of its pair of tensors, or -1, and its row there
+        self._source_of = np.full(self.starts[-1], -1, np.int32)
+        self._place_of = np.zeros(self.starts[-1], np.int64)
+        pairs: dict[tuple[int, int], tuple[int, tuple[Any, Any]]] = {}
+        for data, (start, end) in zip(self._sets, itertools.pairwise(self.starts), strict=True):
+            if not collate and (whole := _tensors_behind(data)):
+                inputs, targets, self._place_of[start:end] = whole
+                entry = pairs.setdefault((id(inputs), id(targets)), (len(pairs), (inputs, targets)))
+                self._source_of[start:end] = entry[0]
+        self._sources = [pair for _, pair in pairs.values()]
 
     def data_set(self, number: int) -> Any:
         return self._sets[number]
@@ -74,12 +83,24 @@ class Examples:
         return owners, indices - self._starts[owners]
 
     def batch(self, indices: NDArray[np.int64]) -> tuple[Any, Any]:
+        if (found := self.gather(indices)) is not None:
+            return found
         owners, within = self._locate(indices)
-        if (whole := self._tensors[owners[0]]) and (owners == owners[0]).all():
-            inputs, targets, order = whole
-            picked = torch.from_numpy(order[within])
-            return inputs.index_select(0, picked), targets.index_select(0, picked)
         return self.join([self._sets[k][i] for k, i in zip(owners, within.tolist(), strict=True)])
+
+    def gather(self, indices: NDArray[np.int64]) -> tuple[Any, Any] | None:
+        """A batch without a loop over its examples; None unless they lie in tensors of one form."""
+        sources, places = self._source_of[indices], self._place_of[indices]
+        if sources.min() < 0:
+            return None
+        ends = [*np.flatnonzero(np.diff(sources)) + 1, len(indices)]
+        runs = [(self._sources[sources[a]], places[a:b]) for a, b in itertools.pairwise([0, *ends])]
+        if len({tuple((t.shape[1:], t.dtype, t.device) for t in pair) for pair, _ in runs}) > 1:
+            return None
+        inputs, targets = ([_select(pair[k], picked) for pair, picked in runs] for k in range(2))
+        return (
+            (inputs[0], targets[0]) if len(runs) == 1 else (torch.cat(inputs), torch.cat(targets))
+        )
 
     def join(self, examples: list[Any]) -> tuple[Any, Any]:
         """Collates examples into a batch."""
@@ -135,6 +156,10 @@ def _stack(examples: list[Any]) -> Any:
         ) from error
 
 
+def _select(tensor: Any, places: NDArray[np.int64]) -> Any:
+    return tensor.index_select(0, torch.from_numpy(places).to(tensor.device))
+
+
 def _lies_in_tensors(data: Any) -> bool:
     if type(data) is Subset:
         return _lies_in_tensors(data.dataset)
@@ -147,6 +172,6 @@ def _tensors_behind(data: Any) -> tuple[Any, Any, NDArray[np.int64]] | None:
     """The inputs, targets and order of a plain TensorDataset, which needs no loop per batch."""
     if type(data) is Subset and (inner := _tensors_behind(data.dataset)):
         return inner[0], inner[1], inner[2][np.asarray(data.indices)]
-    if type(data) is TensorDataset and [t.is_cpu for t in data.tensors] == [True, True]:
+    if type(data) is TensorDataset and len(data.tensors) == 2:
         return data.tensors[0], data.tensors[1], np.arange(len(data))
     return None

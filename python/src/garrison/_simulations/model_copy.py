@@ -153,7 +153,7 @@ class ModelCopy:
         known = {id(weight) for weight in (*self.model.parameters(), *self._given_weights)}
         if any(
             isinstance(leaf, torch.nn.Parameter) and id(leaf) not in known
-            for leaf in _graph_leaves(loss)
+            for leaf in graph_leaves(loss)
         ):
             _warn(
                 "loss: its gradient reaches parameters outside the model, which do not train; move"
@@ -170,7 +170,7 @@ def _seeing_calls(model: Any, hook: Callable[..., None]) -> Iterator[None]:
             yield
 
 
-def _graph_leaves(tensor: Any) -> Iterator[Any]:
+def graph_leaves(tensor: Any) -> Iterator[Any]:
     seen, waiting = set(), [tensor.grad_fn]
     while waiting:
         if (node := waiting.pop()) is not None and node not in seen:
@@ -189,8 +189,9 @@ def _is_nonzero(gradient: Any) -> bool:
 
 
 def _are_equal(first: Any, second: Any) -> bool:
-    """A GPU may add in another order at each call."""
-    return first.shape == second.shape and bool(first.allclose(second, 1e-6, 0, equal_nan=True))
+    """A GPU may add in another order at each call, which shows most near zero."""
+    slack = 0 if first.is_cpu else 1e-4 * float(first.nan_to_num(0, 0, 0).abs().max())
+    return first.shape == second.shape and bool(first.allclose(second, 1e-6, slack, equal_nan=True))
 
 
 def _warn(text: str) -> None:

@@ -69,16 +69,16 @@ class Objective:
         if torch.allclose(outputs.float().sum(1), outputs.new_ones(()).float()):
             # A loss on probabilities may raise an error for anything else
             return False
-        shifted = self.shifted(outputs, np.zeros(self.classes, np.float32))
+        shifted = self.shifted(outputs, torch.zeros(self.classes))
         losses = (self.loss(values, targets).float() for values in (outputs, shifted))
         return bool(torch.isclose(*losses, rtol=0.01))
 
-    def shifted(self, outputs: Any, offsets: NDArray[np.float32]) -> Any:
+    def shifted(self, outputs: Any, offsets: Any) -> Any:
         """The outputs with a value added to each class's logit."""
         if not self._is_binary:
             # Cross-entropy is the same for log-probabilities, and NLLLoss needs them
-            return (outputs + torch.from_numpy(offsets).to(outputs)).log_softmax(1)
-        shift = float(offsets[1] - offsets[0])
+            return (outputs + offsets.to(outputs)).log_softmax(1)
+        shift = offsets[1] - offsets[0]
         return (outputs.logit(1e-7) + shift).sigmoid() if self._is_probability else outputs + shift
 
     def scores(self, outputs: Any, targets: Any) -> tuple[Any, int]:

@@ -1,9 +1,8 @@
 """Computes gradients and outputs for PythonReplica.java, with one copy of the user's model."""
 
-import random
 import sys
 from collections.abc import Iterator, Sequence
-from contextlib import contextmanager
+from contextlib import AbstractContextManager
 from pathlib import Path
 from typing import Any
 
@@ -23,33 +22,26 @@ from garrison._simulations.array_triggers import ArrayTriggers
 from garrison._simulations.attacked_examples import Asked, AttackedExamples
 from garrison._simulations.client_loss import ClientLoss
 from garrison._simulations.examples import Examples
+from garrison._simulations.flat_model import Batch, FlatModel
+from garrison._simulations.generators import own_randomness, seed_all, seeded
+from garrison._simulations.gradient_ways import Batches
 from garrison._simulations.objective import Objective, forward
 from garrison._simulations.output_layer import order_of_use, output_layer
 from garrison._simulations.own_client import OwnClient
 from garrison._simulations.own_scores import own_scores
 from garrison._simulations.partitions import divide
+from garrison._simulations.requests import Request, read_request
+from garrison._simulations.step_gradients import StepGradients
 from garrison._simulations.task import Function, Task
 from garrison._simulations.task_code import TaskCode
-from garrison._sites.model.names import listed
 from garrison.torch import save
 
 # The value of WithheldLoss.java
 _WITHHELD = np.array([0x7FC0_1055], np.uint32).view(np.float32)
 # So many examples show whether a model's outputs are finite
 _TRIED = 32
-
-
-@contextmanager
-def own_randomness() -> Iterator[None]:
-    """Gives the user's generators back as they were, since each batch seeds them."""
-    pythons, numpys = random.getstate(), np.random.get_state()
-    gpus = range(torch.cuda.device_count()) if torch.cuda.is_initialized() else []
-    try:
-        with torch.random.fork_rng(gpus), torch.enable_grad():
-            yield
-    finally:
-        random.setstate(pythons)
-        np.random.set_state(numpys)
+# So many values of gradients wait for the JVM at most, unless one gradient has more
+_WAITING_ON_CPU, _WAITING_ON_CARD = 2**24, 2**28
 
 
 class SimulatedWorkers:
@@ -67,7 +59,6 @@ class SimulatedWorkers:
         self._client, self._own_evaluate = client, task.evaluate
         self._keep_tuples, self._model_fn = task.keep_tuples, task.model_fn
         self._code, self._model = code, code.copy.model
-        self._is_training: bool | None = False
         self._examples, self._trigger, self._functions = examples, task.trigger, functions
         self._loss = ClientLoss(task.loss, self._model)
         self._file = folder / "initial.safetensors"
@@ -79,7 +70,7 @@ class SimulatedWorkers:
         )
         self._callbacks = Callbacks(functions, self._seeded, views=views)
         self._shards: dict[tuple[int, int], list[list[int]]] = {}
-        self._without_gradient: set[str] = set()
+        self._rows = torch.empty(0)
         self.exports = False
         """Whether the JVM is to write the trained model's files."""
         self.score_names: list[str] = []
@@ -87,10 +78,8 @@ class SimulatedWorkers:
 
     def answer(self, request: str, jvm: Connection) -> None:
         match request:
-            case "gradient":
-                self._gradient(jvm)
-            case "offset-gradient":
-                self._gradient(jvm, self._objective.classes)
+            case "gradients":
+                jvm.write(rows=self._gradient_rows(self._read_request(jvm)))
             case "takes-offsets":
                 jvm.write(self._takes_offsets())
             case "evaluate":
@@ -126,7 +115,7 @@ class SimulatedWorkers:
                 drawn = self._draw_model(jvm.read_int())
                 jvm.write(rows=[self._known.rows.to_row(drawn)])
             case "result":
-                self._result = jvm.read_array(self._dimension + self._state_size)
+                self._result = jvm.read_array(self._flat.dimension + self._flat.state_size)
                 jvm.write(self.exports)
             case _ if not self._callbacks.answer(request, jvm):
                 raise GarrisonError("the server is of another version; install both from one place")
@@ -140,7 +129,9 @@ class SimulatedWorkers:
     def trained(self) -> Any:
         if self._result is None:
             raise GarrisonError("the run ended without a model; its output says why")
-        _load(self._weights + self._state(), self._result)
+        result = torch.from_numpy(self._result)
+        self._flat.load_weights(result[: self._flat.dimension])
+        self._flat.load_state(result[self._flat.dimension :])
         return self._model.eval()
 
     @property
@@ -230,19 +221,8 @@ class SimulatedWorkers:
     def _read_layout(self, jvm: Connection) -> None:
         weights, state = ([jvm.read_text() for _ in range(jvm.read_int())] for _ in range(2))
         tensors = self._model.state_dict(keep_vars=True)
-        self._names, self._weights = weights, [tensors[name] for name in weights]
-        places = {
-            id(tensor): (module, name)
-            for module in self._model.modules()
-            for name, tensor in (
-                *module.named_buffers("", False),
-                *module.named_parameters("", False),
-            )
-        }
-        self._state_places = [places[id(tensors[name])] for name in state]
-        self._dimension = sum(tensor.numel() for tensor in self._weights)
-        self._state_size = sum(tensor.numel() for tensor in self._state())
-        last = output_layer(self._layers, self._weights)
+        self._flat = FlatModel(self._model, weights, state)
+        last = output_layer(self._layers, self._flat.weights)
         in_row = {id(tensors[name]): name for name in weights}
         rows = TensorRows(
             {name: tuple(tensors[name].shape) for name in weights},
@@ -250,6 +230,13 @@ class SimulatedWorkers:
         )
         self._known = KnownModel(rows, tuple(weights[k] for k in last), self._examples.batch)
         self._code.warn_of_slips(rows)
+        self._gradients = StepGradients(
+            self._flat,
+            self._code.copy,
+            self._batch_loss,
+            self._loss.given,
+            None if self._client else self._trial_batches,
+        )
         jvm.write(last)
 
     def _partition(self, name: str, n: int, seed: int) -> list[list[int]]:
@@ -279,60 +266,76 @@ class SimulatedWorkers:
             return False
         return True
 
-    def _state(self) -> list[Any]:
-        """Looked up each time, since a layer may replace its buffer."""
-        return [getattr(module, name) for module, name in self._state_places]
+    def _batch_loss(self, model: Any, batch: Batch) -> Any:
+        outputs = forward(model, batch.inputs)
+        if batch.offsets.numel():
+            outputs = self._objective.shifted(outputs, batch.offsets)
+        return self._objective.loss(outputs, batch.targets)
 
-    def _gradient(self, jvm: Connection, offsets: int = 0) -> None:
-        inputs, targets = self._prepare(jvm, training=True, offsets=offsets)
+    def _batches(self, asked: Sequence[Asked], seeds: Sequence[int], offsets: Any) -> Batches:
+        """The workers' batches as the attacks want them. `offsets` has a row for each."""
+        made, offsets = self._known.made_batch, offsets.to(self._device)
 
-        def compute_loss() -> Any:
-            outputs = forward(self._model, inputs)
-            if offsets:
-                outputs = self._objective.shifted(outputs, self._offsets)
-            return self._objective.loss(outputs, targets)
+        def draw(k: int) -> Batch:
+            self._seed(seeds[k])
+            inputs, targets = self._on_device(made or self._attacked.batch(asked[k]))
+            return Batch(inputs, targets, offsets[k])
 
-        loss = compute_loss()
-        lost = self._code.copy.backward(loss)
-        self._warn_of_missing()
-        parts = [torch.zeros_like(w) if w.grad is None else w.grad for w in self._weights]
-        results = [*parts, *self._state(), loss]
-        if lost:
-            # The check computes again, which changes the running statistics
-            results = [tensor.detach().clone() for tensor in results]
-            self._code.copy.check_lost(lost, self._seeded(0)(compute_loss))
-        jvm.write(rows=map(_array, results))
+        def stacked() -> Batch | None:
+            found = None if made else self._attacked.stacked(asked)
+            return found and Batch(found[0].to(self._device), found[1].to(self._device), offsets)
 
-    def _warn_of_missing(self) -> None:
-        named = zip(self._names, self._weights, strict=True)
-        if news := {name for name, weight in named if weight.grad is None} - self._without_gradient:
-            self._without_gradient |= news
-            print(
-                f"warn: a batch gives no gradient to {listed(sorted(news))}, and counts as zero"
-                " there; freeze weights that are unused",
-                file=sys.stderr,
+        return Batches(len(asked), len(asked[0].indices), draw, stacked)
+
+    def _trial_batches(self, size: int, has_offsets: bool) -> Batches:
+        """Two batches that are spread evenly over the training examples."""
+        end = self._examples.starts[len(self._examples.parts["train"])]
+        indices = np.linspace(0, end - 1, 2 * size, dtype=np.int64).reshape(2, size)
+        classes = has_offsets * self._objective.classes
+        offsets = torch.linspace(-1, 0, 2 * classes, dtype=torch.float32).view(2, classes)
+        return self._batches(list(map(self._attacked.untouched, indices)), (0, 1), offsets)
+
+    def _gradient_rows(self, request: Request) -> Iterator[Any]:
+        """Yields each worker's gradient, state and loss."""
+        flat, count = self._flat, len(request.asked)
+        waiting = _WAITING_ON_CPU if self._device.type == "cpu" else _WAITING_ON_CARD
+        most = max(1, min(count, waiting // flat.dimension))
+        weights = None if request.weights is None else request.weights.to(self._device)
+        state = request.state.to(self._device)
+        if len(self._rows) < most:
+            self._rows = state.new_empty(most, flat.dimension)
+        for start in range(0, count, most):
+            group = slice(start, start + most)
+            offsets = request.offsets[group]
+            batches = self._batches(request.asked[group], request.seeds[group], offsets)
+            rows, states = self._rows[: batches.count], state.new_empty(batches.count, len(state))
+            losses = self._gradients.compute(
+                weights, state, batches, rows, states, has_offsets=offsets.numel() > 0
             )
+            weights = None
+            tails = _array(torch.cat([states, losses[:, None]], 1))
+            for row, tail in zip(rows, tails, strict=True):
+                yield from (_array(row), tail)
 
     def _evaluate(self, jvm: Connection) -> None:
-        inputs, targets = self._prepare(jvm, training=False)
+        asked, made = self._load_request(jvm, training=False), self._known.made_batch
+        inputs, targets = self._on_device(made or self._attacked.batch(asked))
+        count = len(asked.indices)
         with torch.no_grad():
             outputs = forward(self._model, inputs)
             loss = self._objective.loss(outputs, targets)
             scores, correct = self._objective.scores(outputs, targets)
-        expected = self._count * (self._objective.classes or 1)
+        expected = count * (self._objective.classes or 1)
         if self._objective.has_outputs and scores.numel() != expected:
-            raise GarrisonError(
-                f"model: expected outputs for {self._count} examples, got {scores.shape}"
-            )
+            raise GarrisonError(f"model: expected outputs for {count} examples, got {scores.shape}")
         jvm.write(rows=[_array(scores), np.array([loss.item(), correct], np.float32)])
 
     def _train_client(self, client: OwnClient, jvm: Connection) -> None:
-        asked = self._read_request(jvm)
+        asked = self._load_request(jvm, training=None)
         step, steps, rate_bits = (jvm.read_int() for _ in range(3))
         rate = float(str(np.int32(rate_bits).view(np.float32)))
         data = self._attacked.data_set(asked)
-        start = [_array(weight).copy() for weight in self._weights]
-        self._is_training = None
+        start = [_array(weight).copy() for weight in self._flat.weights]
         try:
             loss = client.train(self._model, data, step, steps, rate)
         except Exception:
@@ -341,11 +344,12 @@ class SimulatedWorkers:
                 raise
             loss, start = np.nan, [np.full_like(part, np.nan) for part in start]
         with np.errstate(over="ignore", invalid="ignore"):
-            delta = [old - _array(new) for old, new in zip(start, self._weights, strict=True)]
+            pairs = zip(start, self._flat.weights, strict=True)
+            delta = [old - _array(new) for old, new in pairs]
         if not any(part.any() for part in delta):
             self._code.refuse_client_of_given_model()
         reported = _WITHHELD if loss is None else np.array([loss], np.float32)
-        jvm.write(rows=[*delta, *map(_array, self._state()), reported])
+        jvm.write(rows=[*delta, *map(_array, self._flat.state()), reported])
 
     def _is_ruined(self, asked: Asked) -> bool:
         inputs, _ = self._on_device(self._attacked.batch(asked.part(slice(_TRIED))))
@@ -354,8 +358,7 @@ class SimulatedWorkers:
         return not all(part.isfinite().all() for part in outputs if torch.is_tensor(part))
 
     def _score(self, evaluate: Function, jvm: Connection) -> None:
-        data = self._examples.subset(self._read_request(jvm).indices)
-        self._is_training = None
+        data = self._examples.subset(self._load_request(jvm, training=None).indices)
         scores = own_scores(evaluate, self._model, data)
         self.score_names = list(scores)
         values: list[Value] = [len(scores)]
@@ -364,53 +367,29 @@ class SimulatedWorkers:
             values += key, int(np.float64(score).view(np.int64))
         jvm.write(*values)
 
-    def _prepare(self, jvm: Connection, training: bool, offsets: int = 0) -> Any:
-        """Loads a request's model, and returns its batch as the attacks want it."""
-        asked = self._read_request(jvm, offsets)
-        if training != self._is_training:
-            self._model.train(training)
-            self._is_training = training
-        made = self._known.made_batch
-        return self._on_device(self._attacked.batch(asked) if made is None else made)
+    def _read_request(self, jvm: Connection) -> Request:
+        request = read_request(jvm, self._flat.dimension, self._flat.state_size)
+        self._loss.set_start(self._flat.weights, request.round_start)
+        return request
 
-    def _read_request(self, jvm: Connection, offsets: int = 0) -> Asked:
-        """Loads its model, and seeds the generators."""
-        seed, loads, poison, has_start = jvm.read_ints()
-        indices, triggers = np.array(jvm.read_ints()), np.array(jvm.read_ints())
-        self._count = len(indices)
-        size = loads * self._dimension + self._state_size
-        values = jvm.read_array(size + offsets + has_start * self._dimension + self._count + 1)
-        self._offsets = values[size : size + offsets].copy()
-        self._loss.set_start(self._weights, values[size + offsets : -1 - self._count])
-        _load(loads * self._weights + self._state(), values)
-        self._seed(seed % 2**32)
-        return Asked(indices, triggers, values[-1 - self._count : -1], float(values[-1]), poison)
+    def _load_request(self, jvm: Connection, training: bool | None) -> Asked:
+        """Loads the model of a request with one batch, and seeds the generators."""
+        request = self._read_request(jvm)
+        if request.weights is not None:
+            self._flat.load_weights(request.weights)
+        self._flat.load_state(request.state)
+        self._flat.set_mode(training)
+        self._seed(request.seeds[0])
+        return request.asked[0]
 
     def _on_device(self, batch: Any) -> Any:
         return to_device(batch, self._device, self._tuples_as)
 
-    @contextmanager
-    def _seeded(self, seed: int) -> Iterator[None]:
-        with own_randomness():
-            self._seed(seed % 2**32)
-            yield
+    def _seeded(self, number: int) -> AbstractContextManager[None]:
+        return seeded(number, self._device)
 
-    def _seed(self, seed: int) -> None:
-        random.seed(seed)
-        np.random.seed(seed)
-        # Seeding every kind of device takes as long as a small model's gradient
-        (torch.default_generator if self._device.type == "cpu" else torch).manual_seed(seed)
-
-
-def _load(tensors: Sequence[Any], values: NDArray[np.float32]) -> None:
-    # Autocast would go on using its casts of the earlier weights
-    torch.clear_autocast_cache()
-    start = 0
-    for tensor in tensors:
-        part = torch.from_numpy(values[start : (start := start + tensor.numel())])
-        tensor.detach().copy_(
-            (part if tensor.is_floating_point() else part.round()).view(tensor.shape)
-        )
+    def _seed(self, number: int) -> None:
+        seed_all(number, self._device)
 
 
 def _array(tensor: Any) -> Any:

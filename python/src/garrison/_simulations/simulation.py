@@ -244,9 +244,10 @@ def _run(
     """The program's verdict and output, the workers that it used, and a training's outcome."""
     with extra("torch"):
         from garrison._simulations.data_sets import gather
+        from garrison._simulations.generators import own_randomness
         from garrison._simulations.own_client import OwnClient
         from garrison._simulations.own_scores import check_metric
-        from garrison._simulations.simulated_workers import SimulatedWorkers, own_randomness
+        from garrison._simulations.simulated_workers import SimulatedWorkers
         from garrison._simulations.task_code import TaskCode
     _check(task)
     client = None if task.client is None else OwnClient(task.client, options)

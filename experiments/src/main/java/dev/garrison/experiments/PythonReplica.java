@@ -1,5 +1,7 @@
 package dev.garrison.experiments;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
 import dev.garrison.aggregators.python.ExampleField;
 import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.aggregators.python.PythonConnection;
@@ -8,8 +10,11 @@ import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
 import dev.garrison.experiments.traits.ClientRound;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -43,40 +48,54 @@ final class PythonReplica {
    * As at a site, a worker starts from the server's running statistics. The parameters of its later
    * local steps have none, so it goes on with its own.
    */
-  OffsetGradients gradients() {
+  Gradients gradients() {
     float[] state = initialState.clone();
-    return new OffsetGradients() {
-      private float[] offsets = NONE;
-
-      @Override
-      public void setOffsets(float[] values) {
-        offsets = values;
-      }
-
+    return new Gradients() {
       @Override
       public float gradient(
           Parameters parameters, Batch batch, Seed seed, float[] out, float[] statistics) {
+        return gradients(
+            parameters, List.of(new BatchGradient(batch, NONE, seed, out, statistics)))[0];
+      }
+
+      @Override
+      public float[] gradients(Parameters parameters, List<BatchGradient> wanted) {
         parameters.state().ifPresent(server -> server.copyTo(state));
-        float[] loss = new float[1];
-        return caller.call(python -> {
-          boolean isLimited = Double.isFinite(maxNorm);
-          if (isLimited && !isFinite(parameters)) {
-            return diverged(out);
-          }
-          ask(
-              python,
-              offsets.length == 0 ? "gradient" : "offset-gradient",
-              parameters,
-              state,
-              offsets,
-              batch,
-              seed);
-          python.readRows(out.length > 0 ? out : weights, state, loss);
-          System.arraycopy(state, 0, statistics, 0, statistics.length);
-          return isLimited && norm(out) > maxNorm ? diverged(out) : loss[0];
-        });
+        return caller.call(python -> askGradients(python, parameters, state, wanted));
       }
     };
+  }
+
+  /**
+   * @param state what each batch starts from; gets what the last one ends with
+   */
+  private float[] askGradients(
+      PythonConnection python, Parameters parameters, float[] state, List<BatchGradient> wanted)
+      throws IOException {
+    float[] losses = new float[wanted.size()];
+    boolean isLimited = Double.isFinite(maxNorm);
+    if (isLimited && !isFinite(parameters)) {
+      wanted.forEach(one -> diverged(one.out()));
+      Arrays.fill(losses, Float.NaN);
+      return losses;
+    }
+    ask(python, "gradients", parameters, state, wanted);
+    // After each gradient come the state and the loss
+    float[][] tails = new float[wanted.size()][state.length + 1];
+    List<float[]> answer = new ArrayList<>();
+    for (int k = 0; k < tails.length; k++) {
+      float[] out = wanted.get(k).out();
+      Collections.addAll(answer, out.length > 0 ? out : weights, tails[k]);
+    }
+    python.readRows(answer.toArray(float[][]::new));
+    for (int k = 0; k < tails.length; k++) {
+      BatchGradient one = wanted.get(k);
+      System.arraycopy(tails[k], 0, one.statistics(), 0, one.statistics().length);
+      losses[k] =
+          isLimited && norm(one.out()) > maxNorm ? diverged(one.out()) : tails[k][state.length];
+    }
+    System.arraycopy(tails[tails.length - 1], 0, state, 0, state.length);
+    return losses;
   }
 
   /** See {@link GradientComputer#clientDelta}. */
@@ -90,7 +109,7 @@ final class PythonReplica {
     float[] state = stateOf(start);
     float[] loss = new float[1];
     return caller.call(python -> {
-      ask(python, "client", start, state, NONE, examples, seed);
+      ask(python, "client", start, state, examples, seed);
       python.writeLong(round.step());
       python.writeInts(round.localSteps(), Float.floatToIntBits(round.rate()));
       python.flush();
@@ -110,7 +129,7 @@ final class PythonReplica {
       examples.read(slot, all, slot);
     }
     return caller.call(python -> {
-      ask(python, "own-scores", parameters, state, NONE, all, new Seed(0));
+      ask(python, "own-scores", parameters, state, all, new Seed(0));
       // The user's function may change the weights that Python has loaded
       caller.switchTo(all);
       Map<String, Double> scores = new LinkedHashMap<>();
@@ -167,7 +186,7 @@ final class PythonReplica {
         }
         float[] outputs = new float[batch.size() * width];
         float[] scores = new float[2];
-        ask(python, "evaluate", parameters, state, NONE, batch, new Seed(from));
+        ask(python, "evaluate", parameters, state, batch, new Seed(from));
         python.readRows(outputs, scores);
         losses += (double) scores[0] * batch.size();
         correct += scores[1];
@@ -181,26 +200,50 @@ final class PythonReplica {
     });
   }
 
-  /** The weights travel only if Python has others, so once for all workers of a step. */
   private void ask(
       PythonConnection python,
       String request,
       Parameters parameters,
       float[] state,
-      float[] offsets,
       Batch batch,
       Seed seed)
       throws IOException {
+    ask(
+        python,
+        request,
+        parameters,
+        state,
+        List.of(new BatchGradient(batch, NONE, seed, NONE, NONE)));
+  }
+
+  /** Writes what {@code requests.py} reads. The weights travel only if Python has others. */
+  private void ask(
+      PythonConnection python,
+      String request,
+      Parameters parameters,
+      float[] state,
+      List<BatchGradient> wanted)
+      throws IOException {
     // A refusal must come before anything is written
-    int[] indices = new int[batch.size()];
-    int[] triggered = new int[batch.size()];
-    for (int slot = 0; slot < indices.length; slot++) {
-      ExampleField.FACTOR.of(batch, slot);
-      indices[slot] = ExampleField.index(batch, slot);
-      triggered[slot] = ExampleField.TRIGGER.of(batch, slot);
+    int size = wanted.getFirst().batch().size();
+    int[] seeds = new int[wanted.size()];
+    int[] poisons = new int[wanted.size()];
+    int[] indices = new int[wanted.size() * size];
+    int[] triggered = new int[indices.length];
+    List<float[]> rows = new ArrayList<>();
+    for (int k = 0; k < seeds.length; k++) {
+      Batch batch = wanted.get(k).batch();
+      checkArgument(batch.size() == size, "batch: expected size %s, got %s", size, batch.size());
+      for (int slot = 0; slot < size; slot++) {
+        ExampleField.FACTOR.of(batch, slot);
+        indices[k * size + slot] = ExampleField.index(batch, slot);
+        triggered[k * size + slot] = ExampleField.TRIGGER.of(batch, slot);
+      }
+      seeds[k] = (int) wanted.get(k).seed().value();
+      poisons[k] = ExampleField.POISON.of(batch, 0);
+      float[] factor = {batch.inputs()[ExampleField.FACTOR.at(0)]};
+      Collections.addAll(rows, wanted.get(k).offsets(), batch.targets(), factor);
     }
-    int poison = ExampleField.POISON.of(batch, 0);
-    float[] factor = {batch.inputs()[ExampleField.FACTOR.at(0)]};
     boolean loads = caller.switchTo(parameters);
     if (loads) {
       parameters.copyTo(weights);
@@ -209,16 +252,13 @@ final class PythonReplica {
     if (sendsStart) {
       parameters.roundStart().get().copyTo(roundStart);
     }
+    rows.addAll(0, List.of(loads ? weights : NONE, state, sendsStart ? roundStart : NONE));
     python.writeText(request);
-    python.writeList((int) seed.value(), loads ? 1 : 0, poison, sendsStart ? 1 : 0);
+    python.writeList(loads ? 1 : 0, sendsStart ? 1 : 0, wanted.getFirst().offsets().length);
+    python.writeList(seeds);
+    python.writeList(poisons);
     python.writeList(indices);
     python.writeList(triggered);
-    python.writeRows(
-        loads ? weights : NONE,
-        state,
-        offsets,
-        sendsStart ? roundStart : NONE,
-        batch.targets(),
-        factor);
+    python.writeRows(rows.toArray(float[][]::new));
   }
 }

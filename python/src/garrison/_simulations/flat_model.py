@@ -1,0 +1,80 @@
+"""The model that trains, seen through flat tensors in the order of the JVM's rows."""
+
+from collections.abc import Callable, Sequence
+from typing import Any, NamedTuple
+
+import torch
+from torch import Tensor
+
+
+class Batch(NamedTuple):
+    """One worker's examples, on the model's device."""
+
+    inputs: Any
+    targets: Any
+    offsets: Tensor
+    """Added to each class's logit; empty for none."""
+
+
+Loss = Callable[[Any, Batch], Tensor]
+"""Takes a module and a batch."""
+
+
+class FlatModel:
+    """A row has the d trained weights. The state has the s values of the buffers."""
+
+    def __init__(self, model: Any, weights: Sequence[str], state: Sequence[str]) -> None:
+        """Takes the names of both kinds of tensors in `state_dict()`."""
+        tensors = model.state_dict(keep_vars=True)
+        places = {
+            id(tensor): (module, name)
+            for module in model.modules()
+            for name, tensor in (
+                *module.named_buffers("", False),
+                *module.named_parameters("", False),
+            )
+        }
+        self.module, self.names = model, list(weights)
+        self.weights: list[Tensor] = [tensors[name] for name in weights]
+        self._state_places = [places[id(tensors[name])] for name in state]
+        self.dimension = sum(tensor.numel() for tensor in self.weights)
+        self.state_size = sum(tensor.numel() for tensor in self.state())
+        self.device: torch.device = next(model.parameters()).device
+        self._is_training: bool | None = False
+
+    def state(self) -> list[Tensor]:
+        """Looked up each time, since a layer may replace its buffer."""
+        return [getattr(module, name) for module, name in self._state_places]
+
+    def set_mode(self, training: bool | None) -> None:
+        """None says that the user's code is about to set any mode."""
+        if training is not None and training != self._is_training:
+            self.module.train(training)
+        self._is_training = training
+
+    def load_weights(self, row: Tensor) -> None:
+        # Autocast would go on using its casts of the earlier weights
+        torch.clear_autocast_cache()
+        unflatten(row, self.weights)
+
+    def load_state(self, state: Tensor) -> None:
+        unflatten(state, self.state())
+
+
+def unflatten(row: Tensor, tensors: Sequence[Tensor]) -> None:
+    """Copies a row's values into tensors."""
+    for tensor, part in _pairs(tensors, row):
+        tensor.detach().copy_(part if tensor.is_floating_point() else part.round())
+
+
+def flatten(tensors: Sequence[Tensor], row: Tensor) -> None:
+    """Copies tensors into a row."""
+    for tensor, part in _pairs(tensors, row):
+        part.copy_(tensor.detach().to_dense())
+
+
+def _pairs(tensors: Sequence[Tensor], row: Tensor) -> list[tuple[Tensor, Tensor]]:
+    if not tensors:
+        return []
+    parts = row.split_with_sizes([tensor.numel() for tensor in tensors])
+    return [(tensor, part.view(tensor.shape)) for tensor, part in zip(tensors, parts, strict=True)]

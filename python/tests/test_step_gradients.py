@@ -1,0 +1,219 @@
+"""The ways to compute a step's gradients, beside a plain loop."""
+
+import copy
+import random
+
+import pytest
+import torch
+from torch import nn
+from torch.nn.functional import cross_entropy
+from torch.utils.data import Subset, TensorDataset
+
+from garrison import simulate
+from garrison._simulations import gradient_ways
+from garrison._simulations.flat_model import Batch, FlatModel
+from garrison._simulations.generators import seed_all
+from garrison._simulations.gradient_ways import Batches, PureLoss, Replayed
+from garrison._simulations.model_copy import ModelCopy
+from garrison._simulations.step_gradients import StepGradients
+
+CPU, WORKERS, SIZE = torch.device("cpu"), 5, 8
+DRAWS = torch.Generator().manual_seed(0)
+X, Y = torch.randn(80, 2, 6, 6, generator=DRAWS), torch.arange(80) % 3
+
+
+class Applies(nn.Module):
+    def __init__(self, function):
+        super().__init__()
+        self.function, self.calls = function, 0
+        self.register_buffer("mean", torch.zeros(()), persistent=False)
+
+    def forward(self, x):
+        return self.function(self, x)
+
+
+def counts(layer, x):
+    layer.calls += 1
+    return x * min(1, layer.calls / 4)
+
+
+def remembers(layer, x):
+    layer.mean.lerp_(x.detach().mean(), 1e-4)
+    return x - layer.mean
+
+
+def net(*middle, hidden=4):
+    torch.manual_seed(0)
+    ends = nn.ReLU(), nn.Flatten(), nn.Linear(48, hidden), nn.Tanh(), nn.Linear(hidden, 3)
+    return nn.Sequential(nn.Conv2d(2, 3, 3), *middle, *ends)
+
+
+def frozen():
+    model = net()
+    model[0].requires_grad_(False)
+    return model
+
+
+def tied():
+    model = net(nn.Linear(4, 4), nn.Linear(4, 4))
+    model[2].weight = model[1].weight
+    return model
+
+
+def hooked():
+    model = net()
+    # It acts on none of the batches that are tried
+    model[0].weight.register_hook(lambda gradient: gradient.clamp(-9, 9))
+    return model
+
+
+def flat(tensors):
+    return torch.cat([torch.zeros(0), *(part.detach().reshape(-1).float() for part in tensors)])
+
+
+def batches(first, count=WORKERS, sizes=None):
+    def draw(k):
+        seed_all(first + k, CPU)
+        part = slice((first + k) * SIZE, (first + k) * SIZE + (sizes[k] if sizes else SIZE))
+        return Batch(X[part], Y[part], torch.zeros(0))
+
+    return Batches(count, SIZE, draw, lambda: None)
+
+
+class Step:
+    def __init__(self, given, penalty=lambda model: 0):
+        def loss(model, batch):
+            return cross_entropy(model(batch.inputs), batch.targets) + penalty(model)
+
+        self.given, self.loss, twin = given, loss, ModelCopy(given)
+        self.names = [name for name, w in given.named_parameters() if w.requires_grad]
+        self.buffers = [name for name, _ in given.named_buffers() if name in given.state_dict()]
+        self.flat = FlatModel(twin.model, self.names, self.buffers)
+        self.state = flat(self.flat.state())
+        self.gradients = StepGradients(self.flat, twin, loss, penalty, lambda *_: batches(0, 2))
+
+    def way(self):
+        return type(self.gradients._ways.get((SIZE, False), self.gradients._plain)).__name__
+
+    def replay(self):
+        pure = PureLoss(self.flat, self.loss)
+        way = Replayed(self.gradients._one, pure, self.state, batches(0).draw(0))
+        self.gradients._ways[SIZE, False] = way
+
+    def check(self, step, rows=None):
+        """Moves the weights, and compares the results with those of a plain loop."""
+        weights = [self.given.get_parameter(name) for name in self.names]
+        buffers = [self.given.get_buffer(name) for name in self.buffers]
+        for weight in weights:
+            weight.detach().mul_(1.1)
+        rows = rows or torch.zeros(step.count, self.flat.dimension)
+        states = torch.zeros(step.count, len(self.state))
+        losses = self.gradients.compute(flat(weights), self.state, step, rows, states)
+        before = copy.deepcopy(buffers)
+        for k in range(step.count):
+            loss = self.loss(self.given, step.draw(k))
+            expected = flat(torch.autograd.grad(loss, weights)), flat(buffers), loss.detach()
+            torch.testing.assert_close((rows[k], states[k], losses[k]), expected)
+            for buffer, value in zip(buffers, before, strict=True):
+                buffer.copy_(value)
+
+
+MODELS = {
+    "simple": (net, "Vectorized"),
+    "normalized": (lambda: net(nn.BatchNorm2d(3)), "Vectorized"),
+    "frozen": (frozen, "Vectorized"),
+    "tied": (tied, "Vectorized"),
+    "large": (lambda: net(hidden=12_000), "ChannelsLast"),
+    "branching": (lambda: net(Applies(lambda _, x: x if x.sum() > 0 else -x)), "ChannelsLast"),
+    "viewing": (lambda: net(Applies(lambda _, x: x.view(SIZE, -1)), hidden=12_000), "Plain"),
+    "dropout": (lambda: net(nn.Dropout(0.3)), "Plain"),
+    "drawing": (lambda: net(Applies(lambda _, x: x * (1 + random.random() / 1e4))), "Plain"),
+    "counting": (lambda: net(Applies(counts)), "Plain"),
+    "remembering": (lambda: net(Applies(remembers)), "Plain"),
+    "hooked": (hooked, "Plain"),
+}
+
+
+@pytest.mark.parametrize("name", MODELS)
+def test_each_model_has_the_results_of_a_plain_loop(name):
+    build, way = MODELS[name]
+    step = Step(build())
+    step.check(batches(2))
+    step.check(batches(4))
+    assert step.way() == way
+
+
+def test_a_penalty_on_the_model_counts_for_each_worker():
+    step = Step(net(), lambda model: sum(w.square().sum() for w in model.parameters()))
+    step.check(batches(1))
+    assert step.way() == "Vectorized"
+
+
+def test_a_weight_that_is_reached_past_its_layer_keeps_its_small_gradient():
+    model = net()
+    model.penalized = [model[0].weight]
+    step = Step(model, lambda model: 1e-4 * model.penalized[0].sum())
+    step.check(batches(1))
+    assert step.way() == "Plain"
+
+
+def test_fills_separate_rows_from_batches_of_several_shapes():
+    step = Step(net(nn.BatchNorm2d(3)))
+    rows = [torch.zeros(step.flat.dimension) for _ in range(WORKERS)]
+    step.check(batches(1, sizes=[SIZE, 3, SIZE, SIZE, 5]), rows)
+    assert step.way() == "Vectorized"
+
+
+def test_a_graph_serves_until_its_loss_differs(monkeypatch):
+    scale = [1]
+
+    def capture(work, device):
+        """Like a graph, it keeps the numbers that Python had."""
+
+        def replay():
+            now, scale[0] = scale[0], 1
+            work()
+            scale[0] = now
+
+        return replay
+
+    monkeypatch.setattr(gradient_ways, "capture", capture)
+    step = Step(net(nn.BatchNorm2d(3), nn.Dropout()), lambda model: scale[0] * model[0].bias.sum())
+    # A processor has no graphs, and its dropout would rule out the other ways
+    step.replay()
+    step.check(batches(1, sizes=[SIZE, 3, SIZE, SIZE, 5]))
+    assert step.way() == "Replayed"
+    scale[0] = 2
+    step.check(batches(2))
+    assert step.way() == "Plain"
+
+
+@pytest.mark.usefixtures("simulations")
+@pytest.mark.quick("label-flip")
+@pytest.mark.parametrize("attack", ["label-flip", "backdoor,target:0", "little"])
+def test_a_simulation_agrees_with_the_plain_way_and_resumes_to_the_bit(attack, monkeypatch):
+    whole = TensorDataset(X, Y)
+    sets = [Subset(whole, range(k, 60, 3)) for k in range(3)]
+    sets += [TensorDataset(X[k::4], Y[k::4]) for k in range(2)]
+    model, counts = net(nn.BatchNorm2d(3)), []
+    together = gradient_ways.Vectorized._together
+
+    def counting(self, state, batch, out, places):
+        counts.append(len(places))
+        together(self, state, batch, out, places)
+
+    def trained(**more):
+        options = {"f": 1, "attack": attack, "aggregator": "median", "worker_momentum": 0.5}
+        options |= {"test": whole, "batch_size": SIZE, "logit_offset": True, "checkpoint_dir": "-"}
+        options["trigger"] = torch.neg if "backdoor" in attack else None
+        run = simulate(model, sets, cross_entropy, lr=0.1, **options | more)
+        return flat(run.model.state_dict().values())
+
+    monkeypatch.setattr(gradient_ways.Vectorized, "_together", counting)
+    expected = trained(max_step=4)
+    assert counts == [2] + 4 * [4 if attack == "little" else 5]
+    trained(max_step=2, checkpoint_dir="run")
+    assert trained(max_step=2, checkpoint_dir="run").equal(expected)
+    counts.clear()
+    torch.testing.assert_close(trained(max_step=4, step_timeout=900), expected)
+    assert not counts
