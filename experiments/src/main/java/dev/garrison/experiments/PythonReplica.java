@@ -5,6 +5,7 @@ import static com.google.common.base.Preconditions.checkArgument;
 import dev.garrison.aggregators.python.ExampleField;
 import dev.garrison.aggregators.python.PythonCaller;
 import dev.garrison.aggregators.python.PythonConnection;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.Batch;
 import dev.garrison.core.DataShape;
 import dev.garrison.core.Seed;
@@ -73,29 +74,39 @@ final class PythonReplica {
       PythonConnection python, Parameters parameters, float[] state, List<BatchGradient> wanted)
       throws IOException {
     float[] losses = new float[wanted.size()];
+    float[][] rows = wanted.stream().map(asked -> arrayFor(asked.out())).toArray(float[][]::new);
     boolean isLimited = Double.isFinite(maxNorm);
     if (isLimited && !isFinite(parameters)) {
-      wanted.forEach(one -> diverged(one.out()));
-      Arrays.fill(losses, Float.NaN);
-      return losses;
+      for (int k = 0; k < rows.length; k++) {
+        losses[k] = diverged(rows[k]);
+      }
+    } else {
+      ask(python, "gradients", parameters, state, wanted);
+      // After each gradient come the state and the loss
+      float[][] tails = new float[rows.length][state.length + 1];
+      List<float[]> answer = new ArrayList<>();
+      for (int k = 0; k < rows.length; k++) {
+        Collections.addAll(answer, rows[k].length > 0 ? rows[k] : weights, tails[k]);
+      }
+      python.readRows(answer.toArray(float[][]::new));
+      for (int k = 0; k < rows.length; k++) {
+        float[] statistics = wanted.get(k).statistics();
+        System.arraycopy(tails[k], 0, statistics, 0, statistics.length);
+        losses[k] =
+            isLimited && norm(rows[k]) > maxNorm ? diverged(rows[k]) : tails[k][state.length];
+      }
+      System.arraycopy(tails[rows.length - 1], 0, state, 0, state.length);
     }
-    ask(python, "gradients", parameters, state, wanted);
-    // After each gradient come the state and the loss
-    float[][] tails = new float[wanted.size()][state.length + 1];
-    List<float[]> answer = new ArrayList<>();
-    for (int k = 0; k < tails.length; k++) {
-      float[] out = wanted.get(k).out();
-      Collections.addAll(answer, out.length > 0 ? out : weights, tails[k]);
+    for (int k = 0; k < rows.length; k++) {
+      if (!wanted.get(k).out().space().isHeap()) {
+        Row.of(rows[k]).copyTo(wanted.get(k).out());
+      }
     }
-    python.readRows(answer.toArray(float[][]::new));
-    for (int k = 0; k < tails.length; k++) {
-      BatchGradient one = wanted.get(k);
-      System.arraycopy(tails[k], 0, one.statistics(), 0, one.statistics().length);
-      losses[k] =
-          isLimited && norm(one.out()) > maxNorm ? diverged(one.out()) : tails[k][state.length];
-    }
-    System.arraycopy(tails[tails.length - 1], 0, state, 0, state.length);
     return losses;
+  }
+
+  private static float[] arrayFor(Row row) {
+    return row.space().isHeap() ? row.values() : new float[row.dimension()];
   }
 
   /** See {@link GradientComputer#clientDelta}. */
