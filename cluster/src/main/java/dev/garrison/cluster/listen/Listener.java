@@ -59,6 +59,10 @@ public final class Listener implements AutoCloseable {
   private final Duration silence;
   private final Function<SSLSession, Optional<Account>> accounts;
   private final OpenConnections open;
+
+  /** A cluster's clients have one identity, and are not charged. */
+  private final Account client = new Account(() -> "the client");
+
   private final EventLoopGroup boss;
   private final EventLoopGroup loops;
 
@@ -108,6 +112,11 @@ public final class Listener implements AutoCloseable {
   /** Counts the connection of a call as a member's, unless its handshake has named one. */
   public void assign(ServerCall<?, ?> call, Account account) {
     caller(call).ifPresent(caller -> open.assign(caller, account));
+  }
+
+  /** Records the address of a call that has proved its member's identity without a certificate. */
+  public void vouch(ServerCall<?, ?> call, Account member) {
+    caller(call).ifPresent(caller -> open.vouch(caller, member));
   }
 
   private Optional<Caller> caller(ServerCall<?, ?> call) {
@@ -166,9 +175,14 @@ public final class Listener implements AutoCloseable {
   private void secured(Caller caller, SSLSession session) {
     caller.secured();
     if (kind == Kind.CLIENTS) {
-      open.trust(caller);
+      trust(caller);
     }
     accounts.apply(session).ifPresent(account -> open.assign(caller, account));
+  }
+
+  private void trust(Caller caller) {
+    open.vouch(caller, client);
+    open.trust(caller);
   }
 
   private final class Calls implements ServerInterceptor {
@@ -177,7 +191,7 @@ public final class Listener implements AutoCloseable {
         ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> handler) {
       Optional<Caller> found = caller(call);
       if (kind == Kind.CLIENTS) {
-        found.ifPresent(open::trust);
+        found.ifPresent(Listener.this::trust);
         return handler.startCall(call, headers);
       }
       Optional<String> refusal =

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.Logger;
@@ -41,7 +42,8 @@ final class OpenConnections {
   private final int room;
   private final TokenBucket handshakes;
   private final Map<Ends, Caller> all = new HashMap<>();
-  private final Strangers strangers = new Strangers();
+  private final AddressHistory history = new AddressHistory();
+  private final Strangers strangers = new Strangers(history, new SplittableRandom());
   private final ListMultimap<Account, Caller> members = ArrayListMultimap.create();
   private final RateLimiter warnings = RateLimiter.create(0.1);
   private long dropped;
@@ -117,6 +119,11 @@ final class OpenConnections {
     }
   }
 
+  /** Prefers the address from which a member has proved its identity to those of strangers. */
+  synchronized void vouch(Caller caller, Account member) {
+    strangers.vouch(member, caller.address());
+  }
+
   /** Lifts all limits from a connection. */
   synchronized void trust(Caller caller) {
     strangers.remove(caller);
@@ -137,12 +144,14 @@ final class OpenConnections {
       account.warn("has opened a third connection, so another is closed");
     }
     strangers.remove(caller);
+    vouch(caller, account);
     caller.assign(account);
     own.add(caller);
   }
 
   /** Closes the connections whose time is up. Called regularly. */
   synchronized void check() {
+    history.forgetRevoked();
     Duration extra =
         PER_ARRIVAL.multipliedBy(all.values().stream().filter(Caller::isArriving).count());
     all.values().forEach(caller -> caller.check(extra));

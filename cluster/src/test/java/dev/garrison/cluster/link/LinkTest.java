@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.primitives.Bytes;
 import dev.garrison.cluster.listen.ConnectionLimits;
+import dev.garrison.cluster.listen.ManyAddresses;
 import dev.garrison.cluster.wire.Frame;
 import dev.garrison.cluster.wire.FrameMarshaller;
 import io.grpc.Metadata;
@@ -213,6 +214,14 @@ class LinkTest extends LinkSuite {
     Accepted node = accepted.take();
     node.call.sendMessage(new Frame.Raw<>(new byte[7]));
     assertEquals(7, server.frames.take().size());
+  }
+
+  @Test
+  void aFloodSparesTheServersAddress() throws Exception {
+    int port = node(Optional.empty(), PATIENT, new ConnectionLimits(8, 4, NEVER)).port();
+    greeted(port);
+    accepted.take();
+    ManyAddresses.assertDisplaceOnlyEachOther(port, 8);
   }
 
   @Test

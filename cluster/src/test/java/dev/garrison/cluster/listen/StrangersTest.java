@@ -7,13 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import com.google.common.net.InetAddresses;
 import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class StrangersTest {
-  private final Strangers strangers = new Strangers();
+  private final Strangers strangers = new Strangers(new AddressHistory(), new SplittableRandom(1));
 
   /** Adds a connection that is silent, waits for its handshake or is served: stage 0, 1 or 2. */
   private Caller add(int host, int stage) {
@@ -50,9 +51,11 @@ class StrangersTest {
   void addressesTakeTurnsAtHandshakes() {
     List<Caller> flood = List.of(add(2, 1), add(2, 1), add(2, 1));
     Caller honest = add(1, 1);
+    assertEquals(flood.getFirst(), strangers.serveNext());
+    assertEquals(honest, strangers.serveNext());
+    // The third is drawn by lot
     assertEquals(
-        List.of(flood.get(0), honest, flood.get(1), flood.get(2)),
-        Stream.generate(strangers::serveNext).limit(4).toList());
+        Set.copyOf(flood.subList(1, 3)), Set.of(strangers.serveNext(), strangers.serveNext()));
     assertFalse(strangers.isAnyWaiting());
   }
 }

@@ -12,6 +12,8 @@ import com.google.common.net.HostAndPort;
 import dev.garrison.cluster.Neighbours;
 import dev.garrison.cluster.codec.Bfloat16;
 import dev.garrison.cluster.codec.Float32;
+import dev.garrison.cluster.listen.Listener;
+import dev.garrison.cluster.listen.ManyAddresses;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.core.UserException;
 import java.io.IOException;
@@ -204,6 +206,18 @@ class PeerNodeTest {
       TestPeers.hear(one, 0).close();
       one.say(1, false, vector(10, 1), 0);
       TestPeers.hear(zero, 1).close();
+    }
+  }
+
+  @Test
+  @Tag("gate")
+  void aFloodSparesANeighboursAddress() throws IOException {
+    TestPeers peers =
+        new TestPeers(2, 10, new Float32(), Optional.of(CertificateAuthority.create("aa")));
+    try (PeerNode zero = peers.open(0);
+        PeerNode one = peers.open(1)) {
+      TestPeers.until(zero, () -> zero.isThere(1) && one.isThere(0));
+      ManyAddresses.assertDisplaceOnlyEachOther(peers.address(0).getPort(), Listener.STRANGERS + 2);
     }
   }
 

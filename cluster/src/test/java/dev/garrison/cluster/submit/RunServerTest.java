@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.listen.ManyAddresses;
 import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.Credentials;
 import dev.garrison.cluster.tls.TaskId;
@@ -204,6 +205,16 @@ class RunServerTest {
       }
       assertEquals(0, status.join());
       assertEquals("begun\nover\n", seen.output.toString(UTF_8));
+    }
+  }
+
+  @Test
+  void aFloodSparesTheClientsAddress() throws Exception {
+    try (RunServer limited = limited(8, LONG)) {
+      try (RunClient client = client(limited)) {
+        assertEquals(4, client.submit("exit 4", new Seen()));
+      }
+      ManyAddresses.assertDisplaceOnlyEachOther(limited.port(), 8);
     }
   }
 

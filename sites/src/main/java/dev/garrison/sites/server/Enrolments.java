@@ -4,8 +4,10 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.garrison.cluster.listen.Listener;
 import dev.garrison.cluster.sites.proto.EnrolReply;
 import dev.garrison.cluster.sites.proto.EnrolRequest;
+import dev.garrison.cluster.tls.TlsContexts;
 import dev.garrison.core.UserException;
 import dev.garrison.sites.federation.Federation;
+import dev.garrison.sites.server.SiteAccounts.Holder;
 import io.grpc.Grpc;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -37,14 +39,18 @@ final class Enrolments implements AutoCloseable {
       Status.INVALID_ARGUMENT.withDescription("expected an EnrolRequest of at most 1 KiB");
 
   private final Federation federation;
+  private final Listener listener;
+  private final SiteAccounts accounts;
   private final RegistryThread thread = new RegistryThread("sites-enrolment");
   private final AtomicInteger refusals = new AtomicInteger();
 
   /** Cancelled calls leave it, so the limit on connections bounds it. Guarded by this. */
   private final Map<ServerCall<byte[], byte[]>, EnrolRequest> waiting = new LinkedHashMap<>();
 
-  Enrolments(Federation federation) {
+  Enrolments(Federation federation, Listener listener, SiteAccounts accounts) {
     this.federation = federation;
+    this.listener = listener;
+    this.accounts = accounts;
     thread.every(Duration.ofMinutes(1), () -> refusals.set(0));
   }
 
@@ -133,6 +139,8 @@ final class Enrolments implements AutoCloseable {
       refuse(call, certificate.getStatus());
       return;
     }
+    // The site dials again at once, to join
+    listener.vouch(call, accounts.of(Holder.of(TlsContexts.certificate(certificate.getValue()))));
     call.sendHeaders(new Metadata());
     call.sendMessage(
         EnrolReply.newBuilder().setCertificate(certificate.getValue()).build().toByteArray());

@@ -54,9 +54,9 @@ final class OpenPort implements AutoCloseable {
       throws IOException {
     this.registry = registry;
     SslContext tls = TlsContexts.enrolling(federation.serverCredentials());
-    enrolments = new Enrolments(federation);
     listener =
         Listener.forSites(seats, session -> Holder.of(session).map(registry.accounts()::of), clock);
+    enrolments = new Enrolments(federation, listener, registry.accounts());
     server =
         listener
             .at(address, Optional.of(tls))

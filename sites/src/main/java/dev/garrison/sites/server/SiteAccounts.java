@@ -3,7 +3,7 @@ package dev.garrison.sites.server;
 import dev.garrison.cluster.accounts.Account;
 import dev.garrison.cluster.tls.TlsContexts;
 import dev.garrison.sites.federation.Member;
-import java.security.cert.Certificate;
+import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -22,12 +22,15 @@ final class SiteAccounts {
     /** Returns the holder of the other end's certificate; empty if it has shown none. */
     static Optional<Holder> of(SSLSession session) {
       try {
-        Certificate certificate = session.getPeerCertificates()[0];
-        String key = Base64.getEncoder().encodeToString(certificate.getPublicKey().getEncoded());
-        return Optional.of(new Holder(TlsContexts.slot(session).index(), key));
+        return Optional.of(of((X509Certificate) session.getPeerCertificates()[0]));
       } catch (SSLPeerUnverifiedException e) {
         return Optional.empty();
       }
+    }
+
+    static Holder of(X509Certificate certificate) {
+      String key = Base64.getEncoder().encodeToString(certificate.getPublicKey().getEncoded());
+      return new Holder(TlsContexts.slot(certificate).index(), key);
     }
   }
 
