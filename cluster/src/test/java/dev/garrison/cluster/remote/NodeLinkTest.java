@@ -5,15 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import com.google.common.collect.ImmutableMap;
 import com.google.common.io.ByteSource;
 import com.google.common.net.HostAndPort;
+import dev.garrison.cluster.TestNodes;
 import dev.garrison.cluster.TestRuns;
+import dev.garrison.cluster.TrafficMeter;
 import dev.garrison.cluster.WorkerTallies;
+import dev.garrison.cluster.accounts.Account;
+import dev.garrison.cluster.accounts.ManualClock;
 import dev.garrison.cluster.codec.Float32;
 import dev.garrison.cluster.dial.Dialler;
 import dev.garrison.cluster.dial.NodeAddress;
+import dev.garrison.cluster.tls.CertificateAuthority;
 import dev.garrison.cluster.tls.TaskId;
 import dev.garrison.cluster.wire.proto.Ready;
 import dev.garrison.cluster.wire.proto.ToServer;
@@ -28,6 +34,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -145,6 +152,50 @@ class NodeLinkTest {
     assertFalse(tasks.isEmpty());
     System.gc();
     assertNull(state.get());
+  }
+
+  /** Sends so many malformed frames on the next connection, and returns the dialling after it. */
+  private Task afterJunk(int frames) throws IOException, InterruptedException {
+    assertEquals(15_000, tasks.take().millis());
+    try (Socket node = port.accept()) {
+      ByteBuffer bytes = ByteBuffer.allocate(8 + 6 * frames).order(ByteOrder.LITTLE_ENDIAN);
+      bytes.put("garrison".getBytes(US_ASCII));
+      while (bytes.hasRemaining()) {
+        bytes.put((byte) 0).putInt(1).put((byte) 7);
+      }
+      node.getOutputStream().write(bytes.array());
+      node.shutdownOutput();
+      return tasks.take();
+    }
+  }
+
+  @Test
+  void malformedFramesAddUpOverConnectionsAndPostponeTheNextDialling() throws Exception {
+    // The penalty of 250 ms can pass before it is read, on a busy machine
+    for (int attempt = 0; attempt < 10; attempt++) {
+      afterJunk(20).action().run();
+      // Without it, the second dialling comes within 200 ms
+      if (afterJunk(20).millis() > 200) {
+        return;
+      }
+      close();
+      dial();
+    }
+    fail("the node was never cut off");
+  }
+
+  @Test
+  void theNodesAccountPaysForTheRecordsOfItsConnection() throws Exception {
+    Account account = new Account(() -> "node", new ManualClock());
+    account.breach("lied");
+    try (TestNodes nodes = new TestNodes(1, Optional.of(CertificateAuthority.create("aa")))) {
+      Connection connection =
+          new Connection(nodes.routes().getFirst().channel(), new TrafficMeter(), account);
+      CompletableFuture<Connection.End> end = new CompletableFuture<>();
+      connection.start(_ -> {}, end::complete);
+      String reason = end.get().reason();
+      assertTrue(reason.contains("cut off for a while, since it lied"), reason);
+    }
   }
 
   @Test

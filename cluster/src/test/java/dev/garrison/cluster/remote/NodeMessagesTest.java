@@ -91,7 +91,7 @@ class NodeMessagesTest {
     while (log.isEmpty()) {
       receive(frame);
       count++;
-      assertTrue(count <= SLACK, "for ever");
+      assertTrue(count <= SLACK / Math.max(1000, frame.length), "for ever");
     }
     assertEquals(List.of("cut off for a while, since it sent more than it was asked for"), log);
     return count;

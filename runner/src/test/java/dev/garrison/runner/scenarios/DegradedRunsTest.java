@@ -103,7 +103,9 @@ class DegradedRunsTest {
                 .action();
     CompletableFuture<RunResult> neighbour =
         CompletableFuture.supplyAsync(() -> Training.run(other.config()));
-    assertEquals(0, run(peers + " --node 1 --swap-timeout 60 --until-step 2").status());
+    Outcome together = run(peers + " --node 1 --swap-timeout 60 --until-step 2");
+    assertEquals(0, together.status());
+    assertTrue(together.out().contains(", waiting for neighbours "), together.out());
     assertEquals(Optional.empty(), neighbour.join().degraded());
 
     String later = peers + " --node 1 --swap-timeout 0.01 --until-step 5";
