@@ -9,7 +9,7 @@ import java.util.Set;
 
 /**
  * Which vector of a device each row holds. Copies of a row hold the same one, which is freed with
- * its last holder. Any thread.
+ * its last holder. Thread-safe.
  */
 final class Contents<T> {
   /** A vector with its holders. */

@@ -7,7 +7,7 @@ import java.util.OptionalLong;
 /**
  * What a library must offer so that a {@link DeviceSpace} can keep rows in its memory. A vector is
  * never changed: each operation makes new ones. The vectors of a call have one length, at least 1.
- * Any thread.
+ * Thread-safe.
  *
  * @param <T> the library's handle of a vector of floats
  */

@@ -20,7 +20,7 @@ import java.util.Optional;
  * one pass. A device compiles it at its first use, so build it once. Immutable.
  */
 public final class Formula {
-  /** A formula as a loop over arrays, for the heap. Any thread. */
+  /** A formula as a loop over arrays, for the heap. Thread-safe. */
   @Internal
   public interface Loop {
     /** Writes the columns [from, to) of each result. */

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * <p>The rows of a call have one length. They are this space's own, or wrapped arrays, which a
  * device copies in or out at each call. A row that is written may not be one that is read, unless
- * the method allows it. Any thread.
+ * the method allows it. Thread-safe.
  *
  * <p>The same call gives the same bits in one kind of space. Different spaces agree within
  * rounding. In none does a finite row overflow a norm, a product or a mean.

@@ -79,7 +79,9 @@ public final class LoopDevice implements Device<LoopDevice.Vector> {
     float[][] rows = arrays(vectors);
     float[][] out = new float[formula.results().length()][rows[0].length];
     // Not the formula's own loop, so that tests compare the two
-    var _ = formula.interpreters.lend(one -> one.write(numbers, rows, out, 0, rows[0].length));
+    var _ =
+        formula.interpreters.lend(
+            interpreter -> interpreter.write(numbers, rows, out, 0, rows[0].length));
     List<Vector> results = new ArrayList<>();
     for (float[] values : out) {
       results.add(new Vector(values));
