@@ -4,6 +4,7 @@ import com.google.common.base.Throwables;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.Lists;
 import com.google.common.primitives.ImmutableIntArray;
+import com.google.common.util.concurrent.Futures;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import com.google.common.util.concurrent.Uninterruptibles;
 import dev.garrison.aggregators.kernels.Helpers;
@@ -35,6 +36,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -76,6 +78,9 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
 
   /** Workers that have computed the last step, and have not read their next batch. */
   private final Queue<LogicalWorker> unprepared = new ConcurrentLinkedQueue<>();
+
+  /** The reading of the next batches beside a device. */
+  private final List<Future<?>> reading = new ArrayList<>();
 
   /** The time that all threads together spent on the last step's gradients. */
   private final AtomicLong workNanos = new AtomicLong(SHORT_STEP_NANOS);
@@ -257,6 +262,9 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
         computing.add(task);
       }
     }
+    // A reader that came later could overwrite a batch that is in use
+    reading.forEach(Futures::getUnchecked);
+    reading.clear();
     joint.ifPresent(gradients -> gradients.compute(computing, parameters));
     boolean here = !space.isHeap() || computesHere();
     if (!space.isHeap()) {
@@ -304,7 +312,9 @@ public final class InProcessPool implements TypedStateful, WorkerPool {
     // A sampled worker seldom takes part in the next step
     if (request.participants().isEmpty()) {
       int maximum = VALUES_AHEAD_OF_DEVICE / Math.max(1, workers.size());
-      tasks.forEach(task -> threads.execute(() -> task.logicalWorker().readAhead(maximum)));
+      for (WorkerStep task : tasks) {
+        reading.add(threads.submit(() -> task.logicalWorker().readAhead(maximum)));
+      }
     }
   }
 
