@@ -109,11 +109,31 @@ public abstract class DeviceContract {
             Aggregator.KIND, PluginSpec.parse(names.getLast()), HostBindings.of(N, seen)));
   }
 
+  /** Whether the device takes floats below the least normal one for zero. */
+  protected boolean flushesSubnormals() {
+    return false;
+  }
+
+  /** Returns what the heap must be given to see what the device sees. */
+  private Proposals asSeen(Proposals rows) {
+    if (!flushesSubnormals()) {
+      return rows;
+    }
+    float[][] flushed = Arrays.stream(rows.rows()).map(float[]::clone).toArray(float[][]::new);
+    for (float[] row : flushed) {
+      for (int c = 0; c < row.length; c++) {
+        row[c] = Math.abs(row[c]) < Float.MIN_NORMAL ? 0 : row[c];
+      }
+    }
+    return rows.withCopies(rows.step(), flushed);
+  }
+
   /** Runs a step in both spaces, and compares results and records. */
   private void assertAgree(
-      Aggregator onHeap, Aggregator onDevice, Proposals rows, double apart, String name) {
+      Aggregator onHeap, Aggregator onDevice, Proposals given, double apart, String name) {
+    Proposals rows = asSeen(given);
     float[] expected = onHeap.aggregate(rows);
-    Proposals resident = Rows.in(space, rows);
+    Proposals resident = Rows.in(space, given);
     Row out = space.take(rows.dimension());
     long before = space.traffic();
     RuleCalls.aggregate(onDevice, resident, out);

@@ -2,6 +2,7 @@ package dev.garrison.experiments;
 
 import static com.google.common.base.Preconditions.checkArgument;
 
+import dev.garrison.experiments.device.GpuSettings;
 import org.tensorflow.proto.ConfigProto;
 import org.tensorflow.proto.GPUOptions;
 import org.tensorflow.proto.GraphOptions;
@@ -45,9 +46,12 @@ public record ReplicaOptions(int workerThreads, boolean gpu, double l1, double l
             // Operations run in the thread that calls, one after the other.
             .setInterOpParallelismThreads(-1);
     if (gpu) {
+      GpuSettings.prepare();
+
       config
           .setAllowSoftPlacement(true)
           .setGpuOptions(GPUOptions.newBuilder().setAllowGrowth(true).setVisibleDeviceList("0"));
+      GpuSettings.divide(config);
     } else {
       // The optimizer gains nothing on processors (measured), and costs time at the first run.
       config

@@ -105,6 +105,18 @@ public final class Formula {
     return results;
   }
 
+  /** Returns how many rows it reads. */
+  @Internal
+  public int rows() {
+    return rows;
+  }
+
+  /** Returns how many numbers it reads. */
+  @Internal
+  public int numbers() {
+    return numbers;
+  }
+
   private int count(Operation operation) {
     return instructions.stream()
         .filter(instruction -> instruction.operation() == operation)

@@ -5,12 +5,16 @@ import dev.garrison.aggregators.space.RowSpace;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Devices;
 import dev.garrison.experiments.ReplicaOptions;
+import java.util.Optional;
 import org.apache.logging.log4j.LogManager;
 
 /** Chooses where a model's rows lie. */
 public final class Spaces {
   /** A system property that takes the place of {@code GARRISON_ROWS}, for tests. */
   public static final String PROPERTY = "garrison.rows";
+
+  /** A system property that has XLA compile on a processor too, for tests. */
+  public static final String COMPILES_ON_CPU = "garrison.rows.xla";
 
   private static final String VARIABLE = "GARRISON_ROWS";
 
@@ -36,8 +40,22 @@ public final class Spaces {
    * Returns a space on the first GPU that the options allow, or else on TensorFlow's CPU device.
    */
   public static DeviceSpace<DeviceTensor> onDevice(ReplicaOptions options) {
+    boolean isGpu = hasGpu(options);
+    if (isGpu) {
+      GpuSettings.chooseFloat32();
+    }
+    boolean compiles = isGpu || Boolean.getBoolean(COMPILES_ON_CPU);
     return new DeviceSpace<>(
-        new TensorFlowDevice(options, hasGpu(options)), LogManager.getLogger(Spaces.class)::info);
+        new TensorFlowDevice(options.sessionConfig(), isGpu, compiles),
+        LogManager.getLogger(Spaces.class)::info);
+  }
+
+  /** Returns a space with its type, if it is on one of TensorFlow's devices. */
+  @SuppressWarnings("unchecked") // The device decides the type of its vectors
+  public static Optional<DeviceSpace<DeviceTensor>> ofTensorFlow(RowSpace space) {
+    return space instanceof DeviceSpace<?> own && own.device() instanceof TensorFlowDevice
+        ? Optional.of((DeviceSpace<DeviceTensor>) own)
+        : Optional.empty();
   }
 
   private static boolean hasGpu(ReplicaOptions options) {

@@ -3,11 +3,14 @@ package dev.garrison.runner.optimizers;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.garrison.aggregators.space.DeviceSpace;
 import dev.garrison.core.Bindings;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.core.PluginSpec;
 import dev.garrison.core.UserException;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.device.Spaces;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -89,6 +92,45 @@ abstract class OptimizerContract {
                   assertArrayEquals(
                       values(slot), values(actual.slots().get(name)), tried.spec() + ": " + name));
         }
+      }
+    }
+  }
+
+  @Test
+  void agreesOnADeviceAndMovesBetweenSpaces() {
+    try (DeviceSpace<?> space = Spaces.onDevice(ReplicaOptions.defaults())) {
+      for (Case tried : cases()) {
+        Optimizer optimizer = create(tried.spec());
+        try (ServerGraph whole = new ServerGraph(optimizer, DIMENSION, 1);
+            ServerGraph first = new ServerGraph(optimizer, DIMENSION, 1, space);
+            ServerGraph second = new ServerGraph(optimizer, DIMENSION, 1);
+            ServerGraph third = new ServerGraph(optimizer, DIMENSION, 1, space)) {
+          whole.initialize(gradient(0));
+          run(whole, 1, 9);
+          first.initialize(gradient(0));
+          run(first, 1, 3);
+          try (Snapshot early = first.snapshot()) {
+            // These steps must leave the snapshot alone
+            run(first, 4, 5);
+            second.restore(early.parameters(), early.slots());
+          }
+          run(second, 4, 6);
+          try (Snapshot later = second.snapshot()) {
+            third.restore(later.parameters(), later.slots());
+          }
+          run(third, 7, 9);
+          try (Snapshot expected = whole.snapshot();
+              Snapshot actual = third.snapshot()) {
+            assertArrayEquals(
+                values(expected.parameters()), values(actual.parameters()), tried.spec());
+            expected
+                .slots()
+                .forEach((name, slot) ->
+                    assertArrayEquals(
+                        values(slot), values(actual.slots().get(name)), tried.spec()));
+          }
+        }
+        assertEquals(0, space.vectors(), tried.spec());
       }
     }
   }

@@ -7,14 +7,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSortedMap;
+import dev.garrison.aggregators.space.DeviceSpace;
+import dev.garrison.aggregators.space.Row;
 import dev.garrison.core.PluginDescription;
 import dev.garrison.core.PluginRegistry;
 import dev.garrison.experiments.Parameters;
+import dev.garrison.experiments.ReplicaOptions;
+import dev.garrison.experiments.device.Spaces;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -53,6 +59,35 @@ class ServerGraphTest {
         long grown = residentBytes() - before;
         assertTrue(grown < 1.5 * Float.BYTES * next.dimension(), grown + " bytes more");
       }
+    }
+  }
+
+  /** A vector that one step left behind would add 400 MB. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  @Tag("gate")
+  void stepsOnADeviceCopyNothingAndStayLevel() throws IOException {
+    int dimension = 1_000_000;
+    try (DeviceSpace<?> space = Spaces.onDevice(ReplicaOptions.defaults());
+        ServerGraph server = new ServerGraph(new Momentum(0.9f, false, 0), dimension, 1, space)) {
+      float[] values = new float[dimension];
+      Arrays.fill(values, 1);
+      server.initialize(values);
+      Row gradient = space.take(dimension);
+      long traffic = space.traffic();
+      long before = 0;
+      for (int step = 1; step <= 110; step++) {
+        before = step == 10 ? residentBytes() : before;
+        try (Parameters at = server.current()) {
+          space.scale(1.0 / step, at.row(space), gradient);
+        }
+        assertTrue(space.products(new Row[] {gradient}, Optional.empty())[0][0] > 0);
+        server.apply(gradient, 0.01f / step, step).close();
+        assertEquals(3, space.vectors());
+      }
+      assertEquals(traffic, space.traffic());
+      long grown = residentBytes() - before;
+      assertTrue(grown < 200_000_000, grown + " bytes more");
     }
   }
 
